@@ -83,8 +83,12 @@ class FiveHostsIT {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {
-      assertTrue(process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES), "the commands do not end");
+      boolean hasEnded = process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES);
       String said = Files.readString(output, UTF_8);
+      // A loop of the page repeats its lines.
+      assertTrue(
+          hasEnded,
+          () -> "the commands do not end:\n" + String.join("\n", said.lines().distinct().toList()));
       assertEquals(0, process.exitValue(), said);
       return said.lines().toList();
     } finally {

@@ -48,7 +48,14 @@ record Installation(
     return new Installation(started, home, jar, configuration, run, environment);
   }
 
+  /**
+   * The script names the jar first in the class path. The class loader follows links, and would
+   * lead out of a checkout whose {@code target} is one.
+   */
   private static Path startedJar() {
+    if (isCalledByScript()) {
+      return Path.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1)[0]);
+    }
     try {
       return Path.of(
           Installation.class.getProtectionDomain().getCodeSource().getLocation().toURI());
