@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -290,10 +289,9 @@ class LauncherIT {
       Files.writeString(configuration, both);
 
       String joined = launch(0, List.of("join", "2"), slower);
-      int from = joined.indexOf("member add");
+      int from = joined.indexOf("member add 2");
       String add = joined.substring(from, joined.indexOf('\'', from));
-      Path log = copy.resolve("run/logs/replica-2.log");
-      Await.until("the newcomer", () -> contains(log, "takes clients"), () -> joined);
+      assertTrue(joined.contains("replica 2 runs, and only learns"), joined);
       String added = launch(0, List.of("exec", add, "use 2", "get a"));
       assertTrue(added.contains("voters 1 2 in place of 1: none may fail, and a write"), added);
       assertTrue(added.endsWith("\n1\n"), added);
@@ -307,12 +305,16 @@ class LauncherIT {
     }
   }
 
-  private static boolean contains(Path file, String text) {
-    try {
-      return Files.exists(file) && Files.readString(file).contains(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  @Test
+  void aCheckoutWhoseTargetIsALinkKeepsItsConfigurationAndData()
+      throws IOException, InterruptedException {
+    Path elsewhere = Files.move(copy.resolve("target"), copy.resolveSibling("target"));
+    Files.createSymbolicLink(copy.resolve("target"), elsewhere);
+
+    String help = launch(0, List.of("help"));
+
+    assertTrue(help.contains("a copy/conf/synod.conf)"), help);
+    assertTrue(help.contains("a copy/run)"), help);
   }
 
   @Test

@@ -152,7 +152,7 @@ final class MemberCommands {
     request.addAll(isDryRun ? words.subList(0, words.size() - 1) : words);
     Address replica = explain(request);
     if (!isDryRun) {
-      client.callWithoutTimeout(replica, request.toArray(String[]::new));
+      EpochChange.make(client, replica, screen, request.toArray(String[]::new));
       client.forgetMembers();
       screen.print("ok: this is in force");
     }

@@ -29,7 +29,7 @@ final class UpgradeCommand {
       show();
     } else if (words.get(0).equalsIgnoreCase("finish")) {
       Address replica = client.candidates().get(0);
-      client.callWithoutTimeout(replica, "SYNOD", "UPGRADE", "FINISH");
+      EpochChange.make(client, replica, screen, "SYNOD", "UPGRADE", "FINISH");
       screen.print("ok: the log has a new level, and earlier versions cannot return");
     } else {
       throw new Command.Failed("say 'upgrade', or 'upgrade finish'");

@@ -205,14 +205,13 @@ public final class Main {
     replicas.start(wanted.isEmpty() ? replicas.ids() : wanted, !words.contains(NO_WAIT));
   }
 
-  /** Newcomers serve no clients before they are members, so there is nothing to wait for. */
   private void join(List<String> words) throws Refused, IOException {
     List<String> wanted = words.stream().filter(word -> !word.equals(NO_WAIT)).toList();
     if (wanted.isEmpty()) {
       throw usage("which replica joins? usage: %s join N...");
     }
     installation.environment().put(Settings.JOIN, "true");
-    start(Stream.concat(wanted.stream(), Stream.of(NO_WAIT)).toList());
+    start(words);
     Replicas replicas = replicas();
     StringBuilder members = new StringBuilder();
     for (String id : wanted) {
@@ -229,7 +228,7 @@ public final class Main {
     }
     System.out.printf(
         Locale.ROOT,
-        "It learns, and has no vote yet. Make it a member with:%n  %s exec 'member add%s'%n"
+        "It has no vote yet. Make it a member with:%n  %s exec 'member add%s'%n"
             + "If it is one, and its disk was lost, let it vote on the new disk with:%n"
             + "  %s exec 'member replace %s'%n",
         installation.command(),

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +71,46 @@ final class MemberCommandsTest extends ConsoleFixture {
           this::output);
 
       assertTrue(two.requests().contains(List.of("SYNOD", "MEMBER", "remove", "1")));
+    }
+  }
+
+  /** Refuses so many changes for this reason, and makes the next one. */
+  private static FakeReplica refusing(int times, String reason) throws IOException {
+    AtomicInteger asked = new AtomicInteger();
+    return new FakeReplica(
+        words ->
+            words.contains("replace")
+                    && !words.contains("DRYRUN")
+                    && asked.incrementAndGet() <= times
+                ? "-ERR " + reason + "\r\n"
+                : lines());
+  }
+
+  @Test
+  void waitsForAReplicaThatIsStarting() throws IOException {
+    try (FakeReplica replica = refusing(3, "replica 2 does not answer: start it")) {
+      assertTrue(commands(replica.address(1)).run("member replace 2"), this::output);
+
+      assertEquals(
+          List.of("replica 2 does not answer yet: waiting for up to 30 s", "ok: this is in force"),
+          outputLines());
+    }
+  }
+
+  @Test
+  void givesUpAReplicaThatStaysSilent() throws IOException {
+    try (FakeReplica replica =
+        refusing(EpochChange.ATTEMPTS, "replica 2 does not answer: start it")) {
+      assertFalse(commands(replica.address(1)).run("member replace 2"));
+
+      assertEquals("error: ERR replica 2 does not answer: start it", outputLines().get(1));
+    }
+  }
+
+  @Test
+  void neverRepeatsAChangeThatMayStillCome() throws IOException {
+    try (FakeReplica replica = refusing(1, "no leader has taken the change in time")) {
+      assertFalse(commands(replica.address(1)).run("member replace 2"));
     }
   }
 
