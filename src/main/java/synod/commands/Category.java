@@ -40,7 +40,7 @@ public enum Category {
   OPERATOR;
 
   private static final Set<Category> OF_DATA =
-      EnumSet.of(KEYSPACE, SET, SORTEDSET, HASH, STRING, LIST);
+      EnumSet.of(KEYSPACE, SET, SORTEDSET, HASH, STRING, LIST, STREAM);
 
   /** The name behind the {@code @} of a rule. */
   public String text() {
@@ -55,6 +55,11 @@ public enum Category {
   /** Puts commands into this group. */
   List<RedisCommand> of(RedisCommand... commands) {
     return Arrays.stream(commands).map(command -> command.in(this)).toList();
+  }
+
+  /** The same for commands that the log knows from this level on. */
+  List<RedisCommand> since(int level, RedisCommand... commands) {
+    return of(commands).stream().map(command -> command.since(level)).toList();
   }
 
   /**

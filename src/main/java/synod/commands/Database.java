@@ -16,7 +16,8 @@ public interface Database {
     HASH("hash"),
     SET("set"),
     SORTED_SET("zset"),
-    LIST("list");
+    LIST("list"),
+    STREAM("stream");
 
     private final String text;
 
@@ -210,8 +211,8 @@ public interface Database {
     void renameTo(Key target);
 
     /**
-     * Returns the elements of a hash or a set, none if the key does not exist. The key is created
-     * with its first element, and deleted with its last one.
+     * Returns the elements of a hash, a set or a stream, none if the key does not exist. The key is
+     * created with its first element, and deleted with its last one.
      */
     Elements elements(DataType type);
 
@@ -222,7 +223,10 @@ public interface Database {
     Items items();
   }
 
-  /** The fields of a hash with their values, or the members of a set with empty values. */
+  /**
+   * The fields of a hash with their values, the members of a set with empty values, or the records
+   * of a {@linkplain synod.commands.stream stream}.
+   */
   interface Elements {
     long size();
 
@@ -239,6 +243,15 @@ public interface Database {
      * must not change them.
      */
     void scan(Bytes from, Visitor visitor);
+
+    /** The same for the elements before this name, in reverse order. */
+    void scanDown(Bytes before, Visitor visitor);
+
+    /**
+     * Lets later slots delete all elements whose names have this prefix. The caller knows their
+     * number, and never uses the prefix again. Another element must stay.
+     */
+    void discard(Bytes prefix, long count);
 
     /** Visits one element. */
     interface Visitor {

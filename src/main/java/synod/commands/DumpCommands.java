@@ -57,6 +57,7 @@ final class DumpCommands {
       case SET -> members(key.elements(type));
       case SORTED_SET -> scores(key.sortedSet());
       case LIST -> items(key.items());
+      case STREAM -> throw CommandError.of("DUMP takes no stream");
     };
   }
 

@@ -20,7 +20,9 @@ public enum Keys {
   /** The command says how many keys it has, as {@code EVAL} does. It checks them itself. */
   COUNTED(0, 0, 0),
   /** The same, with the number directly behind the name. */
-  COUNTED_FIRST(0, 0, 0);
+  COUNTED_FIRST(0, 0, 0),
+  /** The first half of the words behind {@code STREAMS}. */
+  STREAMS(0, 0, 0);
 
   private final int first;
   private final int last;
@@ -39,6 +41,7 @@ public enum Keys {
       case WATCHED -> end < 2 || words.is(2, "PREFIX") ? List.of() : List.of(words.get(2));
       case COUNTED -> counted(2, words);
       case COUNTED_FIRST -> counted(1, words);
+      case STREAMS -> StreamRead.keys(words);
       default -> between(first, lastOf(words), step, words);
     };
   }
@@ -55,6 +58,11 @@ public enum Keys {
       keys.add(words.get(i));
     }
     return keys;
+  }
+
+  /** Whether the other words tell where the keys are. */
+  public boolean areMovable() {
+    return this != NONE && first == 0;
   }
 
   /** 0 if there is none. */

@@ -18,32 +18,29 @@ final class ListSearchCommands {
   private static final long MOST_SEARCHED = 1_000_000;
 
   static final List<RedisCommand> ALL =
-      Category.LIST
-          .of(
-              reads(
-                  "lpos",
-                  -3,
+      Category.LIST.since(
+          Level.LISTS,
+          reads(
+              "lpos",
+              -3,
+              Keys.FIRST,
+              "key item [RANK n] [COUNT n] [MAXLEN n]: the indexes of equal items",
+              ListSearchCommands::positions),
+          adds(
+                  "linsert",
+                  5,
                   Keys.FIRST,
-                  "key item [RANK n] [COUNT n] [MAXLEN n]: the indexes of equal items",
-                  ListSearchCommands::positions),
-              adds(
-                      "linsert",
-                      5,
-                      Keys.FIRST,
-                      "key BEFORE|AFTER item new: adds an item beside another",
-                      ListSearchCommands::insert)
-                  .onlyWrites(),
-              removes(
-                      "lrem",
-                      4,
-                      Keys.FIRST,
-                      "key count item: removes equal items, from the end if count is negative",
-                      ListSearchCommands::remove)
-                  .onlyWrites()
-                  .mayTakeLong())
-          .stream()
-          .map(command -> command.since(Level.LISTS))
-          .toList();
+                  "key BEFORE|AFTER item new: adds an item beside another",
+                  ListSearchCommands::insert)
+              .onlyWrites(),
+          removes(
+                  "lrem",
+                  4,
+                  Keys.FIRST,
+                  "key count item: removes equal items, from the end if count is negative",
+                  ListSearchCommands::remove)
+              .onlyWrites()
+              .mayTakeLong());
 
   private ListSearchCommands() {}
 

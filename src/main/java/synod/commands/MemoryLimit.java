@@ -20,6 +20,11 @@ final class MemoryLimit {
         8 << 20, 8, "the reply is larger than 8 MiB: ask for less at once, or use a SCAN command");
   }
 
+  /** The same for the entries of a stream. */
+  static MemoryLimit ofEntries() {
+    return new MemoryLimit(8 << 20, 8, "the reply is larger than 8 MiB: give a smaller count");
+  }
+
   /** For several values together, without what surrounds them. */
   static MemoryLimit ofValues() {
     return new MemoryLimit(8 << 20, 0, "the values are larger than 8 MiB: ask for fewer at once");

@@ -71,6 +71,7 @@ final class ObjectCommands {
       case SORTED_SET -> "skiplist";
       case HASH, SET -> "hashtable";
       case LIST -> "quicklist";
+      case STREAM -> "stream";
     };
   }
 }

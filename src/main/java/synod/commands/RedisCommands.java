@@ -41,6 +41,11 @@ public final class RedisCommands {
     all.addAll(RangeCommands.ALL);
     all.addAll(ListCommands.ALL);
     all.addAll(ListSearchCommands.ALL);
+    all.addAll(StreamCommands.ALL);
+    all.addAll(StreamReadCommands.ALL);
+    all.addAll(GroupCommands.ALL);
+    all.addAll(PendingEntryCommands.ALL);
+    all.addAll(StreamInfoCommands.ALL);
     all.addAll(WaitingCommands.ALL);
     all.addAll(ScriptCommands.ALL);
     all.forEach(RedisCommands::add);

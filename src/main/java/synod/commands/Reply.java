@@ -61,6 +61,9 @@ public sealed interface Reply {
   /** A map: key, value, key, value. RESP2 has no such type and gets an array. */
   record Pairs(List<Reply> flat) implements Reply {}
 
+  /** A map like {@link Pairs}, of which RESP2 gets an array for each key with its value. */
+  record ByKey(List<Reply> flat) implements Reply {}
+
   /** A message without a request. RESP2 has no such type and gets the last item alone. */
   record Push(List<Reply> items) implements Reply {}
 
@@ -81,6 +84,10 @@ public sealed interface Reply {
   /** Nil if there is no value. */
   static Reply of(Optional<Bytes> value) {
     return value.isPresent() ? new Bulk(value.get()) : NIL;
+  }
+
+  static Reply array(Reply... items) {
+    return new Array(List.of(items));
   }
 
   static Reply text(String text) {

@@ -132,6 +132,9 @@ final class ScriptValues {
     if (reply instanceof Reply.Pairs pairs) {
       return isResp3 ? field("map", map(pairs.flat())) : tableOf(pairs.flat());
     }
+    if (reply instanceof Reply.ByKey values) {
+      return isResp3 ? field("map", map(values.flat())) : pairs(values.flat());
+    }
     if (reply instanceof Reply.Tuples tuples) {
       return isResp3 ? pairs(tuples.flat()) : tableOf(tuples.flat());
     }

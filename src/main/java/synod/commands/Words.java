@@ -11,7 +11,8 @@ public final class Words {
   private static final int MAX_QUOTED_BYTES = 128;
 
   /** The second word belongs to the name of these commands. */
-  private static final List<String> PARENTS = List.of("synod", "script", "object", "memory");
+  private static final List<String> PARENTS =
+      List.of("synod", "script", "object", "memory", "xgroup", "xinfo");
 
   private final List<Bytes> words;
 
@@ -64,6 +65,11 @@ public final class Words {
     return get(index).size() == keyword.length() && get(index).utf8().equalsIgnoreCase(keyword);
   }
 
+  /** Whether there is this keyword, and a word behind it. */
+  boolean isOption(int index, String keyword) {
+    return index + 1 < size() && is(index, keyword);
+  }
+
   /** A keyword in capitals. */
   public String keyword(int index) {
     return get(index).utf8().toUpperCase(Locale.ROOT);
@@ -75,6 +81,20 @@ public final class Words {
 
   public static long integer(Bytes word) {
     return Decimal.parse(word).orElseThrow(CommandError::notAnInteger);
+  }
+
+  /** {@code problem} is the error for a word that is no integer. */
+  long integer(int index, String problem) {
+    return Decimal.parse(get(index)).orElseThrow(() -> CommandError.of(problem));
+  }
+
+  /** {@code problem} is the error for a smaller integer. */
+  long atLeast(int index, long least, String problem) {
+    long number = integer(index);
+    if (number < least) {
+      throw CommandError.of(problem);
+    }
+    return number;
   }
 
   double real(int index) {
@@ -89,8 +109,22 @@ public final class Words {
   /** The words must be pairs from this index on. */
   public void checkPairs(int index) {
     if ((size() - index) % 2 != 0) {
-      throw CommandError.of("wrong number of arguments for '" + name() + "' command");
+      throw wrongArity();
     }
+  }
+
+  CommandError wrongArity() {
+    return CommandError.of("wrong number of arguments for '" + name() + "' command");
+  }
+
+  /** The error of Redis for wrong options of a subcommand. */
+  CommandError wrongSubcommand() {
+    return CommandError.of(
+        "unknown subcommand or wrong number of arguments for '"
+            + quoted(get(1))
+            + "'. Try "
+            + keyword(0)
+            + " HELP.");
   }
 
   /** The beginning of a word, for error messages. */

@@ -31,6 +31,11 @@ public final class Bytes implements Comparable<Bytes> {
     return array.length;
   }
 
+  public boolean startsWith(Bytes prefix) {
+    int length = prefix.size();
+    return size() >= length && Arrays.equals(array, 0, length, prefix.array, 0, length);
+  }
+
   public String utf8() {
     return new String(array, StandardCharsets.UTF_8);
   }

@@ -20,7 +20,7 @@ package synod.paxos;
  *   <tr><td>4</td><td>Scripts can return all types of RESP3, and pay for conversions and elements
  *       what these cost.</td></tr>
  *   <tr><td>5</td><td>The log can hold a change of the members: {@link Epoch}.</td></tr>
- *   <tr><td>6</td><td>The log knows lists, and DUMP and RESTORE.</td></tr>
+ *   <tr><td>6</td><td>The log knows lists, streams, and DUMP and RESTORE.</td></tr>
  * </table>
  *
  * <p>To change what a slot does: add a level here, and keep the old rule for the levels below.
@@ -49,6 +49,9 @@ public final class Level {
 
   /** There are lists, and values can come and go in the format of Redis. */
   public static final int LISTS = 6;
+
+  /** There are streams. */
+  public static final int STREAMS = 6;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = LISTS;

@@ -67,12 +67,13 @@ final class ReplyEncoder {
     } else if (reply instanceof Reply.Members set) {
       aggregate(out, protocol == 3 ? '~' : '*', set.items(), protocol);
     } else if (reply instanceof Reply.Tuples tuples && protocol == 3) {
-      line(out, '*', Integer.toString(tuples.flat().size() / 2));
-      for (int i = 0; i < tuples.flat().size(); i += 2) {
-        aggregate(out, '*', tuples.flat().subList(i, i + 2), protocol);
-      }
+      pairs(out, tuples.flat(), protocol);
     } else if (reply instanceof Reply.Tuples tuples) {
       aggregate(out, '*', tuples.flat(), protocol);
+    } else if (reply instanceof Reply.ByKey values && protocol == 3) {
+      writeAggregate(out, new Reply.Pairs(values.flat()), protocol);
+    } else if (reply instanceof Reply.ByKey values) {
+      pairs(out, values.flat(), protocol);
     } else if (reply instanceof Reply.Message message) {
       aggregate(out, protocol == 3 ? '>' : '*', message.items(), protocol);
     } else if (reply instanceof Reply.Several several) {
@@ -81,6 +82,13 @@ final class ReplyEncoder {
       aggregate(out, '>', push.items(), protocol);
     } else if (reply instanceof Reply.Push push) {
       write(out, push.items().get(push.items().size() - 1), protocol);
+    }
+  }
+
+  private static void pairs(ByteBuf out, List<Reply> flat, int protocol) {
+    line(out, '*', Integer.toString(flat.size() / 2));
+    for (int i = 0; i < flat.size(); i += 2) {
+      aggregate(out, '*', flat.subList(i, i + 2), protocol);
     }
   }
 

@@ -219,7 +219,7 @@ final class ServerCommands {
 
   private static Reply flags(Usage usage) {
     List<Reply> flags = new ArrayList<>(List.of(new Reply.Simple(usage.kind().flag())));
-    if (usage.keys() == Keys.COUNTED || usage.keys() == Keys.WATCHED) {
+    if (usage.keys().areMovable()) {
       flags.add(new Reply.Simple("movablekeys"));
     }
     return new Reply.Array(flags);

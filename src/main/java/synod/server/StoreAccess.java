@@ -49,6 +49,9 @@ final class StoreAccess {
         new Subcommands("object", Category.KEYSPACE, specsBelow("object")).spec("About a value"));
     all.add(
         new Subcommands("memory", Category.SLOW, specsBelow("memory")).spec("The memory of a key"));
+    all.add(
+        new Subcommands("xgroup", Category.STREAM, specsBelow("xgroup")).spec("Consumer groups"));
+    all.add(new Subcommands("xinfo", Category.STREAM, specsBelow("xinfo")).spec("About a stream"));
     return all;
   }
 

@@ -51,6 +51,13 @@ final class RandomCalls {
           "ltrim K 1 3",
           "lset K 1 N",
           "lmove K K left right",
+          "xadd K * F N",
+          "xadd K maxlen 2 * F N",
+          "xgroup create K g 0 mkstream",
+          "xgroup destroy K g",
+          "xgroup delconsumer K g F",
+          "xreadgroup group g F count 2 streams K >",
+          "xautoclaim K g F T 0",
           "publish K N",
           "flushall");
 

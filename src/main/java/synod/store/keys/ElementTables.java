@@ -14,14 +14,14 @@ import synod.store.tables.Tables.Table;
 import synod.store.tables.Undo;
 
 /**
- * The elements of all hashes, sets, sorted sets and lists. The record of a key holds the id of its
- * elements, so a key with a million of them is renamed and deleted at once.
+ * The elements of all hashes, sets, sorted sets, lists and streams. The record of a key holds the
+ * id of its elements, so a key with a million of them is renamed and deleted at once.
  *
  * <pre>
  *   ELEMENTS   id (8 bytes), name              value of a field, or score of a member (8 bytes)
  *              id (8 bytes), place (8)     item of a list
  *   ORDER      id (8 bytes), score (8), member empty; for sorted sets only
- *   GARBAGE    id (8 bytes)                    empty: its elements are to be deleted
+ *   GARBAGE    id (8 bytes), prefix of names   empty: these elements are to be deleted
  * </pre>
  *
  * <p>Each slot deletes some elements whose key is gone, the more the more such keys there are.
@@ -81,28 +81,32 @@ final class ElementTables {
 
   /** No key refers to this id any more. */
   void discard(long id) {
-    garbage.put(key(id, Bytes.EMPTY), Bytes.EMPTY);
+    discard(id, Bytes.EMPTY);
+  }
+
+  /** The same for the elements whose names have this prefix. */
+  void discard(long id, Bytes prefix) {
+    garbage.put(key(id, prefix), Bytes.EMPTY);
   }
 
   void deleteGarbage() {
     int left = DELETED_PER_SLOT + (int) tables.size(Table.GARBAGE) / DELETED_PART;
-    for (Bytes id : firstKeys(garbage, Bytes.EMPTY, key -> true, left)) {
-      left -= 1 + deleteFrom(elements, id, left);
-      left -= deleteFrom(order, id, left);
+    for (Bytes prefix : firstKeys(garbage, Bytes.EMPTY, key -> true, left)) {
+      left -= 1 + deleteFrom(elements, prefix, left);
+      left -= deleteFrom(order, prefix, left);
       if (left <= 0) {
         return;
       }
-      garbage.delete(id);
+      garbage.delete(prefix);
     }
   }
 
-  /** Deletes some elements of an id, and returns how many. */
-  private static int deleteFrom(StagedTable table, Bytes id, int most) {
+  /** Deletes some elements with a prefix, and returns how many. */
+  private static int deleteFrom(StagedTable table, Bytes prefix, int most) {
     if (most <= 0) {
       return 0;
     }
-    long number = ByteReader.of(id).readLong();
-    List<Bytes> keys = firstKeys(table, id, key -> name(number, key).isPresent(), most);
+    List<Bytes> keys = firstKeys(table, prefix, key -> key.startsWith(prefix), most);
     keys.forEach(table::delete);
     return keys.size();
   }

@@ -82,12 +82,29 @@ final class StoredElements implements Elements {
     if (size > 0) {
       tables
           .elements()
-          .scan(
-              ElementTables.key(id, from),
-              (key, value) ->
-                  ElementTables.name(id, key)
-                      .filter(name -> visitor.visit(name, value))
-                      .isPresent());
+          .scan(ElementTables.key(id, from), (key, value) -> visit(key, value, visitor));
+    }
+  }
+
+  @Override
+  public void scanDown(Bytes before, Visitor visitor) {
+    if (size > 0) {
+      tables
+          .elements()
+          .scanDown(ElementTables.key(id, before), (key, value) -> visit(key, value, visitor));
+    }
+  }
+
+  private boolean visit(Bytes key, Bytes value, Visitor visitor) {
+    return ElementTables.name(id, key).filter(name -> visitor.visit(name, value)).isPresent();
+  }
+
+  @Override
+  public void discard(Bytes prefix, long count) {
+    if (count > 0) {
+      tables.discard(id, prefix);
+      size -= count;
+      owner.changed(new ElementsInfo(type, id, size));
     }
   }
 

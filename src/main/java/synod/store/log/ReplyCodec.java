@@ -17,7 +17,7 @@ import synod.store.tables.MalformedException;
  *   2 error     text            5 nil                    8 set       items
  *   3 integer   8 bytes         6 array   items          9 tuples    items
  *  10 real      8 bytes         11 boolean 1 byte         12 big number bytes
- *  13 verbatim  format, bytes                              14 no array
+ *  13 verbatim  format, bytes    14 no array               15 by key    items
  * </pre>
  *
  * Texts and bytes begin with their length, items with their count.
@@ -60,6 +60,8 @@ public final class ReplyCodec {
       to.putByte(8).list(members.items(), ReplyCodec::encode);
     } else if (reply instanceof Reply.Tuples tuples) {
       to.putByte(9).list(tuples.flat(), ReplyCodec::encode);
+    } else if (reply instanceof Reply.ByKey values) {
+      to.putByte(15).list(values.flat(), ReplyCodec::encode);
     } else {
       throw new IllegalArgumentException("not a reply of a command in the log: " + reply);
     }
@@ -83,6 +85,7 @@ public final class ReplyCodec {
       case 12 -> new Reply.BigNumber(from.readBytes());
       case 13 -> new Reply.Verbatim(from.readBytes(), from.readBytes());
       case 14 -> Reply.NO_ARRAY;
+      case 15 -> items(Reply.ByKey::new, from);
       default -> throw new MalformedException("unknown kind of reply: " + kind);
     };
   }

@@ -1,0 +1,285 @@
+package synod.commands.stream;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import synod.commands.CommandError;
+import synod.paxos.Bytes;
+
+/**
+ * A group of consumers that share the entries of a stream. An entry is pending from its delivery
+ * until it is acknowledged, and belongs to one consumer meanwhile. The rules of {@link StreamValue}
+ * for changes and visitors hold here too.
+ */
+public final class ConsumerGroup {
+  /** Each pending entry repeats the name of its consumer. */
+  private static final int MAX_NAME_BYTES = 1024;
+
+  private static final int BYTES = 4 * Long.BYTES + EntryId.BYTES;
+
+  private final StreamValue stream;
+  private final Bytes name;
+  private final long number;
+  private final Section members;
+  private final Section consumers;
+  private final Section pending;
+
+  private Position position;
+  private long pendingCount;
+  private long consumerCount;
+
+  /**
+   * How far a group has read.
+   *
+   * @param read how many of all entries ever added lie behind the group, or {@link #UNKNOWN}
+   */
+  public record Position(EntryId delivered, long read) {
+    public static final long UNKNOWN = -1;
+  }
+
+  /**
+   * A consumer.
+   *
+   * @param seenAt when it last asked for entries
+   * @param activeAt when it last got some, or {@link #NEVER}
+   */
+  public record Consumer(Bytes name, long number, long seenAt, long activeAt, long pending) {
+    public static final long NEVER = Long.MIN_VALUE;
+
+    private static Consumer decode(Bytes name, Bytes record) {
+      ByteBuffer from = ByteBuffer.wrap(record.array());
+      return new Consumer(name, from.getLong(), from.getLong(), from.getLong(), from.getLong());
+    }
+
+    private Bytes encode() {
+      ByteBuffer to = ByteBuffer.allocate(4 * Long.BYTES);
+      return Bytes.of(
+          to.putLong(number).putLong(seenAt).putLong(activeAt).putLong(pending).array());
+    }
+
+    private Consumer withMore(long entries) {
+      return new Consumer(name, number, seenAt, activeAt, pending + entries);
+    }
+  }
+
+  /** An entry that was delivered and is not acknowledged. The stream may not have it any more. */
+  public record Pending(EntryId id, Bytes consumer, long deliveredAt, long deliveries) {
+    private static Pending decode(EntryId id, Bytes record) {
+      ByteBuffer from = ByteBuffer.wrap(record.array());
+      Bytes consumer = Bytes.of(Arrays.copyOfRange(record.array(), 2 * Long.BYTES, record.size()));
+      return new Pending(id, consumer, from.getLong(), from.getLong());
+    }
+
+    private Bytes encode() {
+      ByteBuffer to = ByteBuffer.allocate(2 * Long.BYTES + consumer.size());
+      return Bytes.of(to.putLong(deliveredAt).putLong(deliveries).put(consumer.array()).array());
+    }
+
+    /** In ms. */
+    public long idle(long now) {
+      return Math.max(0, now - deliveredAt);
+    }
+  }
+
+  ConsumerGroup(StreamValue stream, Bytes name, Bytes record) {
+    ByteBuffer from = ByteBuffer.wrap(record.array());
+    this.stream = stream;
+    this.name = name;
+    this.number = from.getLong();
+    this.position = new Position(EntryId.read(from), from.getLong());
+    this.pendingCount = from.getLong();
+    this.consumerCount = from.getLong();
+    this.members = stream.membersOf(number);
+    this.consumers = members.below('c');
+    this.pending = members.below('p');
+  }
+
+  static ConsumerGroup empty(StreamValue stream, Bytes name, long number) {
+    checkName(name);
+    return new ConsumerGroup(
+        stream, name, Bytes.of(ByteBuffer.allocate(BYTES).putLong(number).array()));
+  }
+
+  private static void checkName(Bytes name) {
+    if (name.size() > MAX_NAME_BYTES) {
+      throw CommandError.of(
+          "the name of a group or consumer has at most " + MAX_NAME_BYTES + " bytes");
+    }
+  }
+
+  private void save() {
+    ByteBuffer to = position.delivered().write(ByteBuffer.allocate(BYTES).putLong(number));
+    to.putLong(position.read()).putLong(pendingCount).putLong(consumerCount);
+    stream.saveGroup(name, Bytes.of(to.array()));
+  }
+
+  void discardMembers() {
+    members.discard(consumerCount + 2 * pendingCount);
+  }
+
+  public StreamValue stream() {
+    return stream;
+  }
+
+  public Bytes name() {
+    return name;
+  }
+
+  // ---------------------------------------------------------------- position
+
+  public Position position() {
+    return position;
+  }
+
+  public void moveTo(Position other) {
+    position = other;
+    save();
+  }
+
+  /** The next {@code count} entries were delivered, and this was the last of them. */
+  public void advance(EntryId last, int count) {
+    OptionalLong before = last.equals(stream.past().last()) ? OptionalLong.of(count) : lag();
+    long read =
+        before.isPresent() ? stream.past().added() - before.getAsLong() + count : Position.UNKNOWN;
+    moveTo(new Position(last, read));
+  }
+
+  /** How many entries wait for their first delivery; empty if only a scan could tell. */
+  public OptionalLong lag() {
+    EntryId delivered = position.delivered();
+    if (stream.length() == 0 || !stream.past().last().isAfter(delivered)) {
+      return OptionalLong.of(0);
+    }
+    if (!delivered.isAfter(stream.first())) {
+      return OptionalLong.of(stream.length() - (delivered.equals(stream.first()) ? 1 : 0));
+    }
+    return position.read() == Position.UNKNOWN || stream.past().lastDeleted().isAfter(delivered)
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(0, stream.past().added() - position.read()));
+  }
+
+  // ---------------------------------------------------------------- consumers
+
+  public long consumerCount() {
+    return consumerCount;
+  }
+
+  public Optional<Consumer> consumer(Bytes consumer) {
+    return consumers.get(consumer).map(record -> Consumer.decode(consumer, record));
+  }
+
+  /** Visits the consumers in the order of their names. */
+  public void scanConsumers(Predicate<Consumer> visitor) {
+    consumers.scan(
+        Bytes.EMPTY, (consumer, record) -> visitor.test(Consumer.decode(consumer, record)));
+  }
+
+  /** A consumer asks for entries at this time. It is created if it is new. */
+  public Consumer see(Bytes consumer, long time) {
+    Consumer old = consumer(consumer).orElseGet(() -> create(consumer));
+    return put(new Consumer(consumer, old.number(), time, old.activeAt(), old.pending()));
+  }
+
+  /** An existing consumer has got entries at this time. */
+  public void setActive(Bytes consumer, long time) {
+    Consumer old = consumer(consumer).orElseThrow();
+    put(new Consumer(consumer, old.number(), old.seenAt(), time, old.pending()));
+  }
+
+  private Consumer create(Bytes consumer) {
+    checkName(consumer);
+    consumerCount++;
+    save();
+    return new Consumer(consumer, stream.nextNumber(), 0, Consumer.NEVER, 0);
+  }
+
+  private Consumer put(Consumer consumer) {
+    consumers.put(consumer.name(), consumer.encode());
+    return consumer;
+  }
+
+  /** Its pending entries are no longer pending. */
+  public void delete(Consumer consumer) {
+    List<Bytes> ids = new ArrayList<>();
+    owned(consumer).scan(Bytes.EMPTY, (id, empty) -> ids.add(id));
+    ids.forEach(pending::remove);
+    owned(consumer).discard(ids.size());
+    consumers.remove(consumer.name());
+    pendingCount -= ids.size();
+    consumerCount--;
+    save();
+  }
+
+  private Section owned(Consumer consumer) {
+    return members.below('o', consumer.number());
+  }
+
+  // ---------------------------------------------------------------- pending entries
+
+  public long pendingCount() {
+    return pendingCount;
+  }
+
+  public Optional<Pending> pending(EntryId id) {
+    return pending.get(id.bytes()).map(record -> Pending.decode(id, record));
+  }
+
+  /** Visits the pending entries from this id on. */
+  public void scanPending(EntryId from, Predicate<Pending> visitor) {
+    pending.scan(
+        from.bytes(), (id, record) -> visitor.test(Pending.decode(EntryId.read(id), record)));
+  }
+
+  /** The same for those of one consumer. */
+  public void scanPending(Consumer owner, EntryId from, Predicate<Pending> visitor) {
+    owned(owner)
+        .scan(from.bytes(), (id, empty) -> visitor.test(pending(EntryId.read(id)).orElseThrow()));
+  }
+
+  /** The least and the greatest id that is pending; none if no entry is. */
+  public List<EntryId> pendingEnds() {
+    List<EntryId> ends = new ArrayList<>();
+    pending.scan(Bytes.EMPTY, (id, record) -> !ends.add(EntryId.read(id)));
+    pending.scanDown(EntryId.MAX.bytes(), (id, record) -> !ends.add(EntryId.read(id)));
+    return ends;
+  }
+
+  /** Makes an entry pending, or replaces what is known about it. Its consumer must exist. */
+  public void assign(Pending entry) {
+    Optional<Pending> old = pending(entry.id());
+    pending.put(entry.id().bytes(), entry.encode());
+    if (old.isEmpty()) {
+      pendingCount++;
+      save();
+      own(entry);
+    } else if (!old.get().consumer().equals(entry.consumer())) {
+      disown(old.get());
+      own(entry);
+    }
+  }
+
+  /** Returns whether the entry was pending. */
+  public boolean acknowledge(EntryId id) {
+    Optional<Bytes> old = pending.remove(id.bytes());
+    if (old.isPresent()) {
+      disown(Pending.decode(id, old.get()));
+      pendingCount--;
+      save();
+    }
+    return old.isPresent();
+  }
+
+  private void own(Pending entry) {
+    Consumer owner = put(consumer(entry.consumer()).orElseThrow().withMore(1));
+    owned(owner).put(entry.id().bytes(), Bytes.EMPTY);
+  }
+
+  private void disown(Pending entry) {
+    Consumer owner = put(consumer(entry.consumer()).orElseThrow().withMore(-1));
+    owned(owner).remove(entry.id().bytes());
+  }
+}

@@ -1,0 +1,65 @@
+package synod.commands.stream;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import synod.commands.Database.Elements;
+import synod.commands.Database.Elements.Visitor;
+import synod.paxos.Bytes;
+
+/**
+ * The elements of a key whose names have one prefix. The methods take and give names without it.
+ */
+record Section(Elements elements, Bytes prefix) {
+
+  Section below(char tag) {
+    return new Section(elements, whole(Bytes.of(new byte[] {(byte) tag})));
+  }
+
+  Section below(char tag, long number) {
+    ByteBuffer name = ByteBuffer.allocate(1 + Long.BYTES).put((byte) tag).putLong(number);
+    return new Section(elements, whole(Bytes.of(name.array())));
+  }
+
+  Optional<Bytes> get(Bytes name) {
+    return elements.get(whole(name));
+  }
+
+  void put(Bytes name, Bytes value) {
+    elements.put(whole(name), value);
+  }
+
+  /** Returns the old value. */
+  Optional<Bytes> remove(Bytes name) {
+    return elements.remove(whole(name));
+  }
+
+  /** See {@link Elements#discard}. */
+  void discard(long count) {
+    elements.discard(prefix, count);
+  }
+
+  /** Visits the elements from this name on. */
+  void scan(Bytes from, Visitor visitor) {
+    elements.scan(whole(from), within(visitor));
+  }
+
+  /** Visits the element with this name and those before it, in reverse order. */
+  void scanDown(Bytes from, Visitor visitor) {
+    byte[] name = whole(from).array();
+    elements.scanDown(Bytes.of(Arrays.copyOf(name, name.length + 1)), within(visitor));
+  }
+
+  private Visitor within(Visitor visitor) {
+    return (name, value) ->
+        name.startsWith(prefix)
+            && visitor.visit(
+                Bytes.of(Arrays.copyOfRange(name.array(), prefix.size(), name.size())), value);
+  }
+
+  private Bytes whole(Bytes name) {
+    byte[] whole = Arrays.copyOf(prefix.array(), prefix.size() + name.size());
+    System.arraycopy(name.array(), 0, whole, prefix.size(), name.size());
+    return Bytes.of(whole);
+  }
+}

@@ -1,0 +1,213 @@
+package synod.commands.stream;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import synod.commands.Database;
+import synod.commands.Database.DataType;
+import synod.paxos.Bytes;
+
+/**
+ * The stream of one key. Each method stores its change at once. An object holds a copy of the
+ * header, so a command changes a stream only through the object that it has opened last.
+ *
+ * <p>A visitor returns whether to continue, and must not change the stream.
+ */
+public final class StreamValue {
+  private static final Bytes HEADER = Bytes.utf8("h");
+  private static final int HEADER_BYTES = 4 * Long.BYTES + 3 * EntryId.BYTES;
+
+  /** What it costs to unpack a field or a value, in steps of a script. */
+  private static final int WORK_PER_WORD = 2;
+
+  private final Database database;
+  private final Section all;
+  private final Section entries;
+  private final Section groups;
+
+  private long length;
+  private EntryId first;
+  private Past past;
+  private long numbers;
+  private long groupCount;
+
+  /**
+   * What a stream remembers of all entries that it ever had.
+   *
+   * @param last a new entry needs a greater id
+   * @param lastDeleted the greatest id that {@code XDEL} has removed
+   */
+  public record Past(EntryId last, EntryId lastDeleted, long added) {}
+
+  /** A missing key is an empty stream, and the first change creates it. */
+  public StreamValue(Database database, Bytes key) {
+    this.database = database;
+    this.all = new Section(database.key(key).elements(DataType.STREAM), Bytes.EMPTY);
+    this.entries = all.below('e');
+    this.groups = all.below('g');
+    ByteBuffer header =
+        ByteBuffer.wrap(all.get(HEADER).map(Bytes::array).orElseGet(() -> new byte[HEADER_BYTES]));
+    this.length = header.getLong();
+    this.first = EntryId.read(header);
+    this.past = new Past(EntryId.read(header), EntryId.read(header), header.getLong());
+    this.numbers = header.getLong();
+    this.groupCount = header.getLong();
+  }
+
+  private void save() {
+    ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).putLong(length);
+    first.write(header);
+    past.last().write(header);
+    past.lastDeleted().write(header);
+    header.putLong(past.added()).putLong(numbers).putLong(groupCount);
+    all.put(HEADER, Bytes.of(header.array()));
+  }
+
+  public boolean exists() {
+    return all.elements().size() > 0;
+  }
+
+  public long length() {
+    return length;
+  }
+
+  /** The id of the oldest entry; {@link EntryId#ZERO} if there is none. */
+  public EntryId first() {
+    return first;
+  }
+
+  /** The id of the newest entry; {@link EntryId#ZERO} if there is none. */
+  public EntryId newest() {
+    List<EntryId> found = new ArrayList<>(1);
+    entries.scanDown(past.last().bytes(), (id, fields) -> !found.add(EntryId.read(id)));
+    return found.isEmpty() ? EntryId.ZERO : found.get(0);
+  }
+
+  public Past past() {
+    return past;
+  }
+
+  /** No entry may have a greater id than its last one. */
+  public void setPast(Past other) {
+    past = other;
+    save();
+  }
+
+  // ---------------------------------------------------------------- entries
+
+  /** The id must be greater than {@link Past#last}. */
+  public void add(StreamEntry entry) {
+    entries.put(entry.id().bytes(), entry.encodeFields());
+    first = length == 0 ? entry.id() : first;
+    length++;
+    setPast(new Past(entry.id(), past.lastDeleted(), past.added() + 1));
+  }
+
+  public Optional<StreamEntry> get(EntryId id) {
+    return entries.get(id.bytes()).map(fields -> decode(id, fields));
+  }
+
+  /** Returns whether there was such an entry. */
+  public boolean delete(EntryId id) {
+    if (entries.remove(id.bytes()).isEmpty()) {
+      return false;
+    }
+    length--;
+    first = id.equals(first) ? firstFrom(id) : first;
+    setPast(new Past(past.last(), past.lastDeleted().atLeast(id), past.added()));
+    return true;
+  }
+
+  /** Removes the oldest entries, which have these ids. */
+  public void trim(List<EntryId> oldest) {
+    if (!oldest.isEmpty()) {
+      oldest.forEach(id -> entries.remove(id.bytes()));
+      length -= oldest.size();
+      first = firstFrom(oldest.get(oldest.size() - 1));
+      save();
+    }
+  }
+
+  private EntryId firstFrom(EntryId from) {
+    List<EntryId> found = new ArrayList<>(1);
+    entries.scan(from.bytes(), (id, fields) -> !found.add(EntryId.read(id)));
+    return found.isEmpty() ? EntryId.ZERO : found.get(0);
+  }
+
+  /** Visits the ids of all entries, the oldest first. */
+  public void scanIds(Predicate<EntryId> visitor) {
+    if (length > 0) {
+      entries.scan(first.bytes(), (id, fields) -> visitor.test(EntryId.read(id)));
+    }
+  }
+
+  /** Visits the entries from this id on. */
+  public void scan(EntryId from, Predicate<StreamEntry> visitor) {
+    // A scan from before the first entry would pass all that the present slot has trimmed.
+    if (length > 0) {
+      entries.scan(
+          from.atLeast(first).bytes(),
+          (id, fields) -> visitor.test(decode(EntryId.read(id), fields)));
+    }
+  }
+
+  /** Visits the entries from this id down. */
+  public void scanDown(EntryId from, Predicate<StreamEntry> visitor) {
+    entries.scanDown(from.bytes(), (id, fields) -> visitor.test(decode(EntryId.read(id), fields)));
+  }
+
+  private StreamEntry decode(EntryId id, Bytes fields) {
+    StreamEntry entry = StreamEntry.decode(id, fields);
+    database.addWork((long) WORK_PER_WORD * entry.fields().size());
+    return entry;
+  }
+
+  // ---------------------------------------------------------------- groups
+
+  public long groupCount() {
+    return groupCount;
+  }
+
+  public Optional<ConsumerGroup> group(Bytes name) {
+    return groups.get(name).map(record -> new ConsumerGroup(this, name, record));
+  }
+
+  /** Visits the groups in the order of their names. */
+  public void scanGroups(Predicate<ConsumerGroup> visitor) {
+    groups.scan(Bytes.EMPTY, (name, record) -> visitor.test(new ConsumerGroup(this, name, record)));
+  }
+
+  /** There must be no group of this name. */
+  public ConsumerGroup createGroup(Bytes name, ConsumerGroup.Position position) {
+    groupCount++;
+    ConsumerGroup group = ConsumerGroup.empty(this, name, nextNumber());
+    group.moveTo(position);
+    return group;
+  }
+
+  /** Costs the same for any number of pending entries. */
+  public void destroy(ConsumerGroup group) {
+    group.discardMembers();
+    groups.remove(group.name());
+    groupCount--;
+    save();
+  }
+
+  void saveGroup(Bytes name, Bytes record) {
+    groups.put(name, record);
+  }
+
+  /** The consumers and pending entries of the group with this number. */
+  Section membersOf(long group) {
+    return all.below('m', group);
+  }
+
+  /** For a new group or consumer. */
+  long nextNumber() {
+    numbers++;
+    save();
+    return numbers;
+  }
+}
