@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.Reply;
+import synod.server.ConnectionTimeouts.Timeout;
 import synod.server.RequestDecoder.ProtocolError;
 import synod.server.RequestReader.Request;
 
@@ -31,15 +32,6 @@ import synod.server.RequestReader.Request;
 final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Connection {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
-  /** The stall limit while the memory budget is full. */
-  private static final long SHORT_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-  /** How long a client may take to log in. */
-  private static final long LOGIN_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-  /** How long a client may take to read its last reply and close the connection. */
-  private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(5);
-
   private static final Reply NOTHING = new Reply.Several(List.of());
 
   private final Channel channel;
@@ -49,6 +41,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   private final RequestQueue requests;
   private final MemoryBudget.Share memory;
   private final ConnectionWriter writer;
+  private final ConnectionTimeouts timeouts;
   private final AtomicBoolean wakeupPending = new AtomicBoolean();
   private volatile @Nullable Subscriptions subscriptions;
   private @Nullable Feed feed;
@@ -59,10 +52,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   /** The server ignores all further input. */
   private volatile boolean inputEnded;
 
-  private long closingSince;
-  private final long openedAt = System.nanoTime();
-  private volatile long lastReadAt = openedAt;
-  private long readAt = lastReadAt;
+  private long readAt = System.nanoTime();
 
   /** What all connections of a server share. */
   record Shared(
@@ -83,6 +73,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     this.client =
         new Client(
             shared.connections().nextId(), channel.remoteAddress(), channel.localAddress(), memory);
+    var parts = new ConnectionTimeouts.Parts(client, reader, requests, writer);
+    this.timeouts = new ConnectionTimeouts(channel, shared.limits(), memory.budget(), parts);
   }
 
   // ---------------------------------------------------------------- what commands see
@@ -119,7 +111,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     int patterns = made == null ? 0 : made.patterns();
     return client.describe(
         new Client.Traffic(
-            TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - lastReadAt),
+            timeouts.idleSeconds(),
             made == null ? 0 : made.count() - patterns,
             patterns,
             reader.unfinishedBytes(),
@@ -168,7 +160,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    lastReadAt = readAt;
+    timeouts.hasRead(readAt);
     process();
   }
 
@@ -337,7 +329,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
 
   private void beginClose() {
     writer.end();
-    closingSince = System.nanoTime();
+    timeouts.beginClose();
   }
 
   @Override
@@ -358,39 +350,14 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   }
 
   private void closeIfStalled() {
-    long now = System.nanoTime();
-    long stall = stallNanos();
-    long idleLimit = shared.limits().idleLimit().toNanos();
-    long quiet = now - lastReadAt;
-    boolean incomplete = reader.isIncomplete() && channel.config().isAutoRead() && quiet > stall;
-    boolean unread = writer.isStalled(now, stall);
-    boolean idle = idleLimit > 0 && !isListening() && requests.isIdle() && quiet > idleLimit;
-    boolean ended = writer.hasEnded() && now - closingSince > CLOSE_NANOS;
-    if (incomplete || unread || idle || ended || isUnwelcome(now)) {
-      shared.stats().stalledConnections.add(ended ? 0 : 1);
-      LOG.debug(
-          "closed: incomplete request={} unread replies={} idle={}: {}",
-          incomplete,
-          unread,
-          idle,
-          describe());
+    Optional<Timeout> timeout = timeouts.expired(System.nanoTime(), isListening());
+    if (timeout.isPresent()) {
+      shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
+      LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());
       channel.close();
     } else if (writer.hasPostponed() || isBehind()) {
       process();
     }
-  }
-
-  private long stallNanos() {
-    long limit = shared.limits().stallLimit().toNanos();
-    return memory.budget().isFull() ? Math.min(limit, SHORT_STALL_NANOS) : limit;
-  }
-
-  /** Clients that have not logged in must not take the places and the memory of others. */
-  private boolean isUnwelcome(long now) {
-    boolean isStranger =
-        client.user().isEmpty() || channel.pipeline().get(TlsDetector.class) != null;
-    boolean isInTheWay = reader.isIncomplete() && memory.budget().isCrowded();
-    return isStranger && requests.isIdle() && (isInTheWay || now - openedAt > LOGIN_NANOS);
   }
 
   @Override
