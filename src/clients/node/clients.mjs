@@ -25,6 +25,18 @@ async function nodeRedis() {
   await Promise.all([client.close(), subscriber.close()])
 }
 
+async function nodeRedisCache(writer) {
+  const url = `redis://127.0.0.1:${port}`
+  const client = await createClient({ url, RESP: 3, clientSideCache: { ttl: 60000 } }).connect()
+  await writer.set('cached', 'old')
+  assert.deepEqual([await client.get('cached'), await client.get('cached')], ['old', 'old'])
+  assert.equal(client.clientSideCache.stats().hitCount, 1)
+  await writer.set('cached', 'new')
+  await client.dbSize() // its reply follows the message
+  assert.equal(await client.get('cached'), 'new')
+  await client.close()
+}
+
 async function withIoredis(use) {
   const client = new Redis(port)
   await once(client, 'ready')
@@ -77,6 +89,7 @@ async function sessions() {
 }
 
 await nodeRedis()
+await withIoredis(nodeRedisCache)
 await withIoredis(ioredis)
 await withIoredis(redlock)
 await withIoredis(rateLimiter)

@@ -79,6 +79,11 @@ final class Call {
     return carrier.map(Carrier::commandId);
   }
 
+  /** The call whose reply is written: this one, or the {@code SYNOD DO} that carries it. */
+  Call outermost() {
+    return carrier.map(Carrier::call).orElse(this);
+  }
+
   Request request() {
     return request;
   }

@@ -38,6 +38,8 @@ final class Client {
   private volatile String name = "";
   private volatile String libraryName = "";
   private volatile String libraryVersion = "";
+  private volatile Optional<Tracker> tracker = Optional.empty();
+  private volatile Optional<Invalidations> invalidations = Optional.empty();
 
   Client(long id, SocketAddress address, SocketAddress localAddress, MemoryBudget.Share memory) {
     this.transaction = new Transaction(memory);
@@ -109,6 +111,29 @@ final class Client {
 
   LongCommands longCommands() {
     return longCommands;
+  }
+
+  /** Present while {@code CLIENT TRACKING} is on. */
+  Optional<Tracker> tracker() {
+    return tracker;
+  }
+
+  void setTracker(Optional<Tracker> next) {
+    tracker = next;
+  }
+
+  /** The id in {@code REDIRECT}: 0 without one, -1 without tracking. */
+  long redirect() {
+    return tracker.map(on -> on.options().redirect()).orElse(-1L);
+  }
+
+  /** Present once the client has tracked keys, or another one has redirected to it. */
+  Optional<Invalidations> invalidations() {
+    return invalidations;
+  }
+
+  void setInvalidations(Invalidations queue) {
+    invalidations = Optional.of(queue);
   }
 
   boolean isMonitoring() {
@@ -286,7 +311,7 @@ final class Client {
     fields.put("events", "r");
     fields.put("cmd", lastCommand);
     fields.put("user", user().map(User::name).orElse("(none)"));
-    fields.put("redir", -1);
+    fields.put("redir", redirect());
     fields.put("resp", protocol);
     fields.put("lib-name", libraryName);
     fields.put("lib-ver", libraryVersion);
@@ -298,7 +323,8 @@ final class Client {
         (monitoring ? "O" : "")
             + (waiting ? "b" : "")
             + (traffic.channels() + traffic.patterns() > 0 ? "P" : "")
-            + (transaction.isOpen() ? "x" : "");
+            + (transaction.isOpen() ? "x" : "")
+            + tracker.map(Tracker::flags).orElse("");
     return flags.isEmpty() ? "N" : flags;
   }
 }

@@ -33,8 +33,9 @@ final class ClientCommands {
     this.waiters = waiters;
   }
 
-  CommandSpec spec() {
-    return new Subcommands(
+  CommandSpec spec(List<CommandSpec> ofTracking) {
+    Subcommands all =
+        new Subcommands(
             "client",
             Category.CONNECTION,
             List.of(
@@ -50,8 +51,12 @@ final class ClientCommands {
                 ofAll("pause", -3, "ms [WRITE|ALL]: the clients of this replica wait", this::pause),
                 ofAll("unpause", 2, "Ends a pause", this::unpause),
                 ofAll(
-                    "unblock", -3, "id [TIMEOUT|ERROR]: ends the wait of a client", this::unblock)))
-        .spec("About connections");
+                    "unblock",
+                    -3,
+                    "id [TIMEOUT|ERROR]: ends the wait of a client",
+                    this::unblock)));
+    all.add(ofTracking);
+    return all.spec("About connections");
   }
 
   private static CommandSpec own(String name, int arity, String summary, Consumer<Call> handler) {

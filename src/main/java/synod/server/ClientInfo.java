@@ -11,12 +11,19 @@ final class ClientInfo {
   private final MemoryBudget memory;
   private final ServerStats stats;
   private final AccessLog refusals;
+  private final Tracking tracking;
 
-  ClientInfo(Connections connections, MemoryBudget memory, ServerStats stats, AccessLog refusals) {
+  ClientInfo(
+      Connections connections,
+      MemoryBudget memory,
+      ServerStats stats,
+      AccessLog refusals,
+      Tracking tracking) {
     this.connections = connections;
     this.memory = memory;
     this.stats = stats;
     this.refusals = refusals;
+    this.tracking = tracking;
   }
 
   Map<String, Object> clients() {
@@ -26,6 +33,7 @@ final class ClientInfo {
     lines.put(
         "blocked_clients",
         connections.all().stream().filter(each -> each.client().isWaiting()).count());
+    lines.put("tracking_clients", tracking.clients());
     return lines;
   }
 
@@ -55,6 +63,7 @@ final class ClientInfo {
     lines.put("protocol_errors", stats.protocolErrors);
     lines.put("monitor_dropped", stats.monitorDropped);
     lines.put("events_dropped", stats.eventsDropped);
+    lines.putAll(tracking.stats());
     List.of("auth", "cmd", "key", "channel")
         .forEach(why -> lines.put("acl_access_denied_" + why, refusals.total(why)));
     return lines;

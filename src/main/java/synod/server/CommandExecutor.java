@@ -46,7 +46,12 @@ final class CommandExecutor {
   void execute(Call call) {
     call.spec().ifPresent(spec -> call.client().setLastCommand(spec.fullName(call.words())));
     monitor.started(call);
-    call.run(() -> executeOrRefuse(call));
+    Optional<Tracker> tracker = call.client().tracker();
+    if (tracker.isPresent()) {
+      tracker.get().start(call, () -> executeOrRefuse(call));
+    } else {
+      call.run(() -> executeOrRefuse(call));
+    }
   }
 
   private void executeOrRefuse(Call call) {

@@ -45,7 +45,7 @@ interface Connection {
 
   /**
    * Closes the connection if its user is gone, or if it has subscriptions, which were allowed by
-   * the old rights. What has started is answered. Thread-safe.
+   * the old rights. What has started is answered. The client's cache ends. Thread-safe.
    */
   void rightsChanged();
 

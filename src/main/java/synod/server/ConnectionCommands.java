@@ -9,9 +9,11 @@ import synod.paxos.Bytes;
 /** The commands about the connection itself, such as {@code PING}. */
 final class ConnectionCommands {
   private final AccessControl access;
+  private final Tracking tracking;
 
-  ConnectionCommands(AccessControl access) {
+  ConnectionCommands(AccessControl access, Tracking tracking) {
     this.access = access;
+    this.tracking = tracking;
   }
 
   List<CommandSpec> specs() {
@@ -52,6 +54,7 @@ final class ConnectionCommands {
 
   private void reset(Call call) {
     call.client().reset();
+    tracking.stop(call.client());
     access.begin(call.client());
     call.connection().endFeed();
     call.connection().subscriptions().close();

@@ -60,6 +60,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
       Connections connections,
       CommandExecutor executor,
       PubSub pubSub,
+      Tracking tracking,
       ServerStats stats) {}
 
   ConnectionHandler(
@@ -189,6 +190,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     if (subscriptions != null) {
       subscriptions.close();
     }
+    shared.tracking().closed(client);
     memory.close();
     shared.connections().remove(this);
   }
@@ -260,10 +262,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     wakeupPending.set(false);
     inBatch = true;
     writer.beginTurn();
-    startRequests();
-    while (writer.writeReplies(requests)) {
+    do {
       startRequests();
-    }
+      writeInvalidations();
+    } while (writer.writeReplies(requests));
     if (feed != null) {
       writer.writeEvents(feed, client.protocol());
     }
@@ -277,6 +279,13 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     if (writer.hasHadTurn() && requests.isReady()) {
       // A task runs before the requests that have arrived, and a scheduled one after them.
       channel.eventLoop().schedule(() -> guard(this::process), 0, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** They precede replies, so a long pipeline cannot delay them. RESP2 confirms SUBSCRIBE first. */
+  private void writeInvalidations() {
+    if (client.invalidations().isPresent() && (client.protocol() == 3 || !requests.isReady())) {
+      writer.writeEvents(client.invalidations().get(), client.protocol());
     }
   }
 
@@ -317,7 +326,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
         () -> {
           if (!inputEnded) {
             endAfter(
-                NOTHING,
+                new Reply.Deferred(() -> shared.tracking().lastMessages(client)),
                 () -> {
                   beginClose();
                   finished.complete(null);
@@ -336,6 +345,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   public void rightsChanged() {
     execute(
         () -> {
+          if (client.tracker().isPresent()) {
+            client.tracker().get().distrust();
+            process();
+          }
           if (client.user().isEmpty() || isListening()) {
             requests
                 .lastStarted()
@@ -350,7 +363,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   }
 
   private void closeIfStalled() {
-    Optional<Timeout> timeout = timeouts.expired(System.nanoTime(), isListening());
+    boolean waitsForMessages = isListening() || client.invalidations().isPresent();
+    Optional<Timeout> timeout = timeouts.expired(System.nanoTime(), waitsForMessages);
     if (timeout.isPresent()) {
       shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
       LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());

@@ -1,6 +1,7 @@
 package synod.server;
 
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +37,10 @@ final class Connections {
 
   long nextId() {
     return ids.incrementAndGet();
+  }
+
+  Optional<Connection> find(long id) {
+    return Optional.ofNullable(open.get(id));
   }
 
   Collection<Connection> all() {

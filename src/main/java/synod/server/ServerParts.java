@@ -3,6 +3,7 @@ package synod.server;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import synod.diagnostics.Subscription;
 import synod.replica.Replica;
 
@@ -23,11 +24,12 @@ final class ServerParts implements AutoCloseable {
   private final Logins logins;
   private final ConnectionHandler.Shared shared;
   private final Waiters waiters;
+  private final Tracking tracking;
   private final List<Subscription> followers;
   private final Metrics metrics;
   private final SentinelCommands sentinel;
 
-  ServerParts(ServerSettings settings, Replica replica) {
+  ServerParts(ServerSettings settings, Replica replica, Executor loop) {
     this.settings = settings;
     this.memory = new MemoryBudget(settings.limits().maxMemoryBytes());
     this.connections = new Connections(settings.limits().maxConnections(), stats);
@@ -48,15 +50,17 @@ final class ServerParts implements AutoCloseable {
     this.logins = new Logins(replica, access, passwords);
     PubSub pubSub = new PubSub(replica.changes());
     this.waiters = new Waiters(replica);
+    this.tracking = new Tracking(replica, loop, memory.max());
     this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub);
     this.shared =
         new ConnectionHandler.Shared(
-            settings.limits(), connections, executor(replica, pubSub), pubSub, stats);
+            settings.limits(), connections, executor(replica, pubSub), pubSub, tracking, stats);
     this.followers =
         List.of(
             replica.followStore(pubSub),
             replica.followStore(users),
             replica.followStore(waiters),
+            replica.followStore(tracking),
             sentinel.announceLeaders());
     users.skipped();
     catchUp.tryAgain();
@@ -93,8 +97,10 @@ final class ServerParts implements AutoCloseable {
     commands.add(List.of(sentinel.spec()));
     boolean hasTls = settings.access().encryption().isPresent();
     commands.add(new ClusterCommands(replica, store, hasTls).specs());
-    commands.add(new ConnectionCommands(access).specs());
-    commands.add(List.of(new ClientCommands(connections, access.users(), pause, waiters).spec()));
+    commands.add(new ConnectionCommands(access, tracking).specs());
+    var caches = new TrackingCommands(tracking, connections).specs();
+    commands.add(
+        List.of(new ClientCommands(connections, access.users(), pause, waiters).spec(caches)));
     commands.add(new LoginCommands(access, logins).specs());
     commands.add(new AclCommands(replica, access, logins, commands).specs());
     commands.add(new ServerCommands(replica, settings, commands, info(replica)).specs());
@@ -118,7 +124,7 @@ final class ServerParts implements AutoCloseable {
   private InfoText info(Replica replica) {
     return new InfoText(
         new ReplicaInfo(replica),
-        new ClientInfo(connections, memory, stats, access.log()),
+        new ClientInfo(connections, memory, stats, access.log(), tracking),
         new CommandInfo(commands));
   }
 
@@ -140,6 +146,10 @@ final class ServerParts implements AutoCloseable {
 
   CommandTable commands() {
     return commands;
+  }
+
+  Tracking tracking() {
+    return tracking;
   }
 
   AccessControl access() {

@@ -2,6 +2,7 @@ package synod.server;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import synod.commands.Category;
@@ -95,7 +96,15 @@ final class StoreAccess {
     Usage usage = command.usage();
     CallLimits limits = limits(call.client());
     if (usage.kind() == Usage.Kind.READ) {
-      read(call, state -> counted(usage, call.measured(() -> state.read(call.words(), limits))));
+      Optional<Tracker> tracker = call.client().tracker().filter(Tracker::tracksReads);
+      read(
+          call,
+          state -> {
+            if (tracker.isPresent()) {
+              tracker.get().track(usage.keys().of(new Words(call.words())));
+            }
+            return counted(usage, call.measured(() -> state.read(call.words(), limits)));
+          });
     } else {
       write(call, new Command.Call(call.words(), limits));
     }
@@ -158,6 +167,7 @@ final class StoreAccess {
   /** {@code done} converts the reply of the command. */
   void write(Call call, Command command, UnaryOperator<Reply> done) {
     call.writes(command);
+    call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
     call.commandId()
         .ifPresentOrElse(
             id ->

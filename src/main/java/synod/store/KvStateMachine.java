@@ -101,6 +101,9 @@ public final class KvStateMachine implements StateMachine, StoreReader {
    * fast.
    */
   public interface Follower {
+    /** A command has run, and its changes will have this version. Its slot is not applied yet. */
+    default void ran(Command command, long version) {}
+
     /** Called for each slot that has events. */
     default void applied(SlotEvents events) {}
 
@@ -149,7 +152,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     measured.begins();
     for (Command.Numbered command : commands) {
       long workBefore = keys.work();
-      Optional<CommandResult> result = exactlyOnce.apply(command, keys::apply);
+      Optional<CommandResult> result = exactlyOnce.apply(command, each -> run(each, keys));
       boolean tookLong = keys.work() - workBefore > LONG_WORK;
       result.map(answer -> tookLong ? afterLong(answer) : answer).ifPresent(results::add);
       measured.applied(command);
@@ -161,6 +164,14 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     isApplying = false;
     tellFollowers(keys.events().all());
     return results;
+  }
+
+  private Bytes run(Command command, Keyspace keys) {
+    Bytes answer = keys.apply(command);
+    for (Follower follower : followers) {
+      follower.ran(command, keys.nextVersion());
+    }
+    return answer;
   }
 
   private static CommandResult afterLong(CommandResult result) {

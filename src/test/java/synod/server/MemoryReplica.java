@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import synod.commands.Reply;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
@@ -66,6 +68,8 @@ final class MemoryReplica implements Replica {
   private final List<Consumer<Entry>> tracers = new CopyOnWriteArrayList<>();
   private final List<ReplicaId> cut = new CopyOnWriteArrayList<>();
   private final List<Runnable> leaderFollowers = new CopyOnWriteArrayList<>();
+  private final List<KvStateMachine.Follower> followers = new CopyOnWriteArrayList<>();
+  private Optional<Function<Command, Outcome>> nextWrite = Optional.empty();
   private long time = 1000;
   private boolean holds;
   private boolean rotten;
@@ -81,7 +85,14 @@ final class MemoryReplica implements Replica {
 
   @Override
   public synchronized void write(Command command, Consumer<Outcome> then) {
-    settle(() -> then.accept(outcome.orElseGet(() -> apply(command))));
+    if (nextWrite.isPresent()) {
+      Outcome done = nextWrite.get().apply(command);
+      nextWrite = Optional.empty();
+      held.add(() -> then.accept(done));
+      notifyAll();
+    } else {
+      settle(() -> then.accept(outcome.orElseGet(() -> apply(command))));
+    }
   }
 
   @Override
@@ -102,7 +113,31 @@ final class MemoryReplica implements Replica {
   @Override
   public Subscription followStore(KvStateMachine.Follower follower) {
     machine.follow(follower);
-    return () -> machine.unfollow(follower);
+    followers.add(follower);
+    return () -> {
+      machine.unfollow(follower);
+      followers.remove(follower);
+    };
+  }
+
+  /** Applies a command as a snapshot brings it: the followers get no events. */
+  synchronized void skip(String... words) {
+    followers.forEach(machine::unfollow);
+    apply(Command.Call.of(words));
+    followers.forEach(machine::follow);
+    followers.forEach(KvStateMachine.Follower::skipped);
+  }
+
+  /** Applies these commands of other replicas around the next write, and holds its answer. */
+  synchronized void surroundNextWrite(UnaryOperator<Command> before, Command after) {
+    nextWrite =
+        Optional.of(
+            command -> {
+              apply(before.apply(command));
+              Outcome done = apply(command);
+              apply(after);
+              return done;
+            });
   }
 
   @Override

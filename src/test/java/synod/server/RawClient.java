@@ -50,11 +50,12 @@ final class RawClient implements AutoCloseable {
   /** Reads a reply: bulk strings as they are, lines with their type, aggregates in brackets. */
   String reply() throws IOException {
     String line = line();
-    int count = line.length() > 1 && "$=*%>".indexOf(line.charAt(0)) >= 0 ? count(line) : 0;
+    int count = line.length() > 1 && "$=*%>~".indexOf(line.charAt(0)) >= 0 ? count(line) : 0;
     return switch (line.charAt(0)) {
       case '$' -> count < 0 ? "nil" : bulk(count);
       case '=' -> "verbatim " + bulk(count);
       case '*' -> count < 0 ? "nil array" : many(count).toString();
+      case '~' -> "set" + many(count);
       case '>' -> "push" + many(count);
       case '%' -> "map" + many(2 * count);
       case '_' -> "nil";

@@ -1,0 +1,239 @@
+package synod.server;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.replica.Replica;
+import synod.store.KvStateMachine;
+import synod.store.keys.SlotEvents;
+import synod.store.log.Command;
+
+/**
+ * Tells the clients of this replica when keys in their caches change. The changes come from the
+ * slots that the replica applies, so it does not matter which replica took a write.
+ *
+ * <pre>
+ *   applied slot -> Tracking -> Tracker --------------------> Invalidations -> ConnectionWriter
+ *                                  +-> TrackedWrite, until its reply -^
+ * </pre>
+ *
+ * The state belongs to the server's event loop. Any thread may call the methods of the follower.
+ */
+final class Tracking implements KvStateMachine.Follower {
+  /** The client with the most keys loses one in so many when the table is full. */
+  private static final int EVICTED_PART = 16;
+
+  private final Executor loop;
+  private final MajorityCheck majority;
+  private final long maxKeyBytes;
+  private final long maxPrefixBytes;
+  private final MemoryBudget messages;
+  private final Map<Long, Tracker> trackers = new ConcurrentHashMap<>();
+  private final Set<Invalidations> receivers = new LinkedHashSet<>();
+  private final Set<Long> redirectedTo = new LinkedHashSet<>();
+  private final Tables tables =
+      new Tables(
+          new KeyIndex(),
+          new KeyIndex(),
+          new KeyIndex(),
+          new ConcurrentHashMap<>(),
+          this::enforceLimits);
+
+  /**
+   * The tables in which all trackers register.
+   *
+   * @param keys that clients have read
+   * @param written keys that unanswered writes name
+   * @param noLoop the unanswered writes of clients with {@code NOLOOP}
+   * @param enforceLimits a tracker runs it after it has added keys or messages
+   */
+  record Tables(
+      KeyIndex keys,
+      KeyIndex prefixes,
+      KeyIndex written,
+      Map<Command, Set<TrackedWrite>> noLoop,
+      Runnable enforceLimits) {}
+
+  /** The limits are parts of {@code memoryBytes}, the memory for requests and replies. */
+  Tracking(Replica replica, Executor loop, long memoryBytes) {
+    this.loop = loop;
+    this.majority = new MajorityCheck(replica);
+    this.maxKeyBytes = memoryBytes / 4;
+    this.maxPrefixBytes = memoryBytes / 16;
+    this.messages = new MemoryBudget(memoryBytes / 4);
+  }
+
+  // ---------------------------------------------------------------- clients
+
+  /** Begins to track for a connection, or changes its options. */
+  void start(Connection connection, TrackingOptions asked, Connection receiver) {
+    Client client = connection.client();
+    TrackingOptions options = asked.after(client.tracker().map(Tracker::options));
+    long added = asked.prefixes().stream().mapToLong(KeyIndex::memoryOf).sum();
+    if (added > 0 && tables.prefixes().bytes() + added > maxPrefixBytes) {
+      throw CommandError.of("the clients of this replica track too many prefixes");
+    }
+    if (trackers.isEmpty()) {
+      majority.begin(System.nanoTime());
+    }
+    Tracker tracker = trackers.computeIfAbsent(client.id(), id -> new Tracker(client, tables));
+    if (receiver != connection) {
+      invalidationsOf(connection); // for the message that the redirect is broken
+      redirectedTo.add(receiver.client().id());
+    }
+    tracker.configure(options, invalidationsOf(receiver));
+    client.setTracker(Optional.of(tracker));
+  }
+
+  private Invalidations invalidationsOf(Connection connection) {
+    Invalidations queue =
+        connection
+            .client()
+            .invalidations()
+            .orElseGet(() -> new Invalidations(connection, messages.share()));
+    connection.client().setInvalidations(queue);
+    receivers.add(queue);
+    return queue;
+  }
+
+  void stop(Client client) {
+    client.tracker().ifPresent(Tracker::close);
+    client.setTracker(Optional.empty());
+    trackers.remove(client.id());
+  }
+
+  /** The connection of the client has closed. */
+  void closed(Client client) {
+    client
+        .invalidations()
+        .ifPresent(
+            queue -> {
+              stop(client);
+              queue.close();
+              receivers.remove(queue);
+            });
+    if (redirectedTo.remove(client.id())) {
+      trackers.values().stream()
+          .filter(tracker -> tracker.options().redirect() == client.id())
+          .forEach(Tracker::breakRedirect);
+    }
+  }
+
+  /**
+   * The messages for a client whose connection the server is about to close. Jedis and Lettuce keep
+   * using their caches when a connection has merely ended.
+   */
+  Reply lastMessages(Client client) {
+    client.tracker().ifPresent(Tracker::distrust);
+    List<Reply> last = new ArrayList<>();
+    client
+        .invalidations()
+        .ifPresent(
+            queue -> {
+              while (queue.hasNext()) {
+                last.add(queue.next());
+              }
+            });
+    return new Reply.Several(last);
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  @Override
+  public void ran(Command command, long version) {
+    if (!tables.noLoop().isEmpty()) {
+      loop.execute(
+          () ->
+              tables.noLoop().getOrDefault(command, Set.of()).forEach(write -> write.ran(version)));
+    }
+  }
+
+  @Override
+  public void applied(SlotEvents events) {
+    if (!trackers.isEmpty()) {
+      loop.execute(() -> events.changes().forEach(this::changed));
+    }
+  }
+
+  private void changed(SlotEvents.KeyChange change) {
+    if (change.isOfAllKeys()) {
+      tellAll(Tracker::allChanged);
+      return;
+    }
+    Set<Long> clients = new LinkedHashSet<>();
+    tables.keys().find(change.key(), clients);
+    tables.written().find(change.key(), clients);
+    tables.prefixes().findPrefixes(change.key(), clients);
+    for (long id : clients) {
+      Objects.requireNonNull(trackers.get(id)).changed(change.key(), change.version());
+    }
+    enforceLimits();
+  }
+
+  @Override
+  public void skipped() {
+    if (!trackers.isEmpty()) {
+      loop.execute(() -> tellAll(Tracker::distrust));
+    }
+  }
+
+  /** Ends all caches if this replica may have missed changes for too long. */
+  void sweep(long now) {
+    if (!trackers.isEmpty() && majority.isOverdue(now)) {
+      tellAll(Tracker::distrust);
+    }
+  }
+
+  private void tellAll(Consumer<Tracker> news) {
+    trackers.values().forEach(news);
+    enforceLimits();
+  }
+
+  // ---------------------------------------------------------------- memory
+
+  /** Takes memory from the clients that have the most, so that one cannot empty other caches. */
+  private void enforceLimits() {
+    while (tables.keys().bytes() > maxKeyBytes) {
+      Tracker largest =
+          Collections.max(trackers.values(), Comparator.comparingLong(Tracker::bytes));
+      largest.shrinkTo(largest.bytes() - largest.bytes() / EVICTED_PART);
+    }
+    if (messages.isFull()) {
+      long fairShare =
+          messages.max() / 2 / receivers.stream().filter(Invalidations::hasNext).count();
+      receivers.stream()
+          .filter(queue -> queue.bytes() > fairShare)
+          .forEach(Invalidations::collapse);
+    }
+  }
+
+  int clients() {
+    return trackers.size();
+  }
+
+  /** The lines in {@code INFO stats}. */
+  Map<String, Object> stats() {
+    Map<String, Object> lines = new LinkedHashMap<>();
+    lines.put("tracking_total_items", tables.keys().size());
+    lines.put("tracking_total_prefixes", tables.prefixes().size());
+    lines.put(
+        "tracking_memory",
+        tables.keys().bytes()
+            + tables.prefixes().bytes()
+            + tables.written().bytes()
+            + messages.used());
+    return lines;
+  }
+}
