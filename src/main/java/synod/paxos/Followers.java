@@ -24,6 +24,7 @@ final class Followers {
   private final TreeMap<ReplicaId, Deferred> deferred = new TreeMap<>();
   private final TreeMap<ReplicaId, Long> toldChosen = new TreeMap<>();
   private final TreeSet<ReplicaId> waiting = new TreeSet<>();
+  private final TreeMap<ReplicaId, Long> listening = new TreeMap<>();
 
   private static final class Deferred {
     private final List<Window.Open> slots = new ArrayList<>();
@@ -40,6 +41,7 @@ final class Followers {
     deferred.clear();
     toldChosen.clear();
     waiting.clear();
+    listening.clear();
   }
 
   // ---------------------------------------------------------------- deferred accepts
@@ -74,8 +76,14 @@ final class Followers {
     return waiting.contains(replica);
   }
 
-  void noneWaits() {
-    waiting.clear();
+  /** The replica counts as waiting until this time, also after its slot. */
+  void listens(ReplicaId replica, long until) {
+    listening.put(replica, until);
+  }
+
+  void noneWaits(long now) {
+    listening.values().removeIf(until -> until <= now);
+    waiting.retainAll(listening.keySet());
   }
 
   /** An accept has told these replicas the chosen prefix. */

@@ -267,7 +267,7 @@ final class Leader {
 
   /** No slot is open, and none will be for now. */
   private void becomeIdle(Outbox out) {
-    phase2.noneWaits();
+    phase2.noneWaits(now);
     if (serving) {
       reads.serve(state(), out);
     }
@@ -285,7 +285,7 @@ final class Leader {
     if (!serving) {
       return;
     }
-    phase2.waits(from);
+    phase2.hasRead(from, now);
     if (now - phase2.lastProposal() >= OLD_MS) {
       proposeNoOp(out);
     }

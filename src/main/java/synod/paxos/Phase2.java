@@ -12,6 +12,9 @@ final class Phase2 {
   /** After a pause, so many slots in a row are told to all replicas at once. */
   private static final int MOST_AT_ONCE = 5;
 
+  /** A replica with clients that wait reads once a second. */
+  private static final long LISTENS_MS = 1_500;
+
   private final ProposerSettings settings;
   private final QuorumSelector selector;
   private final Followers followers;
@@ -127,9 +130,20 @@ final class Phase2 {
 
   // ---------------------------------------------------------------- the chosen prefix
 
-  /** The replica has sent commands or reads, and waits for their slot. */
+  /** The replica has sent commands, and waits for their slot. */
   void waits(ReplicaId replica) {
     followers.waits(replica);
+  }
+
+  /**
+   * The replica has sent a read. Its client may now wait for a change, such as for the next job of
+   * a queue, so it hears of each slot at once for a while.
+   */
+  void hasRead(ReplicaId replica, long now) {
+    followers.waits(replica);
+    if (settings.timing().tellMs() > 0) {
+      followers.listens(replica, now + LISTENS_MS);
+    }
   }
 
   /** Tells the chosen prefix to the waiting replicas, since no accept is about to carry it. */
@@ -141,8 +155,8 @@ final class Phase2 {
   }
 
   /** Every command that a replica has sent is chosen. */
-  void noneWaits() {
-    followers.noneWaits();
+  void noneWaits(long now) {
+    followers.noneWaits(now);
   }
 
   /**

@@ -5,6 +5,7 @@ import static synod.paxos.Probe.ballot;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import synod.paxos.ProposerSettings.Sizes;
 import synod.paxos.ProposerSettings.Timing;
@@ -28,6 +29,16 @@ class TellSoonTest {
               new Sizes(8, 1_000, 10_000)),
           Clocks.by(() -> elapsed));
 
+  @BeforeEach
+  void lead() {
+    probe.tell(proposer, 1, new Message.Lead(0, 0));
+    for (int acceptor = 1; acceptor <= 3; acceptor++) {
+      probe.tell(proposer, acceptor, new Message.Promise(OURS, 1, List.of(), 0, 0, 0));
+    }
+    probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot++));
+    probe.all();
+  }
+
   /** Replica 2 has a command chosen. Returns how many messages reach replica 5, which is spared. */
   private int put() {
     probe.tell(proposer, 2, new Message.Submit(Bytes.utf8("a")));
@@ -44,17 +55,23 @@ class TellSoonTest {
    */
   @Test
   void someAreToldAtOnceAndTheNextAfterAPause() {
-    probe.tell(proposer, 1, new Message.Lead(0, 0));
-    for (int acceptor = 1; acceptor <= 3; acceptor++) {
-      probe.tell(proposer, acceptor, new Message.Promise(OURS, 1, List.of(), 0, 0, 0));
-    }
-    probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot++));
-    probe.all();
-
     assertEquals(List.of(1, 1, 1, 1, 0, 0), puts(6));
     elapsed += TELL_MS;
     assertEquals(List.of(3, 0), puts(2));
     elapsed += 100 * TELL_MS;
     assertEquals(List.of(2, 1, 1, 1, 1, 0), puts(6));
+  }
+
+  @Test
+  void aReplicaThatHasReadIsToldOfEachSlotForAWhile() {
+    puts(5);
+    probe.tell(proposer, 5, new Message.Read(1));
+    put();
+    assertEquals(List.of(2, 2, 2), puts(3)); // the accept, and that it is chosen
+
+    proposer.tick(1_500, probe.outbox());
+    put();
+    // Only the accept: the read was not confirmed in time, so all acceptors are asked now.
+    assertEquals(List.of(1, 1), puts(2));
   }
 }
