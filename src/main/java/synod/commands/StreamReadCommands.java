@@ -17,7 +17,7 @@ import synod.paxos.Bytes;
 import synod.paxos.Level;
 
 /**
- * {@code XREAD} and {@code XREADGROUP}. The functions answer at once; {@code Wait} describes what
+ * {@code XREAD} and {@code XREADGROUP}. The functions answer at once; {@link Wait} describes what
  * their clients wait for.
  *
  * <p>A reader that is far behind gets a part of its entries and no error, so it catches up.

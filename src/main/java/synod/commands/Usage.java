@@ -92,6 +92,10 @@ public record Usage(
     return with(new Rights(Category.complete(all, kind), rights.keys(), rights.channels()));
   }
 
+  public boolean isIn(Category category) {
+    return rights.categories().contains(category);
+  }
+
   public Usage accesses(Access.OfKeys access) {
     return with(new Rights(rights.categories(), access, rights.channels()));
   }
@@ -112,11 +116,6 @@ public record Usage(
   /** The same command under another name. */
   public Usage named(String other) {
     return new Usage(other, arity, kind, keys, summary, event, rights, mayTakeLong);
-  }
-
-  /** The same for a client: nothing runs beside it. */
-  public Usage exclusive() {
-    return new Usage(name, arity, Kind.EXCLUSIVE, keys, summary, event, rights, mayTakeLong);
   }
 
   Usage takingLong() {

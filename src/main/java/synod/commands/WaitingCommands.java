@@ -88,8 +88,7 @@ public final class WaitingCommands {
                   WaitingCommands::popMembers)
               .notifies("zmpop"));
 
-  /** The commands that wait. */
-  public static final List<RedisCommand> WAITING =
+  private static final List<RedisCommand> WAITING =
       Stream.concat(OF_LISTS.stream(), OF_SORTED_SETS.stream())
           .map(command -> command.in(Category.BLOCKING).since(Level.LISTS))
           .toList();
@@ -101,7 +100,7 @@ public final class WaitingCommands {
               -6,
               Keys.NONE,
               "until replica command...: for a client that waits",
-              WaitingCommands::take)
+              WaitingCommands::takeInTime)
           .since(Level.LISTS);
 
   static final List<RedisCommand> ALL = Stream.concat(WAITING.stream(), Stream.of(TAKE)).toList();
@@ -109,13 +108,13 @@ public final class WaitingCommands {
   /** Redis counts ms in 64 bits. */
   private static final double MOST_SECONDS = Long.MAX_VALUE / 1000.0;
 
-  /** 30,000 years are for ever. */
-  private static final double FOR_EVER_SECONDS = 1e12;
+  /** A member that was added again meanwhile keeps its new score. */
+  private static final Bytes IF_NEW = Bytes.utf8("nx");
 
   private WaitingCommands() {}
 
   /** How long a client waits at most, in ms; 0 for ever. */
-  public static long timeoutMs(Words words) {
+  static long timeoutMs(Words words) {
     boolean isFirst = words.name().endsWith("mpop");
     OptionalDouble seconds = Reals.parse(words.get(isFirst ? 1 : words.size() - 1));
     if (seconds.isEmpty()) {
@@ -125,7 +124,7 @@ public final class WaitingCommands {
     if (wait < 0 || wait >= MOST_SECONDS) {
       throw CommandError.of(wait < 0 ? "timeout is negative" : "timeout is out of range");
     }
-    return wait > FOR_EVER_SECONDS ? 0 : (long) Math.ceil(wait * 1000);
+    return (long) Math.ceil(wait * 1000);
   }
 
   /** Whether a command has found nothing to remove. */
@@ -185,28 +184,40 @@ public final class WaitingCommands {
 
   // ---------------------------------------------------------------- for a client that waits
 
+  /**
+   * Wraps the command of a client. The result checks the rights that its user has by then.
+   *
+   * @param until after this time of the log it does nothing
+   */
+  public static List<Bytes> take(List<Bytes> command, long until, int replica) {
+    List<Bytes> words = new ArrayList<>(List.of(Bytes.utf8("synod"), Bytes.utf8("take")));
+    words.add(Decimal.write(until));
+    words.add(Decimal.write(replica));
+    words.addAll(command);
+    return words;
+  }
+
   /** A replica that finds nothing lets the others know, so that they leave it the next one. */
-  private static Reply take(Words words, Database database) {
+  private static Reply takeInTime(Words words, Database database) {
     List<Bytes> command = words.from(4);
-    Optional<RedisCommand> known = RedisCommands.find(new Words(command)).filter(WAITING::contains);
-    if (known.isEmpty()) {
-      throw CommandError.of("'" + Words.quoted(command.get(0)) + "' does not wait");
-    }
+    Wait wait =
+        RedisCommands.find(new Words(command))
+            .flatMap(known -> Wait.of(known.usage(), command))
+            .orElseThrow(
+                () -> CommandError.of("'" + Words.quoted(command.get(0)) + "' does not wait"));
     if (database.now() > words.integer(2)) {
       return Reply.NIL;
     }
     Reply reply = database.call(command, false);
     if (isNothing(reply)) {
-      known.get().usage().keys().of(new Words(command)).stream()
-          .limit(known.get().usage().keys() == Keys.FIRST_TWO ? 1 : Long.MAX_VALUE)
-          .forEach(key -> database.missed(words.integer(3), key));
+      wait.keys().forEach(key -> database.missed(words.integer(3), key));
     }
     return reply;
   }
 
   /**
-   * The command that puts back what another one has removed, for a client that is gone. Empty if
-   * the store still has it.
+   * The command that puts back what another one has removed, for a client that is gone. Empty if it
+   * has removed nothing.
    */
   public static Optional<List<Bytes>> giveBack(Words words, Reply reply) {
     if (!(reply instanceof Reply.Array removed)) {
@@ -231,10 +242,11 @@ public final class WaitingCommands {
               List.of(
                   Bytes.utf8("zadd"),
                   key,
+                  IF_NEW,
                   score(removed.items().get(2)),
                   bytes(removed.items().get(1))));
       default -> {
-        List<Bytes> all = new ArrayList<>(List.of(Bytes.utf8("zadd"), key));
+        List<Bytes> all = new ArrayList<>(List.of(Bytes.utf8("zadd"), key, IF_NEW));
         for (Reply each : ((Reply.Array) removed.items().get(1)).items()) {
           List<Reply> member = ((Reply.Array) each).items();
           all.add(score(member.get(1)));

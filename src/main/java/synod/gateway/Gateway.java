@@ -53,6 +53,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   public static final Outcome STOPPED =
       new Outcome.NotDone("BUSY this replica is stopping; the command was not sent. Try another");
 
+  private static final String OVERLOAD = " bytes of commands are waiting for their answers";
   private static final int MAX_DOUBLINGS = 3;
   private static final int READ_BYTES = 256;
 
@@ -155,7 +156,12 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   private String busy() {
-    return "BUSY " + settings.pendingBytes() + " bytes of commands are waiting for their answers";
+    return "BUSY " + settings.pendingBytes() + OVERLOAD;
+  }
+
+  /** Whether a request was refused because too many others wait, and not for want of a quorum. */
+  public static boolean isOverload(Outcome outcome) {
+    return outcome instanceof Outcome.NotDone refusal && refusal.reason().endsWith(OVERLOAD);
   }
 
   /**

@@ -8,6 +8,7 @@ import synod.commands.Keys;
 import synod.commands.Usage;
 import synod.commands.Usage.Channels;
 import synod.commands.Usage.Kind;
+import synod.commands.Wait;
 import synod.paxos.Bytes;
 
 /**
@@ -60,7 +61,8 @@ record CommandSpec(
         .orElse(usage.name());
   }
 
+  /** Nothing runs beside a request that waits. */
   Kind kind(List<Bytes> words) {
-    return resolve(words).usage().kind();
+    return Wait.of(usage, words).isPresent() ? Kind.EXCLUSIVE : resolve(words).usage().kind();
   }
 }

@@ -12,6 +12,7 @@ import synod.commands.RedisCommand;
 import synod.commands.RedisCommands;
 import synod.commands.Reply;
 import synod.commands.Usage;
+import synod.commands.Wait;
 import synod.commands.WaitingCommands;
 import synod.commands.Words;
 import synod.replica.Replica;
@@ -70,20 +71,22 @@ final class StoreAccess {
     return all;
   }
 
-  /** Commands that wait: {@link WaitingCommands}. */
+  /** The commands that can wait, in place of those in {@link #specs}. */
   List<CommandSpec> waitingSpecs(Waiters waiters) {
-    return WaitingCommands.WAITING.stream()
-        .map(
-            command ->
-                new CommandSpec(
-                    command.usage().exclusive(), call -> execute(call, command, waiters)))
+    return RedisCommands.all().stream()
+        .filter(command -> command.usage().isIn(Category.BLOCKING))
+        .map(command -> new CommandSpec(command.usage(), call -> execute(call, command, waiters)))
         .toList();
   }
 
   private void execute(Call call, RedisCommand command, Waiters waiters) {
-    check(call, command);
-    waiters.begin(
-        call, WaitingCommands.timeoutMs(new Words(call.words())), () -> limits(call.client()));
+    Optional<Wait> wait = Wait.of(command.usage(), call.words());
+    if (wait.isPresent()) {
+      check(call, command);
+      waiters.begin(call, wait.get(), () -> limits(call.client()));
+    } else {
+      execute(call, command);
+    }
   }
 
   private void check(Call call, RedisCommand command) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import synod.commands.CompiledScripts;
@@ -317,13 +318,20 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   private Reply read(List<Bytes> words, CallLimits limits, LongSupplier age) {
+    return inspect(keys -> Calls.read(new Words(words), keys), limits, age);
+  }
+
+  @Override
+  public <T> T inspect(Function<Database, T> look) {
+    return inspect(look::apply, CallLimits.NONE, () -> 0);
+  }
+
+  private <T> T inspect(Function<Keyspace, T> look, CallLimits limits, LongSupplier age) {
     Keyspace.Reading reading = new Keyspace.Reading(cursors.nextSeed(), age);
     return storage
         .tables()
         .readAtomically(
-            state ->
-                Calls.read(
-                    new Words(words), Keyspace.readOnly(state, helpers(cursors), limits, reading)));
+            state -> look.apply(Keyspace.readOnly(state, helpers(cursors), limits, reading)));
   }
 
   /**
@@ -336,6 +344,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
       @Override
       public Reply read(List<Bytes> words, CallLimits limits) {
         return KvStateMachine.this.read(words, limits, () -> age.applyAsLong(summary));
+      }
+
+      @Override
+      public <T> T inspect(Function<Database, T> look) {
+        return KvStateMachine.this.inspect(look);
       }
 
       @Override

@@ -2,6 +2,8 @@ package synod.store;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Function;
+import synod.commands.Database;
 import synod.commands.Reply;
 import synod.paxos.Bytes;
 import synod.store.log.Command.CallLimits;
@@ -10,6 +12,9 @@ import synod.store.log.Command.CallLimits;
 public interface StoreReader {
   /** Runs a command that only reads. An error is a reply, too. */
   Reply read(List<Bytes> words, CallLimits limits);
+
+  /** Looks at the keys of one moment. The function keeps none of them, and changes nothing. */
+  <T> T inspect(Function<Database, T> look);
 
   /** The time of the log, in ms. */
   long time();

@@ -70,6 +70,8 @@ final class MemoryReplica implements Replica {
   private final List<Runnable> leaderFollowers = new CopyOnWriteArrayList<>();
   private final List<KvStateMachine.Follower> followers = new CopyOnWriteArrayList<>();
   private Optional<Function<Command, Outcome>> nextWrite = Optional.empty();
+  private final ArrayDeque<Boolean> losses = new ArrayDeque<>();
+  private long unanswered = Long.MAX_VALUE;
   private long time = 1000;
   private boolean holds;
   private boolean rotten;
@@ -91,7 +93,7 @@ final class MemoryReplica implements Replica {
       held.add(() -> then.accept(done));
       notifyAll();
     } else {
-      settle(() -> then.accept(outcome.orElseGet(() -> apply(command))));
+      settle(() -> then.accept(outcome.orElseGet(() -> applyOrLose(command))));
     }
   }
 
@@ -203,10 +205,28 @@ final class MemoryReplica implements Replica {
     refusal = reason;
   }
 
+  /** The next write gets no answer in time, whether it reaches the log or not. */
+  synchronized void loseNextAnswer(boolean isApplied) {
+    losses.add(isApplied);
+  }
+
+  private Outcome applyOrLose(Command command) {
+    if (losses.isEmpty() || command instanceof SessionRequest) {
+      return apply(command);
+    }
+    long number = machine.applied() + 1;
+    unanswered = Math.min(unanswered, number);
+    apply(losses.remove() ? command : new SessionRequest.GiveUp(sessionLimits()));
+    return new Outcome.Unknown(SESSION, number, "no answer in time");
+  }
+
   private Outcome apply(Command command) {
     long slot = machine.applied() + 1;
     log.add(new LogLine(slot, time, 1, command.getClass().getSimpleName()));
-    Batch batch = new Batch(time, CommandCodec.encode(new CommandId(SESSION, slot, slot), command));
+    Batch batch =
+        new Batch(
+            time,
+            CommandCodec.encode(new CommandId(SESSION, slot, Math.min(slot, unanswered)), command));
     batches.put(slot, batch);
     time++;
     CommandResult result = machine.apply(slot, batch).get(0);

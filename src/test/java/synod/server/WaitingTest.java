@@ -3,51 +3,18 @@ package synod.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.store.KvStateMachine;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 
 /** Clients that wait until a key has something. SameAsRedisTest compares answers without a wait. */
-final class WaitingTest extends ServerFixture {
-
-  private RawClient connect() throws IOException {
-    return new RawClient(server);
-  }
-
-  private static void await(String what, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + 10_000_000_000L;
-    while (!condition.call()) {
-      assertTrue(System.nanoTime() < end, what);
-      Thread.sleep(5);
-    }
-  }
-
-  /** A client that waits already. */
-  private RawClient waiting(String... words) throws Exception {
-    RawClient client = connect();
-    await(client, words);
-    return client;
-  }
-
-  /** Returns the id of the client, which waits then. */
-  private String await(RawClient client, String... words) throws Exception {
-    String id = client.call("CLIENT", "ID").reply().substring(1);
-    client.call(words);
-    await("the client waits", () -> ask("CLIENT", "LIST", "ID", id).contains(" flags=b "));
-    return id;
-  }
-
-  private String ask(String... words) throws IOException {
-    try (RawClient client = connect()) {
-      return client.call(words).reply();
-    }
-  }
+final class WaitingTest extends WaitingFixture {
 
   @Test
   void whoWaitsLongestIsServedFirst() throws Exception {
@@ -74,13 +41,13 @@ final class WaitingTest extends ServerFixture {
 
   @Test
   void aWaitCostsNoSlot() throws Exception {
-    int before = replica.summaries(1, 1000).size();
+    int before = slots();
 
     try (RawClient client = waiting("BLPOP", "jobs", "0.05")) {
       assertEquals("nil array", client.reply());
     }
 
-    assertEquals(before, replica.summaries(1, 1000).size());
+    assertEquals(before, slots());
   }
 
   @Test
@@ -172,7 +139,6 @@ final class WaitingTest extends ServerFixture {
       half.socket.shutdownOutput();
       await("nobody waits", () -> ask("INFO", "clients").contains("blocked_clients:0"));
       ask("RPUSH", "jobs", "a", "b");
-      Thread.sleep(50);
 
       assertEquals("[a, b]", ask("LRANGE", "jobs", "0", "-1"));
     }
@@ -189,11 +155,68 @@ final class WaitingTest extends ServerFixture {
       replica.releaseNewest();
       assertEquals(":2", pusher.reply());
       replica.awaitHeld(1);
+      client.socket.setSoLinger(true, 0);
       client.close();
-      Thread.sleep(50);
+      await("the client is gone", () -> !ask("CLIENT", "LIST").contains(" flags=b "));
       replica.releaseAll();
     }
     await("the item is back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a, b]"));
+  }
+
+  /** The second answer that is lost is the one to the command that puts the items back. */
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, false"})
+  void anAttemptWithoutAnAnswerNeitherLosesNorDoublesItems(boolean isTaken, boolean isPutBack)
+      throws Exception {
+    ask("RPUSH", "jobs", "a", "b", "c");
+    replica.loseNextAnswer(isTaken);
+    replica.loseNextAnswer(isPutBack);
+
+    assertTrue(ask("BLMPOP", "0", "1", "jobs", "RIGHT", "COUNT", "2").startsWith("-UNBLOCKED"));
+
+    assertEquals("[a, b, c]", ask("LRANGE", "jobs", "0", "-1"));
+  }
+
+  @Test
+  void anItemThatIsThereComesHoweverShortTheTimeout() throws Exception {
+    assertEquals("[jobs, a]", popAfter(50, "0.001"));
+  }
+
+  @Test
+  void nothingIsRemovedAfterTheTimeout() throws Exception {
+    assertEquals("nil array", popAfter(60_001, "60"));
+    assertEquals(":1", ask("LLEN", "jobs"));
+  }
+
+  /** The command takes so many ms on its way to the log. */
+  private String popAfter(long ms, String timeout) throws Exception {
+    ask("RPUSH", "jobs", "a");
+    replica.hold();
+    try (RawClient client = connect().call("BLPOP", "jobs", timeout)) {
+      replica.awaitHeld(1);
+      replica.advance(ms);
+      replica.releaseAll();
+      return client.reply();
+    }
+  }
+
+  @Test
+  void aKeyOfAnotherTypeBeforeAFilledOneEndsTheWait() throws Exception {
+    try (RawClient client = waiting("BLPOP", "text", "jobs", "0")) {
+      ask("SET", "text", "x");
+      ask("RPUSH", "jobs", "a");
+
+      assertTrue(client.reply().startsWith("-WRONGTYPE"));
+    }
+  }
+
+  @Test
+  void aReplicaWithoutAQuorumEndsItsWaits() throws Exception {
+    try (RawClient client = waiting("BLPOP", "jobs", "0")) {
+      replica.endWith(new Outcome.NotDone("BUSY no quorum answered in time"));
+
+      assertTrue(client.reply().startsWith("-UNBLOCKED this replica gets no answer"));
+    }
   }
 
   /** As another replica does it for a client. */

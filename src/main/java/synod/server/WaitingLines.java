@@ -1,0 +1,174 @@
+package synod.server;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import synod.commands.Wait.Source;
+import synod.paxos.Bytes;
+
+/**
+ * Decides which of the waiting clients try next. Each source has a line, and the client that has
+ * waited longest is its first. A client that tries in vain gets its place back.
+ *
+ * <p>Replicas race for an element, and the same one would win each time. So a replica that has won
+ * against another one leaves it the next element for a moment. Not thread-safe.
+ */
+final class WaitingLines {
+  /** A line without clients stays for so many sweeps, since its client soon waits again. */
+  private static final int REMEMBERED_SWEEPS = 10;
+
+  private final Map<Bytes, Map<Source, Line>> lines = new HashMap<>();
+  private final Consumer<Source> yields;
+  private long turns;
+
+  private static final class Line {
+    private final TreeSet<Waiter> idle = new TreeSet<>(Comparator.comparingLong(each -> each.turn));
+
+    /** The idle clients, and those that try. */
+    private int clients;
+
+    /** How many elements the clients that try are expected to take. */
+    private long promised;
+
+    private boolean hasWon;
+    private boolean othersMissed;
+    private boolean isYielding;
+    private int emptySweeps;
+  }
+
+  /**
+   * {@code yields} is told of an element that is left to others, and calls {@link #resume} later.
+   */
+  WaitingLines(Consumer<Source> yields) {
+    this.yields = yields;
+  }
+
+  boolean isEmpty() {
+    return lines.isEmpty();
+  }
+
+  boolean has(Bytes key) {
+    return lines.containsKey(key);
+  }
+
+  List<Bytes> keys() {
+    return List.copyOf(lines.keySet());
+  }
+
+  private Map<Source, Line> linesOf(Bytes key) {
+    return lines.getOrDefault(key, Map.of());
+  }
+
+  private Line line(Source source) {
+    return lines
+        .computeIfAbsent(source.key(), key -> new LinkedHashMap<>())
+        .computeIfAbsent(source, same -> new Line());
+  }
+
+  // ---------------------------------------------------------------- clients
+
+  void add(Waiter waiter) {
+    waiter.turn = turns++;
+    for (Source source : waiter.sources()) {
+      Line line = line(source);
+      line.idle.add(waiter);
+      line.clients++;
+      line.emptySweeps = 0;
+    }
+  }
+
+  /** The client must not be trying. */
+  void remove(Waiter waiter) {
+    for (Source source : waiter.sources()) {
+      Line line = line(source);
+      line.idle.remove(waiter);
+      line.clients--;
+      if (line.clients == 0 && !line.hasWon) {
+        linesOf(source.key()).remove(source);
+        lines.remove(source.key(), Map.<Source, Line>of());
+      }
+    }
+  }
+
+  void beginAttempt(Waiter waiter) {
+    waiter.isTrying = true;
+    for (Source source : waiter.sources()) {
+      Line line = line(source);
+      line.idle.remove(waiter);
+      line.promised += waiter.wish().demand();
+    }
+  }
+
+  /** {@code hasWon}: the client has taken an element that others could have had. */
+  void endAttempt(Waiter waiter, boolean hasWon) {
+    waiter.isTrying = false;
+    for (Source source : waiter.sources()) {
+      Line line = line(source);
+      line.idle.add(waiter);
+      line.promised -= waiter.wish().demand();
+      line.hasWon = hasWon;
+    }
+  }
+
+  // ---------------------------------------------------------------- elements
+
+  /** Returns as many clients as the key has elements for. Their attempts have begun. */
+  List<Waiter> next(Bytes key, ToLongFunction<Source> supply) {
+    List<Waiter> next = new ArrayList<>();
+    linesOf(key)
+        .forEach(
+            (source, line) -> {
+              long elements = line.idle.isEmpty() ? 0 : supply.applyAsLong(source);
+              while (!line.idle.isEmpty() && mayTake(source, line, elements - line.promised)) {
+                Waiter first = line.idle.pollFirst();
+                if (first.isThere()) {
+                  beginAttempt(first);
+                  next.add(first);
+                }
+              }
+            });
+    return next;
+  }
+
+  /** An element that was there when the request arrived is never left to others. */
+  private boolean mayTake(Source source, Line line, long elements) {
+    if (elements != 1 || !line.idle.first().isConfirmed) {
+      return elements > 0;
+    }
+    if (!line.isYielding) {
+      line.isYielding = line.hasWon && line.othersMissed;
+      line.othersMissed = false;
+      if (line.isYielding) {
+        yields.accept(source);
+      }
+    }
+    return !line.isYielding;
+  }
+
+  /** The other replicas have had their time. */
+  void resume(Source source) {
+    Line line = linesOf(source.key()).get(source);
+    if (line != null) {
+      line.isYielding = false;
+    }
+  }
+
+  /** A client of another replica has found nothing at this key. */
+  void missed(Bytes key) {
+    linesOf(key).values().forEach(line -> line.othersMissed = true);
+  }
+
+  /** Forgets lines that have been empty for a while. */
+  void sweep() {
+    for (Map<Source, Line> ofKey : lines.values()) {
+      ofKey.values().removeIf(line -> line.clients == 0 && ++line.emptySweeps > REMEMBERED_SWEEPS);
+    }
+    lines.values().removeIf(Map::isEmpty);
+  }
+}
