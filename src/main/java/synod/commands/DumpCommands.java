@@ -15,6 +15,7 @@ import synod.commands.Database.Items;
 import synod.commands.Database.Items.End;
 import synod.commands.Database.SortedSet;
 import synod.commands.dump.Dumped;
+import synod.commands.dump.DumpedStream;
 import synod.commands.dump.Payload;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
@@ -46,18 +47,18 @@ final class DumpCommands {
   private static Reply dump(Words words, Database database) {
     Database.Key key = database.key(words.get(1));
     return key.type()
-        .<Reply>map(type -> new Reply.Bulk(Payload.write(value(key, type))))
+        .<Reply>map(type -> new Reply.Bulk(Payload.write(value(key, type, database))))
         .orElse(Reply.NIL);
   }
 
-  private static Dumped value(Database.Key key, DataType type) {
+  private static Dumped value(Database.Key key, DataType type, Database database) {
     return switch (type) {
       case STRING -> new Dumped.Text(key.string().orElseThrow());
       case HASH -> fields(key.elements(type));
       case SET -> members(key.elements(type));
       case SORTED_SET -> scores(key.sortedSet());
       case LIST -> items(key.items());
-      case STREAM -> throw CommandError.of("DUMP takes no stream");
+      case STREAM -> new StreamDump(database, key.name()).read();
     };
   }
 
@@ -181,6 +182,9 @@ final class DumpCommands {
       pay(list.items().size(), database);
       Items items = key.items();
       list.items().forEach(item -> items.add(End.LAST, item));
+    } else if (value instanceof DumpedStream stream) {
+      pay(stream.entries().size(), database);
+      new StreamDump(database, key.name()).store(stream);
     }
   }
 

@@ -63,9 +63,6 @@ final class StreamCommands {
               .fast()
               .onlyWrites());
 
-  /** An entry is stored, and read, as a whole. */
-  private static final int MAX_ENTRY_BYTES = 4 << 20;
-
   private StreamCommands() {}
 
   static StreamValue existing(Bytes key, Database database) {
@@ -106,9 +103,7 @@ final class StreamCommands {
       return Reply.NIL;
     }
     StreamEntry entry = new StreamEntry(choose(wanted, stream.past().last()), words.from(at + 1));
-    if (entry.replyBytes() > MAX_ENTRY_BYTES) {
-      throw CommandError.of("the fields and values of an entry are larger than 4 MiB");
-    }
+    entry.checkSize();
     stream.add(entry);
     trim.apply(stream, database);
     return entry.id().reply();

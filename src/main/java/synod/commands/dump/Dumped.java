@@ -6,7 +6,8 @@ import java.util.Set;
 import synod.paxos.Bytes;
 
 /** A value as a payload has it. Names come in the order of the payload, each of them once. */
-public sealed interface Dumped {
+public sealed interface Dumped
+    permits Dumped.Text, Dumped.Fields, Dumped.Members, Dumped.Scores, Dumped.Items, DumpedStream {
   /** A string. */
   record Text(Bytes value) implements Dumped {}
 

@@ -58,12 +58,17 @@ final class Input {
       if (element.size() > maxValueBytes) {
         throw CommandError.tooLong();
       }
-      elements++;
-      work.accept(WORK_PER_ELEMENT);
+      count(1);
+      return element;
+    }
+
+    /** Before so many elements are read, or something that costs as much. */
+    void count(int more) {
+      elements += more;
+      work.accept((long) WORK_PER_ELEMENT * more);
       if (elements > MAX_ELEMENTS) {
         throw tooLarge();
       }
-      return element;
     }
   }
 

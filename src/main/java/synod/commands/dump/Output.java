@@ -31,23 +31,34 @@ final class Output {
     }
   }
 
-  /** {@link ValueReader} has the opposite. */
-  void putLength(int length) {
-    if (length < 1 << 6) {
-      putByte(length);
-    } else if (length < 1 << 14) {
-      putByte(0x40 | length >>> 8);
-      putByte(length);
-    } else {
+  /** The length has no sign. {@link ValueReader} has the opposite. */
+  void putLength(long length) {
+    if (length >>> 6 == 0) {
+      putByte((int) length);
+    } else if (length >>> 14 == 0) {
+      putByte(0x40 | (int) (length >>> 8));
+      putByte((int) length);
+    } else if (length >>> 32 == 0) {
       putByte(0x80);
-      putNumber(Integer.reverseBytes(length), Integer.BYTES);
+      putNumber(Integer.reverseBytes((int) length), Integer.BYTES);
+    } else {
+      putByte(0x81);
+      putNumber(Long.reverseBytes(length), Long.BYTES);
     }
   }
 
   void putString(Bytes string) {
     putLength(string.size());
-    grow(string.size());
-    System.arraycopy(string.array(), 0, bytes, size, string.size());
-    size += string.size();
+    putBytes(string.array());
+  }
+
+  void putBytes(byte[] more) {
+    grow(more.length);
+    System.arraycopy(more, 0, bytes, size, more.length);
+    size += more.length;
+  }
+
+  int size() {
+    return size;
   }
 }

@@ -11,10 +11,10 @@ import synod.paxos.Bytes;
  * elements like others, in decimal. The ways back through a listpack or a ziplist are skipped.
  */
 final class Packed {
-  private static final int END = 0xff;
+  static final int END = 0xff;
 
   /** The number of elements is not known if it does not fit into 16 bits. */
-  private static final int MANY = 0xffff;
+  static final int MANY = 0xffff;
 
   private Packed() {}
 
@@ -71,11 +71,14 @@ final class Packed {
     return sized(header + length, in.readBytes(length), in);
   }
 
-  /** Behind each element stands its size, 7 bits a byte. All ones already need one byte more. */
   private static Bytes sized(long size, Bytes element, Input in) {
-    in.skip(
-        size <= 127 ? 1 : size < 16_383 ? 2 : size < 2_097_151 ? 3 : size < 268_435_455 ? 4 : 5);
+    in.skip(bytesOfSize(size));
     return element;
+  }
+
+  /** Behind each element stands its size, 7 bits a byte. All ones already need one byte more. */
+  static int bytesOfSize(long size) {
+    return size <= 127 ? 1 : size < 16_383 ? 2 : size < 2_097_151 ? 3 : size < 268_435_455 ? 4 : 5;
   }
 
   // ---------------------------------------------------------------- ziplist

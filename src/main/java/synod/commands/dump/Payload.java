@@ -15,6 +15,9 @@ public final class Payload {
   /** Redis 4 was the first to read it. Each version reads older formats. */
   private static final int WRITTEN = 8;
 
+  /** Redis 7.0 was the first to keep the counters of a stream. */
+  private static final int WRITTEN_FOR_STREAMS = 10;
+
   /**
    * The newest formats that level 6 of the log knows. Redis 8.8 writes 14, and Valkey from 9 on
    * begins again with 80.
@@ -98,8 +101,10 @@ public final class Payload {
                 out.putString(member);
                 out.putNumber(Double.doubleToLongBits(score), Long.BYTES);
               });
+    } else if (value instanceof DumpedStream stream) {
+      new StreamWriter(out).write(stream);
     }
-    out.putNumber(WRITTEN, Short.BYTES);
+    out.putNumber(value instanceof DumpedStream ? WRITTEN_FOR_STREAMS : WRITTEN, Short.BYTES);
     byte[] whole = out.bytes(CHECKSUM);
     long checksum = Crc64.of(whole, whole.length - CHECKSUM);
     for (int i = 0; i < CHECKSUM; i++) {

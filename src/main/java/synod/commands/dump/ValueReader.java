@@ -47,7 +47,7 @@ final class ValueReader {
       case 17 -> scores(Packed.listpack(packed()));
       case 18 -> items(nodes(count()));
       case 20 -> members(Packed.listpack(packed()));
-      case 15, 19, 21 -> throw unknown("streams");
+      case 15, 19, 21, 26, 27 -> new StreamReader(in, type).read();
       case 6, 7 -> throw unknown("types of modules");
       case 22, 23, 24, 25 -> throw unknown("fields that expire");
       default -> throw Input.malformed();
@@ -125,7 +125,7 @@ final class ValueReader {
 
   /** An empty value is none. */
   private long count() {
-    long count = length(in.readByte());
+    long count = length();
     check(count > 0);
     return count;
   }
@@ -141,7 +141,7 @@ final class ValueReader {
     return all;
   }
 
-  private Input packed() {
+  Input packed() {
     return in.within(string());
   }
 
@@ -158,7 +158,7 @@ final class ValueReader {
   private List<Bytes> nodes(long count) {
     List<Bytes> all = new ArrayList<>();
     for (long i = 0; i < count; i++) {
-      long kind = length(in.readByte());
+      long kind = length();
       check(kind == PLAIN_NODE || kind == PACKED_NODE);
       if (kind == PLAIN_NODE) {
         all.add(in.budget().element(string()));
@@ -171,10 +171,10 @@ final class ValueReader {
 
   // ---------------------------------------------------------------- strings
 
-  private Bytes string() {
+  Bytes string() {
     int first = in.readByte();
     if (first >>> 6 != PACKED) {
-      return in.readBytes(length(first));
+      return in.readBytes(unsigned(first));
     }
     return switch (first & 0x3f) {
       case 0 -> number(1);
@@ -190,24 +190,33 @@ final class ValueReader {
   }
 
   private Bytes compressed() {
-    long packed = length(in.readByte());
-    long size = length(in.readByte());
+    long packed = length();
+    long size = length();
     byte[] source = in.readBytes(packed).array();
     check(size <= Lzf.MOST_GROWTH * source.length);
     in.budget().unpack(size);
     return Bytes.of(Lzf.unpack(source, (int) size));
   }
 
-  /** Two bits tell how the length goes on. */
-  private long length(int first) {
+  long length() {
+    long length = unsigned();
+    check(length >= 0);
+    return length;
+  }
+
+  /** A number that is written like a length, and may use all 64 bits. */
+  long unsigned() {
+    return unsigned(in.readByte());
+  }
+
+  /** Two bits tell how the number goes on. */
+  private long unsigned(int first) {
     return switch (first >>> 6) {
       case 0 -> first;
       case 1 -> (first & 0x3f) << 8 | in.readByte();
       default -> {
         check(first == 0x80 || first == 0x81);
-        long length = in.readBigEndian(first == 0x80 ? 4 : 8);
-        check(length >= 0);
-        yield length;
+        yield in.readBigEndian(first == 0x80 ? 4 : 8);
       }
     };
   }

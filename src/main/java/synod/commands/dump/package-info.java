@@ -10,7 +10,7 @@
  * </pre>
  *
  * <p>Redis has several encodings for each type of value, and newer versions add others. Synod reads
- * all of them, and writes the one that every version since Redis 4 reads.
+ * all of them, and writes the one that every version since Redis 4 reads; for a stream, since 7.0.
  *
  * <p>{@code RESTORE} is a command of the log. So what is read here depends on the payload and on
  * the limits that the log has beside it, and on nothing else. The effort is bounded: {@link

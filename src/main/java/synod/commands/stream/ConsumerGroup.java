@@ -79,6 +79,11 @@ public final class ConsumerGroup {
       return Bytes.of(to.putLong(deliveredAt).putLong(deliveries).put(consumer.array()).array());
     }
 
+    /** The same with another time of delivery. */
+    public Pending at(long time) {
+      return new Pending(id, consumer, time, deliveries);
+    }
+
     /** In ms. */
     public long idle(long now) {
       return Math.max(0, now - deliveredAt);

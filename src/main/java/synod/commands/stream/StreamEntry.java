@@ -3,6 +3,7 @@ package synod.commands.stream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.paxos.Bytes;
 
@@ -17,6 +18,16 @@ public record StreamEntry(EntryId id, List<Bytes> fields) {
 
   /** What a word takes in a reply besides its bytes. */
   private static final int OVERHEAD = 8;
+
+  /** An entry is stored, and read, as a whole. */
+  private static final int MAX_BYTES = 4 << 20;
+
+  /** Throws a {@link CommandError} if no stream may have this entry. */
+  public void checkSize() {
+    if (replyBytes() > MAX_BYTES) {
+      throw CommandError.of("the fields and values of an entry are larger than 4 MiB");
+    }
+  }
 
   public Reply reply() {
     List<Reply> words = new ArrayList<>(fields.size());

@@ -65,7 +65,11 @@ class PayloadsTest {
   }
 
   static List<Sample> samples() throws IOException {
-    try (InputStream file = PayloadsTest.class.getResourceAsStream("/redis/payloads.txt")) {
+    return read("/redis/payloads.txt");
+  }
+
+  static List<Sample> read(String resource) throws IOException {
+    try (InputStream file = PayloadsTest.class.getResourceAsStream(resource)) {
       String all = new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8);
       return all.lines()
           .filter(line -> !line.startsWith("#"))
@@ -114,7 +118,7 @@ class PayloadsTest {
   // ---------------------------------------------------------------- old encodings
 
   /** Ends a payload with the version and the checksum. */
-  private static Bytes payload(byte[] value) {
+  static Bytes payload(byte[] value) {
     byte[] whole = Arrays.copyOf(value, value.length + 10);
     whole[value.length] = 6;
     long checksum = Crc64.of(whole, whole.length - 8);

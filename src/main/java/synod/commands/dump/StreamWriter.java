@@ -1,0 +1,82 @@
+package synod.commands.dump;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import synod.commands.dump.DumpedStream.Consumer;
+import synod.commands.dump.DumpedStream.Group;
+import synod.commands.stream.ConsumerGroup.Pending;
+import synod.commands.stream.EntryId;
+import synod.commands.stream.StreamEntry;
+import synod.paxos.Bytes;
+
+/** Writes a stream as Redis 7.0 does. {@link StreamReader} describes the format. */
+record StreamWriter(Output out) {
+  /** Redis keeps the nodes as they come, and copies a whole node to change one entry. */
+  private static final int NODE_BYTES = 4096;
+
+  void write(DumpedStream stream) {
+    List<StreamEntry> entries = stream.entries();
+    out.putByte(StreamReader.WITH_COUNTERS);
+    putNodes(entries);
+    out.putLength(entries.size());
+    putId(stream.past().last());
+    putId(entries.isEmpty() ? EntryId.ZERO : entries.get(0).id());
+    putId(stream.past().lastDeleted());
+    out.putLength(stream.past().added());
+    out.putLength(stream.groups().size());
+    stream.groups().forEach(this::putGroup);
+  }
+
+  private void putNodes(List<StreamEntry> entries) {
+    List<List<StreamEntry>> nodes = new ArrayList<>();
+    int room = 0;
+    for (StreamEntry entry : entries) {
+      if (entry.replyBytes() > room) {
+        nodes.add(new ArrayList<>());
+        room = NODE_BYTES;
+      }
+      nodes.get(nodes.size() - 1).add(entry);
+      room -= entry.replyBytes();
+    }
+    out.putLength(nodes.size());
+    for (List<StreamEntry> node : nodes) {
+      out.putLength(2L * Long.BYTES);
+      putRawId(node.get(0).id());
+      out.putString(StreamNode.write(node));
+    }
+  }
+
+  private void putGroup(Group group) {
+    out.putString(group.name());
+    putId(group.position().delivered());
+    out.putLength(group.position().read());
+    Map<Bytes, List<EntryId>> owned = new TreeMap<>();
+    out.putLength(group.pending().size());
+    for (Pending pending : group.pending()) {
+      putRawId(pending.id());
+      out.putNumber(pending.deliveredAt(), Long.BYTES);
+      out.putLength(pending.deliveries());
+      owned.computeIfAbsent(pending.consumer(), name -> new ArrayList<>()).add(pending.id());
+    }
+    out.putLength(group.consumers().size());
+    for (Consumer consumer : group.consumers()) {
+      List<EntryId> ids = owned.getOrDefault(consumer.name(), List.of());
+      out.putString(consumer.name());
+      out.putNumber(consumer.seenAt(), Long.BYTES);
+      out.putLength(ids.size());
+      ids.forEach(this::putRawId);
+    }
+  }
+
+  private void putId(EntryId id) {
+    out.putLength(id.ms());
+    out.putLength(id.sequence());
+  }
+
+  private void putRawId(EntryId id) {
+    out.putNumber(Long.reverseBytes(id.ms()), Long.BYTES);
+    out.putNumber(Long.reverseBytes(id.sequence()), Long.BYTES);
+  }
+}
