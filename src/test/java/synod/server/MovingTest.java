@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.params.SetParams;
-import redis.clients.jedis.params.XAddParams;
 import synod.testing.RedisServer;
 import synod.tools.console.Main;
 
@@ -65,7 +64,7 @@ final class MovingTest extends ServerFixture {
       send(Files.readAllBytes(file), other.port());
       assertEquals(before, contents(redis));
 
-      redis.xadd("stream", XAddParams.xAddParams(), Map.of("a", "1"));
+      redis.set("too long", "x".repeat(MIB + 1));
       assertEquals(NOT_ALL, console("import", address));
       assertEquals(before, contents(store));
     }
@@ -137,7 +136,7 @@ final class MovingTest extends ServerFixture {
   }
 
   /** As {@code redis-cli --pipe} does it. */
-  private static void send(byte[] commands, int port) throws IOException {
+  static void send(byte[] commands, int port) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       Thread writer =
           new Thread(
@@ -151,10 +150,11 @@ final class MovingTest extends ServerFixture {
               });
       writer.start();
       StringBuilder replies = new StringBuilder();
-      while (replies.indexOf("the-end") < 0) {
+      while (replies.indexOf("the-end", replies.length() - 7) < 0) {
         replies.append((char) socket.getInputStream().read());
       }
-      assertTrue(replies.indexOf("-") == replies.indexOf("the-end") + 3, replies::toString);
+      assertTrue(
+          replies.toString().lines().noneMatch(line -> line.startsWith("-")), replies::toString);
     }
   }
 }

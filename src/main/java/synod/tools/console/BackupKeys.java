@@ -45,6 +45,8 @@ record BackupKeys(StoreReader state) implements Pipeline {
       return new RespReply.Whole(number.value());
     } else if (reply instanceof Reply.Array array) {
       return new RespReply.Items(array.items().stream().map(BackupKeys::converted).toList());
+    } else if (reply instanceof Reply.Pairs pairs) {
+      return converted(new Reply.Array(pairs.flat()));
     } else if (reply instanceof Reply.Failure failure) {
       return new RespReply.Failure(failure.text());
     }

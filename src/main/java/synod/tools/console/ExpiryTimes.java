@@ -19,9 +19,12 @@ final class ExpiryTimes {
   /** What to add to the answers of the server, in ms. */
   private final double difference;
 
-  private ExpiryTimes(String command, double difference) {
+  private final long clockShift;
+
+  private ExpiryTimes(String command, double difference, long clockShift) {
     this.command = command;
     this.difference = difference;
+    this.clockShift = clockShift;
   }
 
   /**
@@ -35,10 +38,8 @@ final class ExpiryTimes {
       Clock best = new Clock(0, Double.MAX_VALUE);
       for (int i = 0; i < ATTEMPTS; i++) {
         double before = System.nanoTime() * MS_PER_NS;
-        List<RespReply> time = KeyReader.items(server.callSure("TIME"));
+        double ms = timeOfDay(server);
         double after = System.nanoTime() * MS_PER_NS;
-        double ms =
-            Long.parseLong(time.get(0).text()) * 1000.0 + Long.parseLong(time.get(1).text()) / 1e3;
         if ((after - before) / 2 < best.error()) {
           best = new Clock(ms - (before + after) / 2, (after - before) / 2);
         }
@@ -50,18 +51,30 @@ final class ExpiryTimes {
   /** For the keys of a source that are copied into the store. */
   static ExpiryTimes between(Pipeline source, Pipeline store) throws Command.Failed {
     Clock here = Clock.of(store);
-    if (source.callOne("PEXPIRETIME", "synod") instanceof RespReply.Failure) {
-      return new ExpiryTimes("PTTL", here.difference()); // before Redis 7
-    }
     Clock there = Clock.of(source);
     double difference = here.difference() - there.difference();
     boolean isNone = Math.abs(difference) <= here.error() + there.error() + 1;
-    return new ExpiryTimes("PEXPIRETIME", isNone ? 0 : difference);
+    double shift = isNone ? 0 : difference;
+    if (source.callOne("PEXPIRETIME", "synod") instanceof RespReply.Failure) {
+      return new ExpiryTimes("PTTL", here.difference(), Math.round(shift)); // before Redis 7
+    }
+    return new ExpiryTimes("PEXPIRETIME", shift, Math.round(shift));
   }
 
   /** For the keys of the store itself. */
   static ExpiryTimes ofStore() {
-    return new ExpiryTimes("PEXPIRETIME", 0);
+    return new ExpiryTimes("PEXPIRETIME", 0, 0);
+  }
+
+  /** The clock of a server, in ms since 1970. */
+  static double timeOfDay(Pipeline server) throws Command.Failed {
+    List<RespReply> time = KeyReader.items(server.callSure("TIME"));
+    return Long.parseLong(time.get(0).text()) * 1000.0 + Long.parseLong(time.get(1).text()) / 1e3;
+  }
+
+  /** How many ms the clock of the store is ahead of that of the server. */
+  long clockShift() {
+    return clockShift;
   }
 
   /** The command whose answer {@link #read} takes at once. */

@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import synod.commands.CommandError;
 import synod.commands.Reals;
 import synod.commands.dump.Dumped;
+import synod.commands.dump.DumpedStream;
 import synod.commands.dump.Payload;
 import synod.paxos.Bytes;
 
@@ -230,6 +231,10 @@ final class ExportCommand {
         return;
       }
       write(List.of("DEL", name));
+      if (value instanceof DumpedStream stream) {
+        new StreamWrites(name, this::write).writeAll(stream);
+        return;
+      }
       List<String> elements = new ArrayList<>();
       String command = "RPUSH";
       if (value instanceof Dumped.Items list) {

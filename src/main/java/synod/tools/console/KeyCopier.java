@@ -7,9 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import synod.commands.CommandError;
-import synod.commands.dump.Payload;
-import synod.paxos.Bytes;
 
 /**
  * Copies keys from a Redis into the store. A key that is the same there already is left alone.
@@ -19,13 +16,8 @@ final class KeyCopier {
   /** A batch of small values has about this many bytes. */
   private static final int BATCH_BYTES = 256 << 10;
 
-  /** The longest value that a store can be configured for. Longer ones are not even read. */
-  private static final int LONGEST = 16 << 20;
-
-  /** The difference of two clocks is measured anew each time. */
-  private static final long SAME_MS = 5;
-
-  private static final List<String> TYPES = List.of("string", "hash", "set", "zset", "list");
+  private static final List<String> TYPES =
+      List.of("string", "hash", "set", "zset", "list", "stream");
   private static final int NAMED = 5;
 
   /** How a store begins to refuse a word that is longer than {@code door.max-value}. */
@@ -53,8 +45,8 @@ final class KeyCopier {
   KeyCopier(Pipeline source, Pipeline store) throws Command.Failed {
     this.source = source;
     this.store = store;
-    this.reader = new KeyReader(source);
     this.times = ExpiryTimes.between(source, store);
+    this.reader = new KeyReader(source, times.clockShift());
   }
 
   /** Keys that the store cannot take for one reason, with the first of their names. */
@@ -110,41 +102,10 @@ final class KeyCopier {
     }
   }
 
-  /**
-   * A key with its value in the format of DUMP.
-   *
-   * @param expiry as in {@link ExpiryTimes#read}
-   * @param payload empty if there is no such key
-   */
-  private record Dump(KeyReader.Entry key, long expiry, String payload) {
-    private List<String> restored() {
-      return List.of("RESTORE", key.name(), String.valueOf(expiry), payload, "REPLACE", "ABSTTL");
-    }
-
-    private boolean isSameAs(Dump other) {
-      boolean isNever = expiry == 0 || other.expiry == 0;
-      return (isNever ? expiry == other.expiry : Math.abs(expiry - other.expiry) < SAME_MS)
-          && hasSameValue(other);
-    }
-
-    /** Redis has several encodings for one value. */
-    private boolean hasSameValue(Dump other) {
-      try {
-        return value().equals(other.value());
-      } catch (CommandError unknown) {
-        return false;
-      }
-    }
-
-    private Object value() {
-      return Payload.read(Bytes.of(RawText.toBytes(payload)), LONGEST);
-    }
-  }
-
   private void copySmall(List<KeyReader.Entry> keys) throws Command.Failed {
-    List<Dump> wanted = new ArrayList<>();
-    List<Dump> found = dump(keys, source, times);
-    List<Dump> present = dump(keys, store, ExpiryTimes.ofStore());
+    List<KeyDump> wanted = new ArrayList<>();
+    List<KeyDump> found = dump(keys, source, times);
+    List<KeyDump> present = dump(keys, store, ExpiryTimes.ofStore());
     for (int i = 0; i < keys.size(); i++) {
       if (found.get(i).payload().isEmpty()) {
         continue; // it has gone meanwhile
@@ -158,7 +119,7 @@ final class KeyCopier {
     restore(wanted);
   }
 
-  private List<Dump> dump(List<KeyReader.Entry> keys, Pipeline server, ExpiryTimes times)
+  private List<KeyDump> dump(List<KeyReader.Entry> keys, Pipeline server, ExpiryTimes times)
       throws Command.Failed {
     List<List<String>> commands = new ArrayList<>();
     for (KeyReader.Entry key : keys) {
@@ -166,7 +127,7 @@ final class KeyCopier {
       commands.add(List.of("DUMP", key.name()));
     }
     List<RespReply> replies = server.call(commands);
-    List<Dump> dumps = new ArrayList<>();
+    List<KeyDump> dumps = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       RespReply reply = replies.get(2 * i + 1);
       if (server == source && reply instanceof RespReply.Failure failure) {
@@ -175,12 +136,13 @@ final class KeyCopier {
       String payload = KeyReader.raw(reply);
       OptionalLong expiry = times.read(replies.get(2 * i));
       // A key that was created between the two commands has a time that nobody knows.
-      dumps.add(new Dump(keys.get(i), expiry.orElse(0), expiry.isPresent() ? payload : ""));
+      KeyDump dump = new KeyDump(keys.get(i), expiry.orElse(0), expiry.isPresent() ? payload : "");
+      dumps.add(dump.shifted(times.clockShift()));
     }
     return dumps;
   }
 
-  private void restore(List<Dump> dumps) throws Command.Failed {
+  private void restore(List<KeyDump> dumps) throws Command.Failed {
     if (dumps.isEmpty()) {
       return;
     }
@@ -200,7 +162,7 @@ final class KeyCopier {
    * A transaction is one command of the log, however many keys it stores. If one of them is
    * refused, or they are too much together, each goes alone.
    */
-  private List<RespReply> restoreAll(List<Dump> dumps) throws Command.Failed {
+  private List<RespReply> restoreAll(List<KeyDump> dumps) throws Command.Failed {
     List<List<String>> transaction = new ArrayList<>(List.of(List.of("MULTI")));
     dumps.forEach(dump -> transaction.add(dump.restored()));
     transaction.add(List.of("EXEC"));
@@ -232,6 +194,15 @@ final class KeyCopier {
     if (text.startsWith(TOO_LONG) || text.startsWith("ERR string exceeds ")) {
       return "values longer than door.max-value";
     }
+    if (text.startsWith("ERR the fields and values of an entry ")) {
+      return "streams with entries above 4 MiB";
+    }
+    if (text.startsWith("ERR request of ")) {
+      return "elements too large for one request";
+    }
+    if (text.startsWith("ERR the name of a group or consumer ")) {
+      return "names of groups or consumers above 1 KiB";
+    }
     if (text.contains("Synod has no ")) {
       return text.replaceFirst(".*Synod has no ", "");
     }
@@ -242,21 +213,17 @@ final class KeyCopier {
 
   /** Gathers a value under another name, so that nobody sees a part of it. */
   private void copyLarge(KeyReader.Entry key) throws Command.Failed {
-    if (key.type().equals("string") && key.bytes() > LONGEST) {
+    if (key.type().equals("string") && key.bytes() > KeyDump.LONGEST) {
       refuse("values longer than door.max-value", key.name());
       return;
     }
     Numbered numbered = new Numbered(store.callSure("SYNOD", "SESSION", "OPEN").display());
     store.callSure("DEL", numbered.unfinished);
-    reader.readInPieces(
-        key,
-        numbered.unfinished,
-        piece -> {
-          if (numbered.failure.isEmpty() && hasFieldsThatExpire(key.name(), piece)) {
-            numbered.failure = Optional.of(FIELDS_EXPIRE);
-          }
-          numbered.gather(piece);
-        });
+    if (key.type().equals("stream")) {
+      gatherStream(key, numbered);
+    } else {
+      gatherElements(key, numbered);
+    }
     boolean isNamed = numbered.failure.isEmpty() && numbered.count > 0 && name(key, numbered);
     store.callOne("SYNOD", "SESSION", "CLOSE", numbered.session);
     if (isNamed) {
@@ -267,6 +234,24 @@ final class KeyCopier {
     if (numbered.failure.isPresent()) {
       refuse(reason(numbered.failure.get()), key.name());
     }
+  }
+
+  private void gatherStream(KeyReader.Entry key, Numbered numbered) throws Command.Failed {
+    ScriptBatch batch = new ScriptBatch(numbered.unfinished, numbered::gather);
+    reader.readInPieces(key, numbered.unfinished, batch);
+    batch.flush();
+  }
+
+  private void gatherElements(KeyReader.Entry key, Numbered numbered) throws Command.Failed {
+    reader.readInPieces(
+        key,
+        numbered.unfinished,
+        piece -> {
+          if (numbered.failure.isEmpty() && hasFieldsThatExpire(key.name(), piece)) {
+            numbered.failure = Optional.of(FIELDS_EXPIRE);
+          }
+          numbered.gather(piece);
+        });
   }
 
   /**

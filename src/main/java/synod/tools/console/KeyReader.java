@@ -20,7 +20,7 @@ final class KeyReader {
   /** A piece has about this many bytes. The first one of a value has few elements. */
   private static final int PIECE_BYTES = 256 << 10;
 
-  private static final int FIRST_PIECE = 4;
+  static final int FIRST_PIECE = 4;
 
   /** Elements of which nobody knows the length: long ones may come behind short ones. */
   private static final int MOST_ASKED = 32;
@@ -28,9 +28,16 @@ final class KeyReader {
   private static final int LONG_STRING = 1 << 20;
 
   private final Pipeline server;
+  private final long clockShift;
 
   KeyReader(Pipeline server) {
+    this(server, 0);
+  }
+
+  /** {@code clockShift}: see {@link ExpiryTimes#clockShift}. */
+  KeyReader(Pipeline server, long clockShift) {
     this.server = server;
+    this.clockShift = clockShift;
   }
 
   /**
@@ -85,7 +92,7 @@ final class KeyReader {
     return reply instanceof RespReply.Text text ? text.raw() : "";
   }
 
-  private static long number(RespReply reply) {
+  static long number(RespReply reply) {
     return reply instanceof RespReply.Whole whole ? whole.number() : 0;
   }
 
@@ -133,6 +140,7 @@ final class KeyReader {
       case "set" -> "SCARD";
       case "zset" -> "ZCARD";
       case "list" -> "LLEN";
+      case "stream" -> "XLEN";
       default -> "EXISTS";
     };
   }
@@ -150,6 +158,8 @@ final class KeyReader {
       case "set" -> scan("SSCAN", key.name(), members -> write("SADD", to, members, commands));
       case "zset" ->
           scan("ZSCAN", key.name(), pairs -> write("ZADD", to, swapped(pairs), commands));
+      case "stream" ->
+          new StreamPieces(server, key.name(), clockShift).copyTo(new StreamWrites(to, commands));
       default -> readList(key.name(), items -> write("RPUSH", to, items, commands));
     }
   }
@@ -228,8 +238,7 @@ final class KeyReader {
         elements.add(raw(element));
         bytes += raw(element).length();
       }
-      long fitting = PIECE_BYTES * (1L + found.size()) / (1 + bytes - before);
-      count = Math.max(1, Math.min(Math.min(4 * count, fitting), MOST_ASKED));
+      count = nextCount(count, found.size(), bytes - before);
       if (elements.size() >= MANY || bytes >= PIECE_BYTES) {
         end();
       }
@@ -240,6 +249,12 @@ final class KeyReader {
       elements = new ArrayList<>();
       bytes = 0;
     }
+  }
+
+  /** How many elements to ask for after a reply with so many elements and bytes. */
+  static long nextCount(long asked, int found, long bytes) {
+    long fitting = PIECE_BYTES * (1L + found) / (1 + bytes);
+    return Math.max(1, Math.min(Math.min(4 * asked, fitting), MOST_ASKED));
   }
 
   /** The scores come behind the members, and go before them. */

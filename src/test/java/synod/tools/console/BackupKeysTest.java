@@ -11,8 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.paxos.Bytes;
 import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
@@ -29,6 +32,28 @@ final class BackupKeysTest extends ConsoleFixture {
       }
     }
     Files.write(to, all.toByteArray());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 600})
+  void exportsAStreamWithItsGroups(int length, @TempDir Path directory)
+      throws IOException, Command.Failed {
+    for (int i = 1; i <= length; i++) {
+      state.call("xadd s " + i + " f v");
+    }
+    state.call("xgroup create s g 0");
+    state.call("xreadgroup group g c count 2 streams s >");
+    state.call("xdel s 2");
+    writeBackup(directory.resolve("backup"));
+    Path file = directory.resolve("exported");
+
+    ExportCommand.export(BackupKeys.open(directory.resolve("backup")), file.toString(), screen);
+
+    StateMachineFixture copy = new StateMachineFixture();
+    Stream.of(Files.readString(file, UTF_8).replaceAll("[$]\\d+\r\n", "").split("[*]\\d+\r\n", -1))
+        .skip(1)
+        .forEach(command -> copy.call(command.lines().map(Bytes::utf8).toList()));
+    assertEquals(state.call("dump s"), copy.call("dump s"));
   }
 
   @Test
