@@ -15,7 +15,11 @@ final class Claim {
   /** No entry has been idle for longer, in ms. Sums with it do not overflow. */
   private static final long MOST_IDLE = Long.MAX_VALUE / 4;
 
+  /** Enough for a full {@link Portion}. An entry costs its size also if the reply lacks it. */
+  private static final long MOST_WORK = 2 * Database.MAX_WORK;
+
   private final Database database;
+  private final long mostWork;
   private final Bytes consumer;
   private final long leastIdle;
 
@@ -31,6 +35,7 @@ final class Claim {
 
   Claim(Words words, Database database) {
     this.database = database;
+    this.mostWork = database.work() + MOST_WORK;
     this.consumer = words.get(3);
     this.leastIdle = words.integer(4, "Invalid min-idle-time argument for " + words.keyword(0));
   }
@@ -76,6 +81,9 @@ final class Claim {
 
   /** Takes an entry if it has been idle for long enough. A deleted one is no longer pending. */
   void take(ConsumerGroup group, EntryId id) {
+    if (database.work() > mostWork) {
+      throw CommandError.of("too much to claim at once: give fewer ids");
+    }
     Optional<StreamEntry> entry = group.stream().get(id);
     if (entry.isEmpty()) {
       if (group.acknowledge(id)) {
@@ -96,9 +104,9 @@ final class Claim {
     }
   }
 
-  /** Also false if the reply is large enough. */
+  /** Also false if the reply is large enough, or the command has worked long enough. */
   boolean hasFewerThan(long count) {
-    return taken.size() + gone.size() < count && portion.hasRoom();
+    return taken.size() + gone.size() < count && portion.hasRoom() && database.work() <= mostWork;
   }
 
   Reply taken() {

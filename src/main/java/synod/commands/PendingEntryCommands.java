@@ -39,7 +39,8 @@ final class PendingEntryCommands {
                   "group consumer idle-ms id ... [options]: takes over pending entries",
                   PendingEntryCommands::claim)
               .fast()
-              .onlyWrites(),
+              .onlyWrites()
+              .mayTakeLong(),
           removes(
                   "xautoclaim",
                   -6,

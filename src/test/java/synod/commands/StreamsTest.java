@@ -1,13 +1,17 @@
 package synod.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import synod.commands.stream.EntryId;
+import synod.commands.stream.StreamEntry;
 import synod.paxos.Bytes;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
@@ -108,6 +112,45 @@ class StreamsTest {
         List.of(42, 42, 16, 0),
         IntStream.range(0, 4).mapToObj(i -> read("xreadgroup group g c streams s >")).toList());
     assertEquals(Reply.text("1-42"), items(state.call("xautoclaim s g d 0 0")).get(0));
+  }
+
+  @Test
+  void aClaimThatWouldTakeLongIsRefusedOrDoneInParts() {
+    fill(1, "v" + " f v".repeat(50_000));
+    call("xgroup create s g 0");
+    read("xreadgroup group g c streams s >");
+
+    assertTrue(call("xclaim s g d 0" + " 1-0".repeat(60) + " justid").contains("give fewer ids"));
+    assertEquals("[[1-0 c 0 1]]", call("xpending s g - + 9"));
+
+    fill(60, "v" + " f v".repeat(50_000));
+    IntStream.rangeClosed(1, 60).forEach(i -> call("xclaim s g c 0 1-" + i + " force justid"));
+    String cursor = StateMachineFixture.shown(items(state.call("xautoclaim s g d 9 0")).get(0));
+    assertTrue(cursor.startsWith("1-"), cursor);
+    assertEquals("[0-0 [] []]", call("xautoclaim s g d 9 " + cursor));
+  }
+
+  @Test
+  void countersStopAtTheGreatestNumber() {
+    fill(3, "v");
+    call("xsetid s 1-2 entriesadded " + Long.MAX_VALUE);
+    call("xgroup create s g 1-1 entriesread " + Long.MAX_VALUE);
+    call("xadd s 2 f v");
+    read("xreadgroup group g c count 1 streams s >");
+    assertEquals(new Reply.Int(Long.MAX_VALUE), field("xinfo groups s", "entries-read"));
+
+    call("xclaim s g c 0 1-2 retrycount " + Long.MAX_VALUE);
+    call("xclaim s g c 0 1-2");
+    read("xreadgroup group g c streams s 0");
+    assertEquals("[[1-2 c 0 " + Long.MAX_VALUE + "]]", call("xpending s g - + 9"));
+  }
+
+  /** A script can name one long string many times. */
+  @Test
+  void theSizeOfAnEntryDoesNotOverflow() {
+    List<Bytes> fields = Collections.nCopies(4096, Bytes.of(new byte[1 << 20]));
+
+    assertThrows(CommandError.class, new StreamEntry(EntryId.MAX, fields)::checkSize);
   }
 
   @Test

@@ -68,6 +68,11 @@ public final class ConsumerGroup {
 
   /** An entry that was delivered and is not acknowledged. The stream may not have it any more. */
   public record Pending(EntryId id, Bytes consumer, long deliveredAt, long deliveries) {
+    /** A client can set the greatest number of deliveries. The next one must not overflow it. */
+    public Pending {
+      deliveries = deliveries < 0 ? Long.MAX_VALUE : deliveries;
+    }
+
     private static Pending decode(EntryId id, Bytes record) {
       ByteBuffer from = ByteBuffer.wrap(record.array());
       Bytes consumer = Bytes.of(Arrays.copyOfRange(record.array(), 2 * Long.BYTES, record.size()));
@@ -149,7 +154,9 @@ public final class ConsumerGroup {
   public void advance(EntryId last, int count) {
     OptionalLong before = last.equals(stream.past().last()) ? OptionalLong.of(count) : lag();
     long read =
-        before.isPresent() ? stream.past().added() - before.getAsLong() + count : Position.UNKNOWN;
+        before.isPresent()
+            ? stream.past().added() - Math.max(0, before.getAsLong() - count)
+            : Position.UNKNOWN;
     moveTo(new Position(last, read));
   }
 

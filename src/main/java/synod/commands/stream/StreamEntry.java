@@ -37,11 +37,11 @@ public record StreamEntry(EntryId id, List<Bytes> fields) {
 
   /** The approximate size of {@link #reply}, in bytes. */
   public int replyBytes() {
-    int bytes = EntryId.BYTES + OVERHEAD;
+    long bytes = EntryId.BYTES + OVERHEAD;
     for (Bytes word : fields) {
       bytes += OVERHEAD + word.size();
     }
-    return bytes;
+    return (int) Math.min(bytes, Integer.MAX_VALUE);
   }
 
   Bytes encodeFields() {

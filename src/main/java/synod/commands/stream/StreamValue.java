@@ -102,7 +102,8 @@ public final class StreamValue {
     entries.put(entry.id().bytes(), entry.encodeFields());
     first = length == 0 ? entry.id() : first;
     length++;
-    setPast(new Past(entry.id(), past.lastDeleted(), past.added() + 1));
+    long added = past.added() == Long.MAX_VALUE ? Long.MAX_VALUE : past.added() + 1;
+    setPast(new Past(entry.id(), past.lastDeleted(), added));
   }
 
   public Optional<StreamEntry> get(EntryId id) {
