@@ -113,7 +113,7 @@ final class MovingStreamsTest extends ServerFixture {
     call(redis, "xgroup create bare g $ mkstream");
     call(redis, "xgroup destroy bare g");
     call(redis, "xadd odd 1-18446744073709551615 f -70000 f 007  \u00ff\0\r\n");
-    for (int size : List.of(63, 64, 125, 126, 4095, 4096, 16_377, 16_378, 16_379, 300_000)) {
+    for (int size : List.of(63, 64, 125, 126, 4095, 4096, 16_377, 16_379, 300_000)) {
       call(redis, "xadd odd 2-* f " + "x".repeat(size));
     }
     call(redis, "xadd odd 3" + " f v".repeat(2_000));

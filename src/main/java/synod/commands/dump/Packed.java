@@ -72,7 +72,8 @@ final class Packed {
   }
 
   private static Bytes sized(long size, Bytes element, Input in) {
-    in.skip(bytesOfSize(size));
+    // Redis 8.8 writes a size of all ones without the leading zero byte of older versions.
+    in.skip(bytesOfSize(in.peek() == 0x7f ? size - 1 : size));
     return element;
   }
 

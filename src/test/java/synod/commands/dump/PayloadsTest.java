@@ -149,6 +149,24 @@ class PayloadsTest {
     assertEquals("1", shown(state.call("zcount k -inf -inf")));
   }
 
+  /** The size behind this element is 2^14 - 1. Redis 8.8 writes the shorter form. */
+  @ParameterizedTest
+  @ValueSource(strings = {"\0\u00ff\u00ff", "\u007f\u00ff"})
+  void readsBothFormsOfASizeOfAllOnes(String size) {
+    String member = "x".repeat(16_378);
+    byte[] rest =
+        ("\1\0\u00f0\u00fa\77\0\0" + member + size + "\u00ff")
+            .getBytes(StandardCharsets.ISO_8859_1);
+    Output set = new Output();
+    set.putByte(20);
+    set.putLength(4L + rest.length);
+    set.putNumber(4L + rest.length, 4);
+    set.putBytes(rest);
+
+    assertEquals("OK", shown(restore("k", payload(set.bytes(0)))));
+    assertEquals("1", shown(state.call("sismember k " + member)));
+  }
+
   /** The value that Redis documents for its variant of CRC-64. */
   @Test
   void hasTheChecksumOfRedis() {
