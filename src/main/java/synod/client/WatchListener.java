@@ -11,7 +11,7 @@ public interface WatchListener {
   /**
    * A key has a new value.
    *
-   * @param value empty for a hash, a set or a sorted set
+   * @param value empty unless the key holds a string
    */
   void changed(String key, long version, Optional<Value> value);
 
