@@ -56,6 +56,11 @@ public interface Replica {
   /** Whether memory and disk space suffice here for commands that add data. */
   boolean hasRoomForData();
 
+  /** Whether they suffice at least for scripts that add data after they have removed some. */
+  default boolean hasReserve() {
+    return hasRoomForData();
+  }
+
   /** Passes the events of every applied slot to the follower until the subscription is closed. */
   Subscription followStore(KvStateMachine.Follower follower);
 

@@ -191,6 +191,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
+  public boolean hasReserve() {
+    return resources.hasReserve();
+  }
+
+  @Override
   public Subscription followStore(KvStateMachine.Follower follower) {
     machine.follow(follower);
     return () -> machine.unfollow(follower);

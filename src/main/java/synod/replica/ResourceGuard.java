@@ -139,6 +139,11 @@ final class ResourceGuard {
     return shortOfDisk().map(why -> place.isEmpty() ? why : why + "; " + place);
   }
 
+  /** Whether the disk suffices, and the state exceeds its limit by at most an eighth. */
+  boolean hasReserve() {
+    return used() - limit <= limit / 8 && shortOfDisk().isEmpty();
+  }
+
   /** The resource that is too short for commands that add data; empty if both suffice. */
   String full() {
     return used() > limit ? "memory" : shortOfDisk().isPresent() ? "disk" : "";

@@ -126,10 +126,12 @@ final class StoreAccess {
 
   /** The limits that the log remembers with a command. */
   CallLimits limits(Client client) {
+    boolean mayGrow = replica.hasRoomForData();
     return new CallLimits(
         limits.maxKeyBytes(),
         limits.maxValueBytes(),
-        replica.hasRoomForData(),
+        mayGrow,
+        !mayGrow && replica.hasReserve(),
         client.limitedUser());
   }
 

@@ -1,6 +1,7 @@
 package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -68,6 +69,19 @@ class ResourceGuardTest {
     assertEquals("", refusal(DELETE));
     assertEquals("", refusal(inSession(DELETE)));
     assertEquals("", refusal(Command.Call.of("getdel", "k")));
+  }
+
+  @Test
+  void theReserveIsAnEighthOfTheMemoryAndNothingOfTheDisk() {
+    used = 113;
+    assertFalse(guard.hasReserve());
+    used = 112;
+    assertTrue(guard.hasReserve());
+
+    free = ResourceGuard.LOG_RESERVE;
+    guard.check();
+
+    assertFalse(guard.hasReserve());
   }
 
   @Test

@@ -198,6 +198,20 @@ class TransactionsTest {
   }
 
   @Test
+  void onlyAScriptThatHasTakenAJobMayUseTheReserveOfMemory() {
+    state.call("lpush waiting job");
+    CallLimits reserve = new CallLimits(1000, 1000, false, true, bytes(""));
+    String take = "eval redis.call('set','taken',redis.call('rpop','waiting')) 0";
+    String add = "eval redis.call('llen','waiting')redis.call('set','added',1) 0";
+
+    state.apply(
+        new Command.Call(StateMachineFixture.wordsOf(take), reserve),
+        new Command.Call(StateMachineFixture.wordsOf(add), reserve));
+
+    assertEquals("job none", state.describe("taken") + " " + state.describe("added"));
+  }
+
+  @Test
   void commandsThatAddAreRefusedInScriptsWhileTheReplicaIsShortOfMemory() {
     state.call("set l me");
     CallLimits full = new CallLimits(1000, 1000, false);

@@ -6,12 +6,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.acl.Denial;
 import synod.acl.User;
+import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.RedisCommand;
 import synod.commands.RedisCommands;
 import synod.commands.Usage;
 import synod.commands.Words;
 import synod.paxos.Bytes;
+import synod.paxos.Level;
 import synod.store.log.Command.CallLimits;
 import synod.store.tables.StagedTable;
 
@@ -21,6 +23,7 @@ final class CallRights {
 
   private final Supplier<StagedTable> users;
   private CallLimits limits = NO_CALLS;
+  private boolean usesReserve;
 
   /** The user that {@link #limits} name, once it was asked for. */
   private @Nullable User user;
@@ -33,6 +36,23 @@ final class CallRights {
   void use(CallLimits ofCommand) {
     limits = ofCommand;
     user = null;
+    usesReserve = false;
+  }
+
+  /**
+   * The command has made this call. The script of a worker takes a job and then locks it. If the
+   * lock were refused, the job would stay taken, and a full queue would never shrink.
+   */
+  void called(Usage usage, int level) {
+    usesReserve |=
+        limits.isInReserve()
+            && level >= Level.LISTS
+            && usage.kind() == Usage.Kind.REMOVE
+            && !usage.isIn(Category.SCRIPTING);
+  }
+
+  boolean mayGrow() {
+    return limits.mayGrow() || usesReserve;
   }
 
   CallLimits limits() {

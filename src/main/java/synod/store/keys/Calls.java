@@ -185,21 +185,23 @@ public final class Calls {
     Words parsed = new Words(words);
     RedisCommand command = find(parsed, keys);
     Usage usage = command.usage();
-    check(usage, parsed, readOnly, keys.rights().limits());
+    check(usage, parsed, readOnly, keys.rights());
     keys.rights().check(usage, parsed);
     Reply reply = run(command, parsed, keys);
+    keys.rights().called(usage, keys.level());
     boolean isFree =
         usage.kind() == Kind.READ
             || (keys.level() < Level.WORDS && OldCommands.NAMES.contains(usage.name()));
     return isFree ? reply : paidFor(reply, keys);
   }
 
-  private static void check(Usage usage, Words words, boolean readOnly, CallLimits limits) {
+  private static void check(Usage usage, Words words, boolean readOnly, CallRights rights) {
+    CallLimits limits = rights.limits();
     usage.check(words, limits.maxKeyBytes());
     if (readOnly && usage.kind() != Kind.READ) {
       throw CommandError.of("Write commands are not allowed from read-only scripts.");
     }
-    if (usage.kind() == Kind.ADD && !limits.mayGrow()) {
+    if (usage.kind() == Kind.ADD && !rights.mayGrow()) {
       throw new CommandError("OOM command not allowed when used memory > 'maxmemory'.");
     }
     for (Bytes word : words.all()) {

@@ -17,7 +17,8 @@ import synod.store.tables.MalformedException;
  *   transaction   limits, count of watched keys (varint), then key and version (varint) of each,
  *                 count of calls (varint), then the words of each
  *   limits        longest key (varint), longest value (varint), flags (1 byte)
- *   flags         1 if the state may grow, plus 2 if the name of a user follows
+ *   flags         1 if the state may grow, plus 2 if the name of a user follows, plus 4 if the
+ *                 replica is in its reserve of memory
  *   words         count (varint), then each word
  *   change of a user   name, rules before, rules after
  *   rules              0 if there are none, else 1 and their text
@@ -26,6 +27,7 @@ import synod.store.tables.MalformedException;
 final class CallCodec {
   private static final int MAY_GROW = 1;
   private static final int HAS_USER = 2;
+  private static final int IN_RESERVE = 4;
 
   private CallCodec() {}
 
@@ -77,7 +79,10 @@ final class CallCodec {
   private static void encode(CallLimits limits, ByteSink to) {
     to.varint(limits.maxKeyBytes()).varint(limits.maxValueBytes());
     boolean hasUser = limits.user().size() > 0;
-    to.putByte((limits.mayGrow() ? MAY_GROW : 0) + (hasUser ? HAS_USER : 0));
+    to.putByte(
+        (limits.mayGrow() ? MAY_GROW : 0)
+            + (hasUser ? HAS_USER : 0)
+            + (limits.isInReserve() ? IN_RESERVE : 0));
     if (hasUser) {
       to.bytes(limits.user());
     }
@@ -91,6 +96,7 @@ final class CallCodec {
         maxKeyBytes,
         maxValueBytes,
         (flags & MAY_GROW) != 0,
+        (flags & IN_RESERVE) != 0,
         (flags & HAS_USER) != 0 ? from.readBytes() : Bytes.EMPTY);
   }
 

@@ -36,13 +36,21 @@ public sealed interface Command {
    * @param maxValueBytes longer values are refused
    * @param mayGrow false while the client's replica is short of memory or disk space; commands that
    *     may add data are then refused
+   * @param isInReserve the replica is only a little short of memory: a script or transaction that
+   *     has begun with a removal may still add data
    * @param user the name of the user whose rights apply to all that the command calls; empty if it
    *     may do everything
    */
-  record CallLimits(int maxKeyBytes, int maxValueBytes, boolean mayGrow, Bytes user) {
+  record CallLimits(
+      int maxKeyBytes, int maxValueBytes, boolean mayGrow, boolean isInReserve, Bytes user) {
     /** Takes whatever fits into memory. */
     public static final CallLimits NONE =
         new CallLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, true);
+
+    /** Limits without a reserve. */
+    public CallLimits(int maxKeyBytes, int maxValueBytes, boolean mayGrow, Bytes user) {
+      this(maxKeyBytes, maxValueBytes, mayGrow, false, user);
+    }
 
     /** Limits for a user that may do everything. */
     public CallLimits(int maxKeyBytes, int maxValueBytes, boolean mayGrow) {
