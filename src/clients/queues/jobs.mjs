@@ -1,22 +1,66 @@
-// Jobs of Bull, while leaders are killed: node jobs.mjs PORT COUNT
-import Bull from 'bull';
+// Adds jobs and does them, as JobProgram.java describes: node jobs.mjs PORT bull|bullmq|group
 import Redis from 'ioredis';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const [port, count] = process.argv.slice(2).map(Number);
-const redis = { port, host: '127.0.0.1', maxRetriesPerRequest: null };
-const counts = new Redis(redis);
-const queue = new Bull('jobs', { redis });
-queue.on('error', error => console.error(error.message));
-queue.process(5, job => counts.hincrby('done-by-bull', job.data.number, 1));
+const BACKLOG = 100;
+const [port, name] = process.argv.slice(2);
+const connection = { port: Number(port), host: '127.0.0.1', maxRetriesPerRequest: null };
+const redis = new Redis(connection);
+const report = error => console.error(error.message);
 
-for (let number = 0; number < count; number++) {
-  await queue.add({ number });
-  await sleep(10);
+let done = 0;
+async function work(number) {
+  await redis.hincrby(`done-by-${name}`, number, 1);
+  done++;
 }
-for (let left = 600; left > 0 && (await counts.hlen('done-by-bull')) < count; left--) {
-  await sleep(50);
+
+// Each of these starts its workers, and returns the function that adds a job.
+const libraries = {
+  async bull() {
+    const { default: Bull } = await import('bull');
+    const queue = new Bull('jobs', { redis: connection }).on('error', report);
+    queue.process(5, job => work(job.data.number));
+    return number => queue.add({ number });
+  },
+
+  // A job counts when its event arrives, and once more for each further run. Each tenth is delayed.
+  async bullmq() {
+    const { Queue, QueueEvents, Worker } = await import('bullmq');
+    const options = { connection, prefix: 'bullmq' };
+    const queue = new Queue('jobs', options).on('error', report);
+    new QueueEvents('jobs', { ...options, lastEventId: '0' })
+      .on('completed', event => work(event.returnvalue.number))
+      .on('error', report);
+    const begun = new Set();
+    const run = async ({ data }) => {
+      if (begun.has(data.number)) await work(data.number);
+      begun.add(data.number);
+      return data;
+    };
+    new Worker('jobs', run, { ...options, concurrency: 5 }).on('error', report);
+    return number => queue.add('job', { number }, { delay: number % 10 === 9 ? 200 : 0 });
+  },
+
+  async group() {
+    await redis.xgroup('CREATE', 'entries', 'workers', '$', 'MKSTREAM');
+    ['a', 'b'].forEach(async consumer => {
+      const own = redis.duplicate();
+      for (;;) {
+        const [[, entries]] = await own.xreadgroup(
+          'GROUP', 'workers', consumer, 'COUNT', 10, 'BLOCK', 0, 'STREAMS', 'entries', '>');
+        await Promise.all(entries.map(([, [, number]]) => work(number)));
+        await own.xack('entries', 'workers', ...entries.map(([id]) => id));
+      }
+    });
+    return number => redis.xadd('entries', '*', 'number', number);
+  },
+};
+
+let isAdding = true;
+process.stdin.on('data', () => (isAdding = false)).on('end', () => process.exit(0));
+const add = await libraries[name]();
+let added = 0;
+while (isAdding) {
+  await Promise.all([sleep(10), added - done < BACKLOG && add(added++)]);
 }
-const times = await counts.hvals('done-by-bull');
-console.log(`${times.length} jobs, ${times.filter(done => done !== '1').length} more than once`);
-process.exit(0);
+await redis.set(`added-by-${name}`, added);

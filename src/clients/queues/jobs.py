@@ -1,4 +1,6 @@
-"""Jobs of Celery, while leaders are killed: python3 jobs.py PORT COUNT"""
+"""Adds jobs of Celery and does them, as JobProgram.java describes: python3 jobs.py PORT NAME"""
+import os
+import select
 import sys
 import time
 
@@ -6,22 +8,26 @@ import redis
 from celery import Celery
 from celery.contrib.testing.worker import start_worker
 
-port, count = int(sys.argv[1]), int(sys.argv[2])
+BACKLOG = 100
+port, name = int(sys.argv[1]), sys.argv[2]
 app = Celery('jobs', broker=f'redis://127.0.0.1:{port}/0')
 counts = redis.Redis(port=port)
+done = set()
 
 
 @app.task
 def work(number):
-    counts.hincrby('done-by-celery', number, 1)
+    counts.hincrby(f'done-by-{name}', number, 1)
+    done.add(number)
 
 
 with start_worker(app, perform_ping_check=False, loglevel='ERROR'):
-    for number in range(count):
-        work.delay(number)
-        time.sleep(0.01)
-    end = time.time() + 30
-    while counts.hlen('done-by-celery') < count and time.time() < end:
-        time.sleep(0.05)
-    times = counts.hvals('done-by-celery')
-    print(f"{len(times)} jobs, {sum(done != b'1' for done in times)} more than once")
+    added = due = 0
+    while not select.select([sys.stdin], [], [], max(0, due - time.monotonic()))[0]:
+        due = time.monotonic() + 0.01
+        if added - len(done) < BACKLOG:
+            work.delay(added)
+            added += 1
+    counts.set(f'added-by-{name}', added)
+    sys.stdin.read()
+    os._exit(0)

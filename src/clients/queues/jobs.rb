@@ -1,30 +1,37 @@
-# Jobs of Sidekiq, while leaders are killed: ruby jobs.rb PORT COUNT
+# Adds jobs of Sidekiq and does them, as JobProgram.java describes: ruby jobs.rb PORT NAME
 require 'logger'
 require 'sidekiq'
 require 'sidekiq/launcher'
 
-port, count = ARGV.map(&:to_i)
-url = { url: "redis://127.0.0.1:#{port}/0", size: 12 }
-Sidekiq.configure_client { |config| config.redis = url }
+BACKLOG = 100
+PORT, NAME = ARGV
+DONE = Thread::Queue.new
+$stdout.sync = true
+Redis.silence_deprecations = true
+# After a timeout the client would send its command again, and add a job twice.
+Sidekiq.redis = { url: "redis://127.0.0.1:#{PORT}/0", size: 12, network_timeout: 15 }
 Sidekiq.logger.level = Logger::WARN
 
 class Job
   include Sidekiq::Worker
 
   def perform(number)
-    Sidekiq.redis { |redis| redis.hincrby('done-by-sidekiq', number, 1) }
+    Sidekiq.redis { |redis| redis.hincrby("done-by-#{NAME}", number, 1) }
+    DONE << number
   end
 end
 
-launcher = Sidekiq::Launcher.new(Sidekiq.options.merge(queues: ['default'], concurrency: 5))
-launcher.run
-count.times do |number|
-  Job.perform_async(number)
-  sleep 0.01
+def now = Process.clock_gettime(Process::CLOCK_MONOTONIC)
+
+Sidekiq::Launcher.new(Sidekiq.options.merge(queues: ['default'], concurrency: 5)).run
+added = due = 0
+until IO.select([$stdin], nil, nil, [0, due - now].max)
+  due = now + 0.01
+  next if added - DONE.size >= BACKLOG
+
+  Job.perform_async(added)
+  added += 1
 end
-finish = Time.now + 30
-sleep 0.05 while Sidekiq.redis { |redis| redis.hlen('done-by-sidekiq') } < count && Time.now < finish
-times = Sidekiq.redis { |redis| redis.hvals('done-by-sidekiq') }
-puts "#{times.size} jobs, #{times.count { |done| done != '1' }} more than once"
-$stdout.flush
+Sidekiq.redis { |redis| redis.set("added-by-#{NAME}", added) }
+$stdin.read
 exit!(0)
