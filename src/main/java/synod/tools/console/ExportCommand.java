@@ -1,6 +1,5 @@
 package synod.tools.console;
 
-import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,8 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -90,6 +89,11 @@ final class ExportCommand {
       screen.print("keys", keys, "ok: " + keys + " keys are in " + file);
     } catch (FileAlreadyExistsException e) {
       throw new Command.Failed(e.getFile() + " exists already");
+    } catch (NoSuchFileException e) {
+      throw new Command.Failed(
+          Files.exists(file)
+              ? file + " exists already"
+              : "there is no directory " + file.getParent());
     } catch (IOException e) {
       throw new Command.Failed(file + " cannot be written: " + e);
     }
@@ -97,17 +101,10 @@ final class ExportCommand {
 
   /** The file gets its name when it has all keys. */
   private static long writeWhole(Pipeline store, Path file) throws Command.Failed, IOException {
-    Path part = Path.of(file + ".part");
-    OutputStream created = Files.newOutputStream(part, StandardOpenOption.CREATE_NEW);
-    try {
-      long keys;
-      try (OutputStream out = new BufferedOutputStream(created)) {
-        keys = write(store, out);
-      }
-      Files.move(part, file);
+    try (WholeFile whole = new WholeFile(file)) {
+      long keys = write(store, whole.out());
+      whole.complete();
       return keys;
-    } finally {
-      Files.deleteIfExists(part);
     }
   }
 

@@ -128,10 +128,9 @@ final class Jvm {
               process.onExit().join();
             },
             "end-with-the-launcher");
+    // It stays: removing it throws if a signal has ended the process.
     Runtime.getRuntime().addShutdownHook(end);
-    int exitCode = process.onExit().join().exitValue();
-    Runtime.getRuntime().removeShutdownHook(end);
-    return exitCode;
+    return process.onExit().join().exitValue();
   }
 
   private static Process start(Installation installation, ProcessBuilder program)
