@@ -22,14 +22,14 @@ class TlsTest {
   /** A company often has one certificate for all its hosts. */
   @Test
   void aWildcardStandsForOneLabel(@TempDir Path directory) throws Exception {
-    Authority.in(directory).issue("replica-1", List.of("*.example.com"));
+    Authority.in(directory).issue("replica-1", List.of("*.example.com", "store", "10.0.0.9"));
     X509Certificate certificate;
     try (InputStream in = Files.newInputStream(directory.resolve("replica-1.pem"))) {
       certificate =
           (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
     }
 
-    assertNames(true, certificate, "node-1.example.com", "Node-2.Example.COM");
+    assertNames(true, certificate, "node-1.example.com", "Node-2.Example.COM", "store", "10.0.0.9");
     assertNames(
         false, certificate, "example.com", "a.b.example.com", ".example.com", "node-1.example.org");
   }

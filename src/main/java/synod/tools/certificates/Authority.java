@@ -53,9 +53,10 @@ public final class Authority {
   public void issue(String name, List<String> hosts) throws IOException, GeneralSecurityException {
     List<String> options = new ArrayList<>(List.of("-signer", OWN));
     options.addAll(List.of("-ext", "eku=clientAuth" + (hosts.isEmpty() ? "" : ",serverAuth")));
-    for (String host : hosts) {
-      boolean isAddress = host.indexOf(':') >= 0 || host.matches("[0-9.]+");
-      options.addAll(List.of("-ext", "san=" + (isAddress ? "ip:" : "dns:") + host));
+    if (!hosts.isEmpty()) {
+      // Of several such options, keytool takes only the last.
+      List<String> names = hosts.stream().map(Authority::alternativeName).toList();
+      options.addAll(List.of("-ext", "san=" + String.join(",", names)));
     }
     if (keys().containsAlias(name)) {
       run(List.of("-delete", "-alias", name));
@@ -64,6 +65,11 @@ public final class Authority {
     KeyStore keys = keys();
     write(name + ".key", "PRIVATE KEY", keys.getKey(name, PASSWORD.toCharArray()).getEncoded());
     write(name + ".pem", "CERTIFICATE", keys.getCertificate(name).getEncoded());
+  }
+
+  private static String alternativeName(String host) {
+    boolean isAddress = host.indexOf(':') >= 0 || host.matches("[0-9.]+");
+    return (isAddress ? "ip:" : "dns:") + host;
   }
 
   private KeyStore keys() throws IOException, GeneralSecurityException {

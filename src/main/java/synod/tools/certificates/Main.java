@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import synod.config.BadSettings;
 import synod.config.Settings;
 
@@ -21,15 +22,23 @@ public final class Main {
 
   private Main() {}
 
-  /** Arguments: the configuration file and the directory. */
+  /** Arguments: the configuration file, the directory, and any {@link SharedNames}. */
   public static void main(String[] arguments) {
-    if (arguments.length != 2) {
-      end(BAD_ARGUMENTS, "usage: certificates DIRECTORY");
+    if (arguments.length < 2) {
+      end(BAD_ARGUMENTS, "usage: certificates DIRECTORY [NAME...]");
     }
     try {
       Path directory = Path.of(arguments[1]).toAbsolutePath().normalize();
       List<Settings.Member> replicas = Settings.loadReplicas(Path.of(arguments[0]));
-      make(directory, replicas);
+      List<String> shared =
+          SharedNames.choose(
+              directory,
+              List.of(arguments).subList(2, arguments.length),
+              replicas.stream().map(Settings.Member::host).toList());
+      make(directory, replicas, shared);
+      if (!shared.isEmpty()) {
+        System.out.println("all replicas also have the names " + String.join(" ", shared));
+      }
       System.out.println(nextSteps(directory));
     } catch (BadSettings e) {
       end(BAD_ARGUMENTS, e.getMessage());
@@ -43,13 +52,16 @@ public final class Main {
     System.exit(code);
   }
 
-  private static void make(Path directory, List<Settings.Member> replicas)
+  private static void make(Path directory, List<Settings.Member> replicas, List<String> shared)
       throws IOException, GeneralSecurityException {
     Authority authority = Authority.in(directory);
     for (Settings.Member replica : replicas) {
-      authority.issue("replica-" + replica.id(), List.of(replica.host()));
+      authority.issue(
+          "replica-" + replica.id(),
+          Stream.concat(Stream.of(replica.host()), shared.stream()).toList());
     }
     authority.issue("client", List.of());
+    SharedNames.keep(directory, shared);
   }
 
   private static String nextSteps(Path directory) {

@@ -145,10 +145,10 @@ public final class Main {
       }
       case "migrate" -> programs.migrate(words);
       case "certificates" -> {
-        if (words.size() != 1) {
-          throw usage("which directory? usage: %s certificates DIR");
+        if (words.isEmpty()) {
+          throw usage("which directory? usage: %s certificates DIR [NAME...]");
         }
-        yield programs.certificates(words.get(0));
+        yield programs.certificates(words);
       }
       case "check" -> {
         if (words.size() != 1) {

@@ -176,15 +176,15 @@ record Programs(Installation installation) {
   }
 
   /** The configuration may be one that cannot start yet, since its hosts need certificates. */
-  int certificates(String directory) throws IOException {
+  int certificates(List<String> words) throws IOException {
     List<String> options = new ArrayList<>(SMALL);
     options.addAll(
         List.of(
             "-cp",
             installation.classPath(),
             "synod.tools.certificates.Main",
-            installation.configuration().toString(),
-            directory));
+            installation.configuration().toString()));
+    options.addAll(words);
     return Jvm.run(installation, options);
   }
 
