@@ -10,11 +10,11 @@ if (( CURRENT == 2 )); then
   return
 fi
 case $words[2] in
-  start|join|stop|restart|kill|pause|resume|logs|replica)
+  start|join|stop|restart|kill|pause|resume|logs|metrics|replica)
     configuration=${SYNOD_CONF:-${$(whence -p $words[1]):A:h:h}/conf/synod.conf}
     # Digits only, so that no text of the file is ever run.
     ids=(${(f)"$(sed -n 's/^[^#]*[^a-z-]id *[=:] *\([0-9]\{1,9\}\)[^0-9].*/\1/p' $configuration 2>/dev/null)"})
     compadd -a ids
     ;;
-  restore|migrate|check|certificates) _files ;;
+  restore|migrate|check|export|certificates) _files ;;
 esac
