@@ -9,9 +9,11 @@ export LC_ALL=C
 here=$(cd "$(dirname "$0")/../.." && pwd)
 cd "$here"
 version=$1
-dist=${2:-$PWD/target/dist}
+dist=${2:-target/dist}
+case $dist in /*) ;; *) dist=$here/$dist ;; esac
 name=synod-$version
 root=$dist/$name
+jar=${JAVA_HOME:+$JAVA_HOME/bin/}jar
 
 commit=
 SOURCE_DATE_EPOCH=1767225600 # 2026-01-01, as the jars, where the sources come without their history
@@ -25,7 +27,7 @@ export SOURCE_DATE_EPOCH
 # Prints the libraries that the jar names: target/lib may also have those of earlier builds.
 libraries() (
   mkdir "$dist/manifest" && cd "$dist/manifest"
-  "${JAVA_HOME:+$JAVA_HOME/bin/}jar" --extract --file "$here/target/synod.jar" META-INF/MANIFEST.MF
+  "$jar" --extract --file "$here/target/synod.jar" META-INF/MANIFEST.MF
   tr -d '\r' <META-INF/MANIFEST.MF |
     awk '/^ / { line = line substr($0, 2); next } { print line; line = $0 } END { print line }' |
     sed -n 's/^Class-Path: //p' | tr ' ' '\n'
@@ -55,14 +57,23 @@ normalize() {
   chmod 755 "$2"
 }
 
+# Copies a jar without the permissions of its files, which Maven takes from the umask of the builder.
+repack() (
+  mkdir "$dist/jar" && cd "$dist/jar"
+  "$jar" --extract --file "$here/$1"
+  { echo META-INF/MANIFEST.MF && find . -type f ! -name MANIFEST.MF | cut -c3- | sort; } >../entries
+  "$jar" --create --no-manifest --date=2026-01-01T00:00:00Z --file "$2/${1##*/}" @../entries
+  cd .. && rm -r jar entries
+)
+
 archive() {
   mkdir -p "$root/bin" "$root/lib/sim"
   cp run-cluster.sh "$root/bin/synod"
-  cp target/synod.jar "$root"
+  repack target/synod.jar "$root"
   jars=$(libraries)
   [ -n "$jars" ] || { echo "${0##*/}: target/synod.jar names no libraries: build it with Maven" >&2 && exit 1; }
   for library in $jars; do cp "target/$library" "$root/lib"; done
-  cp target/lib/sim/synod-sim.jar "$root/lib/sim"
+  repack target/lib/sim/synod-sim.jar "$root/lib/sim"
   cp -R conf docs src/dist/monitoring LICENSE README.md "$root"
   printf 'VERSION=%s\nCOMMIT=%s\n' "$version" "$commit" >"$root/release"
 
