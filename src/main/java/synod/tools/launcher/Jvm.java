@@ -69,6 +69,10 @@ final class Jvm {
             "-Dsynod.logs=" + installation.run().resolve("logs"),
             "-Dsynod.called=" + installation.command()));
     options.addAll(nativeAccess());
+    // Java on Linux ignores this variable. Netty unpacks its native library there.
+    if (!installation.variable("TMPDIR").isEmpty()) {
+      options.add("-Djava.io.tmpdir=" + installation.variable("TMPDIR"));
+    }
     // Akka and Netty use Unsafe. The JVM's warning about it helps no user.
     if (Runtime.version().feature() >= UNSAFE_IS_REPORTED) {
       options.add("--sun-misc-unsafe-memory-access=allow");
