@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -315,6 +317,20 @@ class LauncherIT {
 
     assertTrue(help.contains("a copy/conf/synod.conf)"), help);
     assertTrue(help.contains("a copy/run)"), help);
+  }
+
+  @Test
+  void aReplicaOfAServiceIsNotSaidToBeStopped() throws IOException, InterruptedException {
+    Path lock =
+        Files.createFile(Files.createDirectories(copy.resolve("run/data/1")).resolve("lock"));
+    try (FileChannel service = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+      service.lock();
+      for (String command : List.of("stop", "stop 1", "kill 1", "restart --rolling", "clean")) {
+        String said = launch(1, List.of(command.split(" ", -1)));
+        assertTrue(said.contains("systemctl stop synod@1"), said);
+      }
+    }
+    assertEquals("nothing runs\n", launch(0, List.of("stop")));
   }
 
   @Test

@@ -5,11 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -247,38 +244,11 @@ public final class Main {
 
   private void clean() throws Refused, IOException {
     Replicas.stopAll(installation);
-    refuseIfInUse();
+    DataInUse.refuseAny(installation.run());
     for (String name : List.of("data", "logs", "pids", "replicas", "history", "archives")) {
       ClassArchives.delete(installation.run().resolve(name));
     }
     System.out.println("deleted data and logs in " + installation.run());
-  }
-
-  /** A service runs replicas that this launcher has not started. */
-  private void refuseIfInUse() throws Refused, IOException {
-    Path data = installation.run().resolve("data");
-    if (!Files.isDirectory(data)) {
-      return;
-    }
-    try (Stream<Path> directories = Files.list(data)) {
-      for (Path lock : directories.map(each -> each.resolve("lock")).toList()) {
-        if (isTaken(lock)) {
-          throw new Refused(
-              Refused.FAILED,
-              lock.getParent() + " is in use: stop its replica first, which a service may run");
-        }
-      }
-    }
-  }
-
-  private static boolean isTaken(Path lock) throws IOException {
-    if (!Files.exists(lock)) {
-      return false;
-    }
-    try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE);
-        FileLock taken = file.tryLock()) {
-      return taken == null;
-    }
   }
 
   private void logs(String id) throws Refused, IOException {

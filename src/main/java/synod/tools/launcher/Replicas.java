@@ -97,9 +97,10 @@ final class Replicas {
     }
   }
 
-  private void needPorts(Member member) throws Refused {
+  private void needPorts(Member member) throws Refused, IOException {
     for (int port : List.of(member.clientPort(), member.linkPort(), member.arteryPort())) {
       if (isTaken(member.host(), port)) {
+        DataInUse.refuse(installation.run(), member.id().toString());
         throw new Refused(
             Refused.FAILED,
             String.format(
@@ -232,7 +233,7 @@ final class Replicas {
     member(id);
     FileChannel lock = installation.lock();
     try (lock) {
-      end(processes.find(id).stream().toList());
+      end(find(id).stream().toList());
       Files.deleteIfExists(processes.pidFile(id));
     }
   }
@@ -241,7 +242,11 @@ final class Replicas {
   static void stopAll(Installation installation) throws Refused, IOException {
     FileChannel lock = installation.lock();
     try (lock) {
-      end(new Processes(installation.run()).all());
+      List<ProcessHandle> running = new Processes(installation.run()).all();
+      if (running.isEmpty()) {
+        DataInUse.refuseAny(installation.run());
+      }
+      end(running);
       ClassArchives.delete(installation.run().resolve("pids"));
     }
   }
@@ -291,9 +296,9 @@ final class Replicas {
   }
 
   /** Refuses what can only be done if all replicas run on this machine. */
-  void needAll() throws Refused {
+  void needAll() throws Refused, IOException {
     for (String id : ids()) {
-      if (processes.find(id).isEmpty()) {
+      if (find(id).isEmpty()) {
         throw new Refused(
             Refused.FAILED,
             "replica "
@@ -305,9 +310,17 @@ final class Replicas {
     }
   }
 
-  private ProcessHandle running(String id) throws Refused {
-    return processes
-        .find(id)
+  /** Empty if the replica does not run at all. */
+  private Optional<ProcessHandle> find(String id) throws Refused, IOException {
+    Optional<ProcessHandle> process = processes.find(id);
+    if (process.isEmpty()) {
+      DataInUse.refuse(installation.run(), id);
+    }
+    return process;
+  }
+
+  private ProcessHandle running(String id) throws Refused, IOException {
+    return find(id)
         .orElseThrow(
             () ->
                 new Refused(
