@@ -46,6 +46,7 @@ final class ImportCommand {
         StoreWriter store = new StoreWriter(client)) {
       KeyCopier copier = new KeyCopier(source, store);
       copy(source, copier);
+      source.otherDatabases().forEach(screen::print);
       if (options.contains(DELETE)) {
         new Leftovers(source, store).delete(options.contains(Question.YES));
       }

@@ -18,13 +18,17 @@ final class ImportSource implements Pipeline, AutoCloseable {
   private static final Pattern ADDRESS =
       Pattern.compile("(?:(\\[[0-9a-fA-F:.]+])|([^:/\\[\\]]+)):([0-9]{1,5})(?:/([0-9]{1,9}))?");
 
+  private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,9}):keys=(\\d+)");
+
   private static final int TIMEOUT_MS = 60_000;
 
   private final String name;
+  private final int database;
   private final RespConnection connection;
 
-  private ImportSource(String name, RespConnection connection) {
+  private ImportSource(String name, int database, RespConnection connection) {
     this.name = name;
+    this.database = database;
     this.connection = connection;
   }
 
@@ -54,12 +58,13 @@ final class ImportSource implements Pipeline, AutoCloseable {
     } catch (IOException e) {
       throw new Command.Failed(address + " cannot be reached: " + e.getMessage());
     }
-    ImportSource source = new ImportSource(address, connection);
-    source.begin(environment, Optional.ofNullable(parts.group(4)).orElse("0"));
+    int database = Optional.ofNullable(parts.group(4)).map(Integer::parseInt).orElse(0);
+    ImportSource source = new ImportSource(address, database, connection);
+    source.begin(environment);
     return source;
   }
 
-  private void begin(Map<String, String> environment, String database) throws Command.Failed {
+  private void begin(Map<String, String> environment) throws Command.Failed {
     String user = environment.getOrDefault("SYNOD_IMPORT_USER", "");
     String password = environment.getOrDefault("SYNOD_IMPORT_PASSWORD", "");
     try {
@@ -70,14 +75,25 @@ final class ImportSource implements Pipeline, AutoCloseable {
         }
         callSure(login.toArray(String[]::new));
       }
-      callSure("SELECT", database);
+      callSure("SELECT", String.valueOf(database));
     } catch (Command.Failed e) {
       close();
       throw new Command.Failed(
           e.getMessage().contains("NOAUTH")
               ? name + " asks for a password: set SYNOD_IMPORT_PASSWORD, and SYNOD_IMPORT_USER"
-              : name + " refuses " + e.getMessage());
+              : (e.getMessage().startsWith(name) ? "" : name + " refuses ") + e.getMessage());
     }
+  }
+
+  /** A line for each database with keys but the one that is copied; none if INFO is refused. */
+  List<String> otherDatabases() throws Command.Failed {
+    RespReply info = call(List.of(List.of("INFO", "keyspace"))).get(0);
+    return DATABASE
+        .matcher(info instanceof RespReply.Failure ? "" : info.text())
+        .results()
+        .filter(found -> Integer.parseInt(found.group(1)) != database)
+        .map(found -> "not read: " + found.group(2) + " keys in database " + found.group(1))
+        .toList();
   }
 
   @Override
