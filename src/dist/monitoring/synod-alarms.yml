@@ -18,7 +18,7 @@ groups:
         annotations:
           summary: The store {{ $labels.cluster_name }} does not serve
           description: >-
-            No replica leads, so no command is answered. Type './run-cluster.sh status': it says which replicas
+            No replica leads, so no command is answered. Type 'synod status': it says which replicas
             are missing, and how to bring them back. See docs/monitoring.md#alarms
 
       # Most of the other replicas have to miss it: one that is cut off itself misses everybody.
