@@ -1,5 +1,6 @@
 package synod.server;
 
+import synod.commands.Category;
 import synod.commands.Usage.Kind;
 
 /** The requests of one connection that have started and are not answered. */
@@ -15,6 +16,7 @@ final class InFlightRequests {
   private int words;
   private int reads;
   private int writes;
+  private boolean isExclusive;
 
   InFlightRequests(ServerSettings.Limits limits) {
     this.limits = limits;
@@ -26,7 +28,7 @@ final class InFlightRequests {
         bytes + call.request().bytes() <= limits.maxPipelinedBytes()
             && words + weight(call) <= MAX_WORDS;
     boolean hasTurn = !call.mayTakeLong() || call.client().longCommands().hasRoom();
-    return (room || words == 0) && mayOverlap(call.kind()) && hasTurn;
+    return (room || words == 0) && mayOverlap(call) && hasTurn;
   }
 
   private static int weight(Call call) {
@@ -35,14 +37,21 @@ final class InFlightRequests {
     return isScript ? Math.max(call.size(), WORDS_OF_SCRIPT) : call.size();
   }
 
-  /** Beside an exclusive call, which counts as both, nothing starts. */
-  private boolean mayOverlap(Kind kind) {
-    return switch (kind) {
-      case READ -> writes == 0;
+  /**
+   * A read of data looks at the state only when its reply is written, so it sees the writes before
+   * it even if it has started beside them. Nothing starts beside an exclusive call.
+   */
+  private boolean mayOverlap(Call call) {
+    return switch (call.kind()) {
+      case READ -> writes == 0 || (!isExclusive && readsData(call));
       case ADD, REMOVE -> reads == 0;
       case EXCLUSIVE -> reads == 0 && writes == 0;
       case LOCAL -> reads == 0 || writes == 0;
     };
+  }
+
+  private static boolean readsData(Call call) {
+    return call.spec().isPresent() && call.spec().get().usage().isIn(Category.READ);
   }
 
   void add(Call call) {
@@ -64,6 +73,7 @@ final class InFlightRequests {
     bytes += (long) sign * call.request().bytes();
     words += sign * weight(call);
     boolean exclusive = call.kind() == Kind.EXCLUSIVE;
+    isExclusive = exclusive ? sign > 0 : isExclusive;
     reads += exclusive || call.kind() == Kind.READ ? sign : 0;
     writes += exclusive || call.kind().isWrite() ? sign : 0;
   }

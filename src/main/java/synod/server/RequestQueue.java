@@ -11,7 +11,7 @@ import java.util.Optional;
  * </pre>
  *
  * Invariants: 1. requests finish in the order in which they came, in whatever order the replica
- * calls back; 2. reads and writes of one client never overlap in the replica, so a pipelined GET
+ * calls back; 2. a write starts only after the reads before it have finished, so a pipelined GET
  * sees the SET before it and not the one behind it.
  */
 final class RequestQueue {

@@ -33,7 +33,7 @@ final class PipeliningTest extends ServerFixture {
   }
 
   @Test
-  void startsAReadOnlyWhenTheWritesBeforeItAreAnswered() throws Exception {
+  void aReadSeesTheWritesBeforeItEvenIfItIsConfirmedFirst() throws Exception {
     replica.hold();
     try (RawClient client = new RawClient(server);
         RawClient other = new RawClient(server)) {
@@ -42,10 +42,11 @@ final class PipeliningTest extends ServerFixture {
               + RawClient.frame("SET", "b", "1")
               + RawClient.frame("GET", "a")
               + RawClient.frame("SET", "a", "2"));
-      replica.awaitHeld(2);
+      replica.awaitHeld(3);
+      replica.releaseNewest();
       other.call("PING").reply();
 
-      assertEquals(2, replica.held());
+      assertEquals(2, replica.held(), "the last write waits for the read");
       replica.releaseAll();
       assertEquals("+OK", client.reply());
       assertEquals("+OK", client.reply());
