@@ -103,18 +103,20 @@ final class StoreCommandsTest extends ServerFixture {
     }
   }
 
-  /** If CAS were a local command, the GET would reach the replica before the CAS had ended. */
+  /** If CAS were a local command, it would start at once, and the first GET could see its value. */
   @Test
-  void startsAReadAfterTheSubcommandThatWritesBeforeIt() throws Exception {
+  void aSubcommandThatWritesKeepsItsPlaceBetweenReads() throws Exception {
     replica.hold();
     try (RawClient client = new RawClient(server);
         RawClient other = new RawClient(server)) {
-      client.send(RawClient.frame("SYNOD", "CAS", "s", "0", "a") + RawClient.frame("GET", "s"));
+      String get = RawClient.frame("GET", "s");
+      client.send(get + RawClient.frame("SYNOD", "CAS", "s", "0", "a") + get);
       replica.awaitHeld(1);
       other.call("PING").reply();
 
       assertEquals(1, replica.held());
       replica.releaseAll();
+      assertEquals("nil", client.reply());
       assertEquals(":1048576", client.reply());
       assertEquals("a", client.reply());
     }
