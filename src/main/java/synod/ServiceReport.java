@@ -23,6 +23,12 @@ import synod.transport.NotifySocket;
 final class ServiceReport {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+  /**
+   * The patience while another replica leads: the next one must not restart before this one is
+   * back.
+   */
+  private static final Duration CATCH_UP = Duration.ofMinutes(10);
+
   private final Replica replica;
   private final EventLoopThread loop;
   private final NotifySocket manager;
@@ -90,7 +96,7 @@ final class ServiceReport {
   private void report() {
     List<String> news = new ArrayList<>();
     Status status = replica.status();
-    if (!isReady && ((isServing && votesOrLearns(status)) || isPatienceOver())) {
+    if (!isReady && ((isServing && votesOrLearns(status)) || isPatienceOver(status))) {
       isReady = true;
       news.add("READY=1");
     }
@@ -104,8 +110,13 @@ final class ServiceReport {
     }
   }
 
-  private boolean isPatienceOver() {
-    return System.nanoTime() - begun > TimeUnit.NANOSECONDS.convert(patience);
+  private boolean isPatienceOver(Status status) {
+    boolean catchesUp =
+        !isServing
+            && voters().contains(replica.self())
+            && status.leader().filter(leader -> !leader.equals(status.self())).isPresent();
+    return System.nanoTime() - begun
+        > TimeUnit.NANOSECONDS.convert(catchesUp ? CATCH_UP : patience);
   }
 
   private boolean votesOrLearns(Status status) {

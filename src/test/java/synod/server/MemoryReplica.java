@@ -51,7 +51,7 @@ import synod.tools.memory.MemoryState;
  * An in-memory store with the interface of a replica. After {@link #hold} its requests wait until
  * the test releases them, in any order.
  */
-final class MemoryReplica implements Replica {
+public final class MemoryReplica implements Replica {
   private Epoch members = MemberPlanTest.epoch(1, 2, 3);
 
   private static final long SESSION = new SessionId(new ReplicaId(2), 1).value();
@@ -250,7 +250,7 @@ final class MemoryReplica implements Replica {
   }
 
   /** Holds all further requests. */
-  synchronized void hold() {
+  public synchronized void hold() {
     holds = true;
   }
 
@@ -274,7 +274,7 @@ final class MemoryReplica implements Replica {
   }
 
   /** Answers all held requests, and stops holding further ones. */
-  synchronized void releaseAll() {
+  public synchronized void releaseAll() {
     holds = false;
     while (!held.isEmpty()) {
       run(held.removeFirst());
