@@ -121,7 +121,12 @@ public record Epoch(
   }
 
   public Optional<Member> member(ReplicaId id) {
-    return members.stream().filter(member -> member.id().equals(id)).findFirst();
+    for (Member member : members) {
+      if (member.id().equals(id)) {
+        return Optional.of(member);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Whether the acceptor of this replica may answer if it runs on this directory. */

@@ -22,7 +22,27 @@ public final class Invariant {
   @FormatMethod
   public static void check(boolean holds, String message, Object... arguments) {
     if (!holds) {
-      throw new Violation(String.format(Locale.ROOT, message, arguments));
+      throw violation(message, arguments);
     }
+  }
+
+  /** Allocates nothing if the assertion holds. Each command passes dozens of assertions. */
+  @FormatMethod
+  public static void check(boolean holds, String message, long number) {
+    if (!holds) {
+      throw violation(message, number);
+    }
+  }
+
+  @FormatMethod
+  public static void check(boolean holds, String message, long first, long second) {
+    if (!holds) {
+      throw violation(message, first, second);
+    }
+  }
+
+  @FormatMethod
+  private static Violation violation(String message, Object... arguments) {
+    return new Violation(String.format(Locale.ROOT, message, arguments));
   }
 }

@@ -13,6 +13,17 @@ public record ReplicaId(int number) implements Comparable<ReplicaId> {
     return Integer.compare(number, that.number);
   }
 
+  // Written out, since those of a record are slow until the JVM has compiled their callers.
+  @Override
+  public boolean equals(Object that) {
+    return that instanceof ReplicaId id && number == id.number;
+  }
+
+  @Override
+  public int hashCode() {
+    return number;
+  }
+
   @Override
   public String toString() {
     return Integer.toString(number);
