@@ -4,8 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import synod.paxos.Bytes;
 import synod.paxos.CommandResult;
@@ -18,6 +16,7 @@ import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.Outcome;
 import synod.store.log.SessionId;
+import synod.store.sessions.SequenceMap;
 
 /**
  * The commands of one gateway that have no outcome yet, in the order of their arrival.
@@ -59,7 +58,7 @@ final class PendingCommands {
       "a question about the outcome arrived before the command and ruled it out";
 
   private final Deque<Pending> unsent = new ArrayDeque<>();
-  private final TreeMap<Long, Pending> sent = new TreeMap<>();
+  private final SequenceMap<Pending> sent = new SequenceMap<>();
   private final Pending giveUp;
   private final Pending opening;
   private SessionId session;
@@ -88,7 +87,7 @@ final class PendingCommands {
 
   /** Returns whether the session has been opened. */
   boolean isOpen() {
-    return nextNumber > OPENING && !sent.containsKey(OPENING);
+    return nextNumber > OPENING && !sent.contains(OPENING);
   }
 
   boolean isEmpty() {
@@ -108,8 +107,12 @@ final class PendingCommands {
   // ---------------------------------------------------------------- sending
 
   boolean hasUnsent() {
-    boolean isOpening = sent.containsKey(OPENING);
-    return (!unsent.isEmpty() && !isOpening) || sent.ceilingKey(sendAgainFrom) != null;
+    boolean isOpening = sent.contains(OPENING);
+    return (!unsent.isEmpty() && !isOpening) || hasRepeats();
+  }
+
+  private boolean hasRepeats() {
+    return sent.next(sendAgainFrom) < sent.end();
   }
 
   /** Returns false if no command has been sent before. */
@@ -117,7 +120,7 @@ final class PendingCommands {
     if (sent.isEmpty()) {
       return false;
     }
-    sendAgainFrom = sent.firstKey();
+    sendAgainFrom = sent.first();
     return true;
   }
 
@@ -128,34 +131,33 @@ final class PendingCommands {
 
   /** All commands below this number are answered. */
   long answeredBelow() {
-    return sent.isEmpty() ? nextNumber : sent.firstKey();
+    return sent.isEmpty() ? nextNumber : sent.first();
   }
 
   /** Returns the next commands to send: at least one, and as many as fit in the limit. */
   Bytes takeUnsent(int maxBytes) {
-    List<Bytes> encoded = new ArrayList<>();
+    List<Command.Numbered> taken = new ArrayList<>();
     int total = 0;
-    while (hasUnsent() && (encoded.isEmpty() || total + next().size() <= maxBytes)) {
-      Bytes command = takeNext();
-      encoded.add(command);
-      total += command.size();
+    while (hasUnsent() && (taken.isEmpty() || total + next().size() <= maxBytes)) {
+      Command.Numbered command = takeNext();
+      taken.add(command);
+      total += CommandCodec.size(command);
     }
-    return join(encoded, total);
+    return CommandCodec.encode(taken, total);
   }
 
   private Pending next() {
-    var again = sent.ceilingEntry(sendAgainFrom);
-    if (again != null) {
-      return again.getValue();
+    if (hasRepeats()) {
+      return sent.get(sent.next(sendAgainFrom));
     }
     return nextNumber == OPENING ? opening : unsent.element();
   }
 
-  private Bytes takeNext() {
+  private Command.Numbered takeNext() {
     Pending command = next();
-    Long again = sent.ceilingKey(sendAgainFrom);
-    long number = again == null ? nextNumber++ : again;
-    if (again == null) {
+    boolean isRepeat = hasRepeats();
+    long number = isRepeat ? sent.next(sendAgainFrom) : nextNumber++;
+    if (!isRepeat) {
       sent.put(number, command);
       if (number == OPENING) {
         bytes += command.size();
@@ -164,21 +166,7 @@ final class PendingCommands {
       }
     }
     sendAgainFrom = number + 1;
-    CommandId id = new CommandId(session(), number, sent.firstKey());
-    return CommandCodec.encode(id, command.command());
-  }
-
-  private static Bytes join(List<Bytes> parts, int total) {
-    if (parts.size() == 1) {
-      return parts.get(0);
-    }
-    byte[] joined = new byte[total];
-    int at = 0;
-    for (Bytes part : parts) {
-      System.arraycopy(part.array(), 0, joined, at, part.size());
-      at += part.size();
-    }
-    return Bytes.of(joined);
+    return new Command.Numbered(new CommandId(session(), number, sent.first()), command.command());
   }
 
   // ---------------------------------------------------------------- answers
@@ -191,11 +179,10 @@ final class PendingCommands {
       changeSession(later.incarnation());
       return true;
     }
-    Optional<Pending> command = Optional.ofNullable(sent.get(number));
-    boolean expected = command.filter(c -> c.isGiveUp() == isOutcomeSaved(answer)).isPresent();
+    boolean expected =
+        sent.contains(number) && sent.get(number).isGiveUp() == isOutcomeSaved(answer);
     if (expected) {
-      sent.remove(number);
-      command.ifPresent(c -> conclude(c, outcome(answer, result.tookLong())));
+      conclude(sent.remove(number), outcome(answer, result.tookLong()));
     }
     return expected;
   }
@@ -206,10 +193,9 @@ final class PendingCommands {
    * all commands in flight is unknown.
    */
   private void changeSession(long incarnation) {
-    List<Long> numbers = List.copyOf(sent.keySet());
-    for (long number : numbers) {
-      Optional.ofNullable(sent.remove(number))
-          .ifPresent(c -> conclude(c, new Outcome.Unknown(session(), number, SUPERSEDED)));
+    while (!sent.isEmpty()) {
+      long number = sent.first();
+      conclude(sent.remove(number), new Outcome.Unknown(session(), number, SUPERSEDED));
     }
     session = session.above(incarnation);
     nextNumber = OPENING;
@@ -252,10 +238,10 @@ final class PendingCommands {
   }
 
   private void giveUpSent(long now, String reason) {
-    var first = sent.ceilingEntry(givenUpBelow);
-    while (first != null && first.getValue().deadline() <= now) {
-      giveUp(first.getKey(), first.getValue(), reason);
-      first = sent.ceilingEntry(givenUpBelow);
+    long number = sent.next(givenUpBelow);
+    while (number < sent.end() && sent.get(number).deadline() <= now) {
+      giveUp(number, sent.get(number), reason);
+      number = sent.next(givenUpBelow);
     }
   }
 

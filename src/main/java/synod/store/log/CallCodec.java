@@ -101,7 +101,10 @@ final class CallCodec {
   }
 
   private static void encode(List<Bytes> words, ByteSink to) {
-    to.list(words, (word, sink) -> sink.bytes(word));
+    to.varint(words.size());
+    for (int i = 0; i < words.size(); i++) {
+      to.bytes(words.get(i));
+    }
   }
 
   private static List<Bytes> words(ByteReader from) {

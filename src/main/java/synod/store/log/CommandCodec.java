@@ -34,11 +34,25 @@ public final class CommandCodec {
   private CommandCodec() {}
 
   public static Bytes encode(CommandId id, Command command) {
-    int size = size(id, command);
-    ByteWriter to = new ByteWriter(Math.addExact(ByteWriter.varintSize(size), size));
-    id.encode(to.varint(size).putByte(code(command)));
-    encodeFields(command, to);
+    Command.Numbered numbered = new Command.Numbered(id, command);
+    return encode(List.of(numbered), size(numbered));
+  }
+
+  /** Encodes a payload. {@code size} is the sum of {@link #size(Command.Numbered)}. */
+  public static Bytes encode(List<Command.Numbered> commands, int size) {
+    ByteWriter to = new ByteWriter(size);
+    for (Command.Numbered each : commands) {
+      to.varint(size(each.id(), each.command())).putByte(code(each.command()));
+      each.id().encode(to);
+      encodeFields(each.command(), to);
+    }
     return to.done();
+  }
+
+  /** The size of a command in a payload, in bytes. */
+  public static int size(Command.Numbered numbered) {
+    int size = size(numbered.id(), numbered.command());
+    return Math.addExact(ByteWriter.varintSize(size), size);
   }
 
   private static int size(CommandId id, Command command) {

@@ -59,11 +59,17 @@ public final class ExactlyOnce {
   public Optional<CommandResult> apply(Command.Numbered command, Function<Command, Bytes> keys) {
     CommandId id = command.id();
     Optional<SessionId> later = gateways.laterSession(id);
-    Optional<Bytes> answer =
-        later.isPresent()
-            ? later.map(ExactlyOnce::superseded)
-            : gateways.admit(id).map(session -> answer(session, command, keys));
-    return answer.map(bytes -> new CommandResult(id.session(), id.number(), bytes));
+    if (later.isPresent()) {
+      return result(id, superseded(later.get()));
+    }
+    Optional<GatewaySession> session = gateways.admit(id);
+    return session.isPresent()
+        ? result(id, answer(session.get(), command, keys))
+        : Optional.empty();
+  }
+
+  private static Optional<CommandResult> result(CommandId id, Bytes answer) {
+    return Optional.of(new CommandResult(id.session(), id.number(), answer));
   }
 
   private static Bytes superseded(SessionId later) {

@@ -3,8 +3,6 @@ package synod.store.sessions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import synod.paxos.Bytes;
 import synod.paxos.Invariant;
 import synod.store.log.Answer.SessionAnswer.Reason;
@@ -40,12 +38,19 @@ final class GatewaySession {
   private static final long MAX_BYTES = 16L << 20;
 
   private final SessionId id;
-  private final TreeMap<Long, Bytes> answers = new TreeMap<>();
-  private final TreeMap<Long, Bytes> newAnswers = new TreeMap<>();
+  private final SequenceMap<Bytes> answers = new SequenceMap<>();
+
+  /** Those of the answers that the present slot has added. */
+  private final SequenceMap<Bytes> newAnswers = new SequenceMap<>();
+
   private final Deque<Written> records = new ArrayDeque<>();
   private long bytes;
   private long answeredBelow;
   private long next = 1;
+
+  /** The highest number that the present slot has answered, or 0. */
+  private long highestNew;
+
   private boolean changed;
 
   /** A record in the table, the highest number in it, and its digest. */
@@ -63,16 +68,19 @@ final class GatewaySession {
     if (number > answeredBelow) {
       answeredBelow = number;
       changed = true;
-      SortedMap<Long, Bytes> forgotten = answers.headMap(number);
-      forgotten.values().forEach(answer -> bytes -= answer.size());
-      forgotten.clear();
+      while (!answers.isEmpty() && answers.first() < number) {
+        bytes -= answers.remove(answers.first()).size();
+      }
+      while (!newAnswers.isEmpty() && newAnswers.first() < number) {
+        newAnswers.remove(newAnswers.first());
+      }
       findNext();
     }
   }
 
   private void findNext() {
     next = Math.max(next, answeredBelow);
-    while (answers.containsKey(next)) {
+    while (answers.contains(next)) {
       next++;
     }
   }
@@ -92,7 +100,7 @@ final class GatewaySession {
   }
 
   Optional<Bytes> answer(long number) {
-    return Optional.ofNullable(answers.get(number));
+    return answers.find(number);
   }
 
   /** Remembers an answer, and returns it. A repeat may learn only that the command was done. */
@@ -102,6 +110,7 @@ final class GatewaySession {
     Bytes saved = isTooMuch ? SavedAnswer.refusal(Reason.ANSWER_NOT_SAVED) : answer;
     put(number, saved);
     newAnswers.put(number, saved);
+    highestNew = Math.max(highestNew, number);
     changed = true;
     findNext();
     return answer;
@@ -119,10 +128,11 @@ final class GatewaySession {
     if (!changed) {
       return;
     }
-    Invariant.check(answers.headMap(answeredBelow).isEmpty(), "%s has not forgotten answers", id);
-    long digest = changes.putOfSession(Table.SESSIONS, key(slot), record(), 0);
-    records.add(new Written(slot, newAnswers.isEmpty() ? 0 : newAnswers.lastKey(), digest));
-    newAnswers.clear();
+    Invariant.check(
+        answers.isEmpty() || answers.first() >= answeredBelow, "%s has not forgotten answers", id);
+    long digest = changes.putOfSession(Table.SESSIONS, key(slot), takeRecord(), 0);
+    records.add(new Written(slot, highestNew, digest));
+    highestNew = 0;
     changed = false;
     while (records.size() > 1 && hasForgotten(records.element().highest())) {
       delete(records.remove(), changes);
@@ -142,14 +152,16 @@ final class GatewaySession {
     return new ByteWriter(2 * Long.BYTES).putLong(id.value()).putLong(slot).done();
   }
 
-  private Bytes record() {
-    SortedMap<Long, Bytes> needed = newAnswers.tailMap(answeredBelow);
+  private Bytes takeRecord() {
     int size = ByteWriter.varintSize(answeredBelow);
-    for (var answer : needed.entrySet()) {
-      size += ByteWriter.varintSize(answer.getKey()) + ByteWriter.bytesSize(answer.getValue());
+    for (long at = newAnswers.first(); at < newAnswers.end(); at = newAnswers.next(at + 1)) {
+      size += ByteWriter.varintSize(at) + ByteWriter.bytesSize(newAnswers.get(at));
     }
     ByteWriter to = new ByteWriter(size).varint(answeredBelow);
-    needed.forEach((number, answer) -> to.varint(number).bytes(answer));
+    while (!newAnswers.isEmpty()) {
+      long number = newAnswers.first();
+      to.varint(number).bytes(newAnswers.remove(number));
+    }
     return to.done();
   }
 

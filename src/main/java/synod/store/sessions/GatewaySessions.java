@@ -50,9 +50,10 @@ final class GatewaySessions {
   /** Returns the session that has superseded the one of this command, if there is one. */
   Optional<SessionId> laterSession(CommandId command) {
     SessionId id = SessionId.of(command.session());
-    return Optional.ofNullable(sessions.get(id.replica()))
-        .map(GatewaySession::id)
-        .filter(newest -> newest.incarnation() > id.incarnation());
+    GatewaySession newest = sessions.get(id.replica());
+    return newest != null && newest.id().incarnation() > id.incarnation()
+        ? Optional.of(newest.id())
+        : Optional.empty();
   }
 
   /**
@@ -70,11 +71,13 @@ final class GatewaySessions {
 
   /** Returns the newest session of the replica. Opens this one if it is newer than all others. */
   private GatewaySession newest(SessionId id) {
-    GatewaySession known = sessions.computeIfAbsent(id.replica(), none -> new GatewaySession(id));
-    if (known.id().incarnation() >= id.incarnation()) {
-      return known;
+    GatewaySession known = sessions.get(id.replica());
+    if (known != null) {
+      if (known.id().incarnation() >= id.incarnation()) {
+        return known;
+      }
+      ended.add(known);
     }
-    ended.add(known);
     GatewaySession opened = new GatewaySession(id);
     sessions.put(id.replica(), opened);
     return opened;
@@ -106,6 +109,8 @@ final class GatewaySessions {
   void stage(long slot, Changes changes) {
     ended.forEach(session -> session.stageEnd(changes));
     ended.clear();
-    sessions.values().forEach(session -> session.stage(slot, changes));
+    for (GatewaySession session : sessions.values()) {
+      session.stage(slot, changes);
+    }
   }
 }
