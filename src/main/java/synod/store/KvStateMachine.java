@@ -5,13 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Database.Cursors;
 import synod.commands.Reply;
-import synod.commands.Words;
 import synod.paxos.Batch;
 import synod.paxos.Bytes;
 import synod.paxos.CommandResult;
@@ -20,13 +18,11 @@ import synod.paxos.Invariant;
 import synod.paxos.Level;
 import synod.paxos.Snapshots;
 import synod.paxos.StateMachine;
-import synod.store.keys.Calls;
 import synod.store.keys.ChangeHistory;
 import synod.store.keys.Keyspace;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.SlotEvents;
 import synod.store.keys.StoredEpoch;
-import synod.store.keys.StoredUsers;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -65,6 +61,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   private final ScanCursors cursors = new ScanCursors();
   private final CompiledScripts compiled = new CompiledScripts();
   private final ChangeHistory changes;
+  private final StoreReader reads = reader(state -> 0);
   private volatile List<Follower> followers = List.of();
   private volatile Meter meter = new Meter() {};
   private ExactlyOnce exactlyOnce;
@@ -144,26 +141,34 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Level.require(summary.levelWith(batch), slot);
     isApplying = true;
     StateSummary before = atLevelOf(batch);
-    List<CommandResult> results = new ArrayList<>();
     List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
     Keyspace keys = new Keyspace(storage.tables(), helpers(Cursors.NONE), before, batch);
     keys.removeExpired(commands.size());
     exactlyOnce.beginSlot(keys.now(), before.levelWith(batch));
-    Meter measured = meter;
-    measured.begins();
-    for (Command.Numbered command : commands) {
-      long workBefore = keys.work();
-      Optional<CommandResult> result = exactlyOnce.apply(command, each -> run(each, keys));
-      boolean tookLong = keys.work() - workBefore > LONG_WORK;
-      result.map(answer -> tookLong ? afterLong(answer) : answer).ifPresent(results::add);
-      measured.applied(command);
-    }
+    List<CommandResult> results = runAll(commands, keys);
     commit(keys);
     if (batch.endsEpoch()) {
       epoch = StoredEpoch.read(storage.tables());
     }
     isApplying = false;
     tellFollowers(keys.events().all());
+    return results;
+  }
+
+  private List<CommandResult> runAll(List<Command.Numbered> commands, Keyspace keys) {
+    List<CommandResult> results = new ArrayList<>(commands.size());
+    Function<Command, Bytes> run = command -> run(command, keys);
+    Meter measured = meter;
+    measured.begins();
+    for (Command.Numbered command : commands) {
+      long workBefore = keys.work();
+      Optional<CommandResult> result = exactlyOnce.apply(command, run);
+      if (result.isPresent()) {
+        boolean tookLong = keys.work() - workBefore > LONG_WORK;
+        results.add(tookLong ? afterLong(result.get()) : result.get());
+      }
+      measured.applied(command);
+    }
     return results;
   }
 
@@ -191,7 +196,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return before;
   }
 
-  private Keyspace.Helpers helpers(Cursors ofScans) {
+  Keyspace.Helpers helpers(Cursors ofScans) {
     return new Keyspace.Helpers(expiry, compiled, ofScans);
   }
 
@@ -312,91 +317,42 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   // ---------------------------------------------------------------- reads
 
-  @Override
-  public Reply read(List<Bytes> words, CallLimits limits) {
-    return read(words, limits, () -> 0);
-  }
-
-  private Reply read(List<Bytes> words, CallLimits limits, LongSupplier age) {
-    return inspect(keys -> Calls.read(new Words(words), keys), limits, age);
-  }
-
-  @Override
-  public <T> T inspect(Function<Database, T> look) {
-    return inspect(look::apply, CallLimits.NONE, () -> 0);
-  }
-
-  private <T> T inspect(Function<Keyspace, T> look, CallLimits limits, LongSupplier age) {
-    Keyspace.Reading reading = new Keyspace.Reading(cursors.nextSeed(), age);
-    return storage
-        .tables()
-        .readAtomically(
-            state -> look.apply(Keyspace.readOnly(state, helpers(cursors), limits, reading)));
-  }
-
   /**
    * Reads this state for clients that ask for the time now.
    *
    * @param age how many ms have passed since a state
    */
   public StoreReader reader(ToLongFunction<StateSummary> age) {
-    return new StoreReader() {
-      @Override
-      public Reply read(List<Bytes> words, CallLimits limits) {
-        return KvStateMachine.this.read(words, limits, () -> age.applyAsLong(summary));
-      }
+    return new TableReader(this, cursors, age);
+  }
 
-      @Override
-      public <T> T inspect(Function<Database, T> look) {
-        return KvStateMachine.this.inspect(look);
-      }
+  Tables tables() {
+    return storage.tables();
+  }
 
-      @Override
-      public long time() {
-        StateSummary now = summary;
-        return now.time() + age.applyAsLong(now);
-      }
+  @Override
+  public Reply read(List<Bytes> words, CallLimits limits) {
+    return reads.read(words, limits);
+  }
 
-      @Override
-      public List<Long> versions(List<Bytes> keys) {
-        return KvStateMachine.this.versions(keys);
-      }
-
-      @Override
-      public long expiring() {
-        return KvStateMachine.this.expiring();
-      }
-
-      @Override
-      public SortedMap<String, Bytes> users() {
-        return KvStateMachine.this.users();
-      }
-    };
+  @Override
+  public <T> T inspect(Function<Database, T> look) {
+    return reads.inspect(look);
   }
 
   @Override
   public long expiring() {
-    return storage.tables().size(Tables.Table.EXPIRY);
+    return reads.expiring();
   }
 
   @Override
   public List<Long> versions(List<Bytes> keys) {
-    return storage
-        .tables()
-        .readAtomically(
-            state -> {
-              long now = StateSummary.read(state).time();
-              return keys.stream()
-                  .map(key -> state.get(Tables.Table.DATA, key))
-                  .map(found -> found.filter(record -> StoredValue.isAlive(record, now)))
-                  .map(found -> found.map(StoredValue::version).orElse(0L))
-                  .toList();
-            });
+    return reads.versions(keys);
   }
 
   @Override
   public SortedMap<String, Bytes> users() {
-    return StoredUsers.all(storage.tables());
+    return reads.users();
   }
 
   /**

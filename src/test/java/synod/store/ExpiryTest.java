@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import synod.commands.Reply;
 import synod.paxos.Batch;
 import synod.paxos.Snapshot;
-import synod.store.keys.Keyspace;
+import synod.store.keys.ExpiredKeys;
 import synod.store.log.Answer;
 import synod.store.log.Answers;
 import synod.store.log.Command;
@@ -79,12 +79,12 @@ class ExpiryTest {
 
   @Test
   void aSlotRemovesALimitedNumberOfExpiredKeys() {
-    int many = 3 * Keyspace.MIN_EXPIRED_PER_SLOT;
+    int many = 3 * ExpiredKeys.MIN_PER_SLOT;
     feed.apply(IntStream.range(0, many).mapToObj(ExpiryTest::ending).toArray(Command[]::new));
 
     feed.advance(101).noOp();
-    assertEquals(many - Keyspace.MIN_EXPIRED_PER_SLOT, feed.machine().summary().keys());
-    assertEquals(many - Keyspace.MIN_EXPIRED_PER_SLOT, feed.store.tables().size(Table.EXPIRY));
+    assertEquals(many - ExpiredKeys.MIN_PER_SLOT, feed.machine().summary().keys());
+    assertEquals(many - ExpiredKeys.MIN_PER_SLOT, feed.store.tables().size(Table.EXPIRY));
     assertEquals("none", feed.describe("k" + (many - 1)));
     feed.noOp();
     feed.noOp();
@@ -95,7 +95,7 @@ class ExpiryTest {
 
   @Test
   void theNextSlotRemovesTheRemainingExpiredKeys() {
-    int many = Keyspace.MIN_EXPIRED_PER_SLOT + 1;
+    int many = ExpiredKeys.MIN_PER_SLOT + 1;
     feed.apply(IntStream.range(0, many).mapToObj(ExpiryTest::ending).toArray(Command[]::new));
     feed.apply(StateMachineFixture.putFor("later", "v", 500));
 
@@ -111,7 +111,7 @@ class ExpiryTest {
 
   @Test
   void commandsDoNotSeeAnExpiredKeyThatIsStillStored() {
-    int many = 3 * Keyspace.MIN_EXPIRED_PER_SLOT;
+    int many = 3 * ExpiredKeys.MIN_PER_SLOT;
     feed.apply(IntStream.range(0, many).mapToObj(ExpiryTest::ending).toArray(Command[]::new));
     String last = "k" + (many - 1);
 
@@ -137,7 +137,7 @@ class ExpiryTest {
   /** Each command adds at most one key that expires, and lets its slot remove one more. */
   @Test
   void expiredKeysDoNotAccumulate() {
-    int many = 2 * Keyspace.MIN_EXPIRED_PER_SLOT;
+    int many = 2 * ExpiredKeys.MIN_PER_SLOT;
     for (int slot = 0; slot < 20; slot++) {
       int first = slot * many;
       feed.advance(101)

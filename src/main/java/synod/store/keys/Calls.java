@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,10 +18,12 @@ import synod.commands.Usage.Kind;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Transaction;
+import synod.store.log.OldAnswer;
 import synod.store.log.OldCommands;
 import synod.store.log.ReplyCodec;
 import synod.store.tables.ByteSink;
@@ -39,13 +42,35 @@ public final class Calls {
   private Calls() {}
 
   /** Returns the encoded answer. */
-  static Bytes call(Command.Call call, Keyspace keys) {
+  static Bytes apply(Command command, Keyspace keys) {
+    try {
+      return answer(command, keys);
+    } catch (CommandError error) {
+      return AnswerCodec.encode(new Answer.Refused(error.text()));
+    } catch (LimitExceeded limit) {
+      return AnswerCodec.encode(new Answer.Refused(limit.text()));
+    }
+  }
+
+  private static Bytes answer(Command command, Keyspace keys) {
+    if (command instanceof Command.Call call) {
+      return call(call, keys);
+    }
+    if (command instanceof Command.OldCall old) {
+      return call(old, keys);
+    }
+    return command instanceof Command.ChangeUser change
+        ? OldAnswer.AMOUNT.encode(StoredUsers.change(change, keys))
+        : transaction((Transaction) command, keys);
+  }
+
+  private static Bytes call(Command.Call call, Keyspace keys) {
     keys.rights().use(call.limits());
     return attempt(() -> run(new Words(call.words()), keys), keys);
   }
 
   /** Such a command cannot fail half way, and pays for no reply: so it was when it was applied. */
-  static Bytes call(Command.OldCall old, Keyspace keys) {
+  private static Bytes call(Command.OldCall old, Keyspace keys) {
     Words words = new Words(old.call().words());
     RedisCommand command = RedisCommands.find(words).orElseThrow();
     keys.rights().use(old.call().limits());
@@ -109,9 +134,11 @@ public final class Calls {
   }
 
   private static RedisCommand find(Words words, Keyspace keys) {
-    return RedisCommands.find(words)
-        .filter(command -> keys.level() >= command.level())
-        .orElseThrow(() -> unknown(words));
+    Optional<RedisCommand> command = RedisCommands.find(words);
+    if (command.isEmpty() || keys.level() < command.get().level()) {
+      throw unknown(words);
+    }
+    return command.get();
   }
 
   private static Reply run(Words words, Keyspace keys) {
@@ -132,7 +159,7 @@ public final class Calls {
     return CommandError.of("unknown command '" + Words.quoted(words.get(0)) + "'");
   }
 
-  static Bytes transaction(Transaction transaction, Keyspace keys) {
+  private static Bytes transaction(Transaction transaction, Keyspace keys) {
     boolean isUnchanged =
         transaction.watched().stream()
             .allMatch(watched -> keys.key(watched.key()).version() == watched.version());

@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import synod.paxos.Bytes;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
 import synod.store.tables.ByteWriter;
 
 /**
@@ -23,7 +22,7 @@ import synod.store.tables.ByteWriter;
  * several times by the garbage collector before it goes.
  *
  * <pre>
- *   version (8 bytes), event, key, record: length plus 1 (varint) and its bytes, or 0 if it is gone
+ *   version (8 bytes), event, key, then 1 and the record, or 0 if the key is gone
  * </pre>
  */
 public final class ChangeHistory {
@@ -94,12 +93,11 @@ public final class ChangeHistory {
       if (change.isSuperseded()) {
         continue;
       }
-      ByteSink.Counter size = new ByteSink.Counter();
-      encode(change, size);
-      Segment segment = withRoom(size.size());
-      ByteWriter to = new ByteWriter(segment.array, segment.end);
-      encode(change, to);
-      segment.end += size.size();
+      Bytes event = Bytes.utf8(change.event());
+      int size = sizeOf(change, event);
+      Segment segment = withRoom(size);
+      encode(change, event, new ByteWriter(segment.array, segment.end));
+      segment.end += size;
       segment.lastVersion = change.version();
     }
     next = nextVersion;
@@ -189,10 +187,22 @@ public final class ChangeHistory {
     return last;
   }
 
-  private static void encode(KeyChange change, ByteSink to) {
-    to.putLong(change.version()).bytes(Bytes.utf8(change.event())).bytes(change.key());
-    to.putByte(change.record().isPresent() ? 1 : 0);
-    change.record().ifPresent(to::bytes);
+  private static int sizeOf(KeyChange change, Bytes event) {
+    int record = change.record().isPresent() ? ByteWriter.bytesSize(change.record().get()) : 0;
+    return Long.BYTES
+        + ByteWriter.bytesSize(event)
+        + ByteWriter.bytesSize(change.key())
+        + 1
+        + record;
+  }
+
+  private static void encode(KeyChange change, Bytes event, ByteWriter to) {
+    to.putLong(change.version()).bytes(event).bytes(change.key());
+    if (change.record().isPresent()) {
+      to.putByte(1).bytes(change.record().get());
+    } else {
+      to.putByte(0);
+    }
   }
 
   /** Reads a change, and copies it only if its key is wanted. */

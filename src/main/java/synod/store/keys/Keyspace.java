@@ -9,7 +9,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import synod.commands.CommandError;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Reply;
@@ -17,11 +16,8 @@ import synod.paxos.Batch;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
 import synod.paxos.LogClock;
-import synod.store.log.Answer;
-import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
-import synod.store.log.OldAnswer;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
@@ -39,16 +35,6 @@ import synod.store.tables.Undo;
  * commit.
  */
 public final class Keyspace implements Database {
-  /** Every slot can remove at least this many small keys that have expired. */
-  public static final int MIN_EXPIRED_PER_SLOT = 256;
-
-  /**
-   * The smallest cost of removing a key, in bytes that are hashed for the digest. A slot may spend
-   * this cost {@link #MIN_EXPIRED_PER_SLOT} times, and once more for each of its commands. Expired
-   * keys therefore never pile up, since a command adds at most one key that expires.
-   */
-  private static final long MIN_REMOVAL_COST = 16 * 1024;
-
   /** More do not fit into the ids of one slot. */
   private static final int MAX_ELEMENT_IDS = 1 << StoredValue.POSITION_BITS;
 
@@ -86,7 +72,6 @@ public final class Keyspace implements Database {
   private int commands;
   private int elementIds;
   private long version;
-  private long removalBudget;
 
   /** What outlives the slot. It saves work and decides nothing. */
   public record Helpers(ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors) {}
@@ -129,46 +114,17 @@ public final class Keyspace implements Database {
 
   /** Removes expired keys. Runs before the commands of the slot. */
   public void removeExpired(int commandsInSlot) {
-    removalBudget = (MIN_EXPIRED_PER_SLOT + (long) commandsInSlot) * MIN_REMOVAL_COST;
-    helpers.expiry().removeExpired(now(), this::removeExpired);
+    helpers.expiry().removeExpired(now(), new ExpiredKeys(this, commandsInSlot));
     events.end(StoredValue.versionBefore(before.applied() + 1), "expired");
     if (tables.size(Table.GARBAGE) > 0) {
       elements().deleteGarbage();
     }
   }
 
-  private boolean removeExpired(Bytes name) {
-    if (removalBudget <= 0) {
-      return false;
-    }
-    StagedKey key = key(name);
-    removalBudget -= Math.max(MIN_REMOVAL_COST, key.record().map(Bytes::size).orElse(0));
-    key.delete();
-    return true;
-  }
-
   /** Applies the next command of the slot and returns the encoded answer. */
   public Bytes apply(Command command) {
     version = StoredValue.version(before.applied() + 1, commands++);
-    try {
-      return answer(command);
-    } catch (CommandError error) {
-      return AnswerCodec.encode(new Answer.Refused(error.text()));
-    } catch (LimitExceeded limit) {
-      return AnswerCodec.encode(new Answer.Refused(limit.text()));
-    }
-  }
-
-  private Bytes answer(Command command) {
-    if (command instanceof Command.OldCall old) {
-      return Calls.call(old, this);
-    }
-    if (command instanceof Command.ChangeUser change) {
-      return OldAnswer.AMOUNT.encode(StoredUsers.change(change, this));
-    }
-    return command instanceof Command.Transaction transaction
-        ? Calls.transaction(transaction, this)
-        : Calls.call((Command.Call) command, this);
+    return Calls.apply(command, this);
   }
 
   /** A command ends, which may be a part of another one. Its changes have this event. */
@@ -248,7 +204,11 @@ public final class Keyspace implements Database {
   }
 
   private Optional<Bytes> stored(Bytes name) {
-    return tables.get(Table.DATA, name).map(this::copied);
+    Optional<Bytes> record = tables.get(Table.DATA, name);
+    if (record.isPresent()) {
+      copied(record.get());
+    }
+    return record;
   }
 
   @Override

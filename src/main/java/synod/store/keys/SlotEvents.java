@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import synod.commands.Database;
 import synod.paxos.Bytes;
+import synod.store.tables.StagedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Undo;
 
@@ -52,7 +53,7 @@ public record SlotEvents(
     }
 
     private int size() {
-      return record.map(Bytes::size).orElse(0);
+      return StagedTable.sizeOf(record);
     }
 
     public boolean isOfAllKeys() {

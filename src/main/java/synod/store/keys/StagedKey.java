@@ -11,6 +11,7 @@ import synod.commands.Lifetime;
 import synod.paxos.Bytes;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
+import synod.store.tables.StagedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
 import synod.store.tables.Tables;
@@ -53,25 +54,25 @@ final class StagedKey implements Database.Key {
   }
 
   Optional<Bytes> live() {
-    return record.filter(bytes -> StoredValue.isAlive(bytes, keys.now()));
+    return exists() ? record : Optional.empty();
   }
 
   boolean exists() {
-    return live().isPresent();
+    return record.isPresent() && StoredValue.isAlive(record.get(), keys.now());
   }
 
   Optional<Bytes> value() {
-    return live().map(StoredValue::value).map(keys::copied);
+    return exists() ? Optional.of(keys.copied(StoredValue.value(record.get()))) : Optional.empty();
   }
 
   @Override
   public long version() {
-    return live().map(StoredValue::version).orElse(0L);
+    return exists() ? StoredValue.version(record.get()) : 0;
   }
 
   @Override
   public long expiresAt() {
-    return live().map(StoredValue::expiresAt).orElse(Lifetime.NEVER);
+    return expiresAt(live());
   }
 
   @Override
@@ -88,7 +89,7 @@ final class StagedKey implements Database.Key {
     if (keys.undo().isActive()) {
       keys.undo()
           .add(
-              last.map(Bytes::size).orElse(0),
+              StagedTable.sizeOf(last),
               () -> {
                 record = last;
                 keys.count(-difference);
@@ -96,7 +97,9 @@ final class StagedKey implements Database.Key {
               });
     }
     record = next;
-    next.ifPresent(keys::copied);
+    if (next.isPresent()) {
+      keys.copied(next.get());
+    }
     keys.events().touched(this);
   }
 
@@ -134,7 +137,9 @@ final class StagedKey implements Database.Key {
   }
 
   private void discardElements() {
-    record.flatMap(StoredValue::elements).ifPresent(old -> keys.elements().discard(old.id()));
+    if (record.isPresent() && !StoredValue.isString(record.get())) {
+      keys.elements().discard(StoredValue.elements(record.get()).orElseThrow().id());
+    }
   }
 
   @Override
@@ -265,17 +270,16 @@ final class StagedKey implements Database.Key {
     if (record.equals(recordBefore)) {
       return 0;
     }
-    record.ifPresentOrElse(
-        after -> changes.put(Table.DATA, name, after), () -> changes.delete(Table.DATA, name));
+    changes.set(Table.DATA, name, record);
     expiry.stage(name, expiresAt(recordBefore), expiresAt(record), changes);
     return digest(record) - digest(recordBefore);
   }
 
   private static long expiresAt(Optional<Bytes> record) {
-    return record.map(StoredValue::expiresAt).orElse(Lifetime.NEVER);
+    return record.isPresent() ? StoredValue.expiresAt(record.get()) : Lifetime.NEVER;
   }
 
   private long digest(Optional<Bytes> bytes) {
-    return bytes.map(some -> StoredValue.digest(name, some)).orElse(0L);
+    return bytes.isPresent() ? StoredValue.digest(name, bytes.get()) : 0;
   }
 }

@@ -1,5 +1,8 @@
 package synod.store.tables;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +14,10 @@ import synod.paxos.Bytes;
  * are left, so damaged input causes a {@link MalformedException} and nothing worse.
  */
 public final class ByteReader {
+  /** Eight bytes of an array as one big-endian number. */
+  static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
   private final byte[] array;
   private final int end;
   private int at;
@@ -48,20 +55,16 @@ public final class ByteReader {
   }
 
   public int readInt() {
-    return (int) readNumber(Integer.BYTES);
-  }
-
-  public long readLong() {
-    return readNumber(Long.BYTES);
-  }
-
-  private long readNumber(int size) {
-    int from = claim(size);
-    long value = 0;
-    for (int i = from; i < from + size; i++) {
+    int from = claim(Integer.BYTES);
+    int value = 0;
+    for (int i = from; i < at; i++) {
       value = value << 8 | (array[i] & 0xff);
     }
     return value;
+  }
+
+  public long readLong() {
+    return (long) LONG.get(array, claim(Long.BYTES));
   }
 
   /** Returns a number that is never negative. */
@@ -136,11 +139,15 @@ public final class ByteReader {
 
   private int claim(long bytes) {
     if (bytes > remaining()) {
-      throw new MalformedException(
-          "truncated at byte " + at + ": " + bytes + " more bytes expected");
+      throw truncated(bytes);
     }
     int from = at;
     at += (int) bytes;
     return from;
+  }
+
+  private MalformedException truncated(long bytes) {
+    return new MalformedException(
+        "truncated at byte " + at + ": " + bytes + " more bytes expected");
   }
 }

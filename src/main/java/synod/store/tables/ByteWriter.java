@@ -36,9 +36,8 @@ public final class ByteWriter implements ByteSink {
 
   @Override
   public ByteWriter putLong(long value) {
-    for (int shift = 56; shift >= 0; shift -= 8) {
-      array[at++] = (byte) (value >>> shift);
-    }
+    ByteReader.LONG.set(array, at, value);
+    at += Long.BYTES;
     return this;
   }
 

@@ -36,11 +36,16 @@ public final class Changes {
   }
 
   public void put(Table table, Bytes key, Bytes value) {
-    changes.add(new Change(table, key, Optional.of(value)));
+    set(table, key, Optional.of(value));
   }
 
   public void delete(Table table, Bytes key) {
-    changes.add(new Change(table, key, Optional.empty()));
+    set(table, key, Optional.empty());
+  }
+
+  /** Deletes the record if there is no value. */
+  public void set(Table table, Bytes key, Optional<Bytes> value) {
+    changes.add(new Change(table, key, value));
   }
 
   /** The share of a record in the digests of the state. */

@@ -58,8 +58,13 @@ public final class StagedTable {
   }
 
   private Optional<Bytes> counted(Optional<Bytes> value) {
-    bytes += value.map(Bytes::size).orElse(0);
+    bytes += sizeOf(value);
     return value;
+  }
+
+  /** The size of a record in bytes; 0 if there is none. */
+  public static int sizeOf(Optional<Bytes> record) {
+    return record.isPresent() ? record.get().size() : 0;
   }
 
   public void put(Bytes key, Bytes value) {
@@ -78,7 +83,7 @@ public final class StagedTable {
     Optional<Bytes> last = leavesNoTrace ? changed.remove(key) : changed.put(key, value);
     if (undo.isActive()) {
       undo.add(
-          last == null ? 0 : last.map(Bytes::size).orElse(0),
+          last == null ? 0 : sizeOf(last),
           () -> {
             if (last == null) {
               changed.remove(key);
@@ -196,14 +201,13 @@ public final class StagedTable {
       Optional<Bytes> after = change.getValue();
       if (!before.equals(after)) {
         difference += digest(key, after) - digest(key, before);
-        after.ifPresentOrElse(
-            value -> changes.put(table, key, value), () -> changes.delete(table, key));
+        changes.set(table, key, after);
       }
     }
     return difference;
   }
 
   private long digest(Bytes key, Optional<Bytes> value) {
-    return value.map(bytes -> Changes.digest(table, key, bytes)).orElse(0L);
+    return value.isPresent() ? Changes.digest(table, key, value.get()) : 0;
   }
 }

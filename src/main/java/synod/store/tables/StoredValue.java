@@ -125,6 +125,10 @@ public final class StoredValue {
     return ByteReader.of(record).readLong() & Long.MAX_VALUE;
   }
 
+  public static boolean isString(Bytes record) {
+    return ByteReader.of(record).readLong() >= 0;
+  }
+
   public static DataType type(Bytes record) {
     return elements(record).map(ElementsInfo::type).orElse(DataType.STRING);
   }

@@ -28,6 +28,9 @@ public final class Tables {
   private final List<View> views = new ArrayList<>();
   private long lastView;
 
+  /** Each write asks for it, so it is counted after each change and read without the lock. */
+  private volatile long memory;
+
   /** The tables, with the class that defines the records of each. */
   public enum Table {
     /** One record: {@link StateSummary}. */
@@ -54,9 +57,11 @@ public final class Tables {
     MEMBERS(12);
 
     private final int code;
+    private final long seed;
 
     Table(int code) {
       this.code = code;
+      this.seed = Hash64.mix(0, Bytes.utf8(name()));
     }
 
     /** Identifies the table in snapshots. A code is never used for another table. */
@@ -75,7 +80,7 @@ public final class Tables {
 
     /** Makes the hashes of equal records in different tables differ. */
     long seed() {
-      return Hash64.mix(0, Bytes.utf8(name()));
+      return seed;
     }
 
     /** Whether the table is emptied when all keys are deleted. */
@@ -99,6 +104,7 @@ public final class Tables {
     for (Table table : Table.values()) {
       trees.put(table, new BPlusTree(leaf -> save(table, leaf)));
     }
+    countMemory();
   }
 
   /** Creates an empty state whose next slot follows the given one. */
@@ -155,12 +161,16 @@ public final class Tables {
   }
 
   /** The heap memory that all records take, in bytes. */
-  public synchronized long memory() {
+  public long memory() {
+    return memory;
+  }
+
+  private void countMemory() {
     long all = 0;
-    for (BPlusTree tree : trees.values()) { // each write asks
+    for (BPlusTree tree : trees.values()) {
       all += tree.memory();
     }
-    return all;
+    memory = all;
   }
 
   // ---------------------------------------------------------------- changes
@@ -177,6 +187,7 @@ public final class Tables {
         tree.remove(change.key());
       }
     }
+    countMemory();
   }
 
   /** Replaces a tree by an empty one. Views keep its records. */
@@ -200,6 +211,7 @@ public final class Tables {
             return true;
           });
     }
+    countMemory();
   }
 
   /** Returns an independent copy. */

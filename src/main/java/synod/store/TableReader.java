@@ -1,0 +1,87 @@
+package synod.store;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import synod.commands.Database;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.store.keys.Calls;
+import synod.store.keys.Keyspace;
+import synod.store.keys.ScanCursors;
+import synod.store.keys.StoredUsers;
+import synod.store.log.Command.CallLimits;
+import synod.store.tables.StateSummary;
+import synod.store.tables.StoredValue;
+import synod.store.tables.Tables;
+
+/** Reads the tables of a state machine between two of its commits. Safe for any thread. */
+final class TableReader implements StoreReader {
+  private final KvStateMachine machine;
+  private final ScanCursors cursors;
+  private final ToLongFunction<StateSummary> age;
+
+  /** {@code age}: how many ms have passed since a state. */
+  TableReader(KvStateMachine machine, ScanCursors cursors, ToLongFunction<StateSummary> age) {
+    this.machine = machine;
+    this.cursors = cursors;
+    this.age = age;
+  }
+
+  @Override
+  public Reply read(List<Bytes> words, CallLimits limits) {
+    return inspect(
+        keys -> Calls.read(new Words(words), keys),
+        limits,
+        () -> age.applyAsLong(machine.summary()));
+  }
+
+  @Override
+  public <T> T inspect(Function<Database, T> look) {
+    return inspect(look, CallLimits.NONE, () -> 0);
+  }
+
+  private <T> T inspect(
+      Function<? super Keyspace, T> look, CallLimits limits, LongSupplier ageNow) {
+    Keyspace.Reading reading = new Keyspace.Reading(cursors.nextSeed(), ageNow);
+    return machine
+        .tables()
+        .readAtomically(
+            state ->
+                look.apply(Keyspace.readOnly(state, machine.helpers(cursors), limits, reading)));
+  }
+
+  @Override
+  public long time() {
+    StateSummary now = machine.summary();
+    return now.time() + age.applyAsLong(now);
+  }
+
+  @Override
+  public List<Long> versions(List<Bytes> keys) {
+    return machine
+        .tables()
+        .readAtomically(
+            state -> {
+              long now = StateSummary.read(state).time();
+              return keys.stream()
+                  .map(key -> state.get(Tables.Table.DATA, key))
+                  .map(found -> found.filter(record -> StoredValue.isAlive(record, now)))
+                  .map(found -> found.map(StoredValue::version).orElse(0L))
+                  .toList();
+            });
+  }
+
+  @Override
+  public long expiring() {
+    return machine.tables().size(Tables.Table.EXPIRY);
+  }
+
+  @Override
+  public SortedMap<String, Bytes> users() {
+    return StoredUsers.all(machine.tables());
+  }
+}
