@@ -18,7 +18,7 @@ import synod.paxos.Bytes;
 public final class CompiledScripts {
   private static final long MAX_BYTES = 8L << 20;
 
-  private final Map<Bytes, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Text, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
   private long bytes;
 
   /**
@@ -31,6 +31,27 @@ public final class CompiledScripts {
     /** An estimate in bytes. */
     public long memory() {
       return code.memory();
+    }
+  }
+
+  /**
+   * The text of a script as a key. A job library calls scripts of 20 KiB, and their hash would take
+   * longer than their run. Texts of one length are found by their order.
+   */
+  private record Text(Bytes bytes) implements Comparable<Text> {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Text text && bytes.equals(text.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+      return bytes.size();
+    }
+
+    @Override
+    public int compareTo(Text other) {
+      return bytes.compareTo(other.bytes);
     }
   }
 
@@ -82,15 +103,15 @@ public final class CompiledScripts {
   }
 
   private synchronized @Nullable Script find(Bytes text) {
-    return scripts.get(text);
+    return scripts.get(new Text(text));
   }
 
   /** A very large one would drive out all others. */
   private synchronized void keep(Bytes text, Script script) {
-    if (script.memory() > MAX_BYTES / 4 || scripts.containsKey(text)) {
+    if (script.memory() > MAX_BYTES / 4 || scripts.containsKey(new Text(text))) {
       return;
     }
-    scripts.put(text, script);
+    scripts.put(new Text(text), script);
     bytes += script.memory();
     Iterator<Script> eldest = scripts.values().iterator();
     while (bytes > MAX_BYTES) {

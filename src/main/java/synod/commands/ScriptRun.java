@@ -1,7 +1,6 @@
 package synod.commands;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import synod.lua.BudgetExceeded;
@@ -30,6 +29,8 @@ final class ScriptRun {
   private static final int BYTES_PER_STEP = 16;
   private static final List<String> LOG_LEVELS =
       List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
+
+  private static final int VERSION_NUMBER = versionNumber();
 
   private final CompiledScripts.Script script;
   private final Database database;
@@ -100,7 +101,7 @@ final class ScriptRun {
     if (database.level() >= Level.WORDS) {
       add(redis, "acl_check_cmd", (same, arguments) -> mayCall(arguments));
       redis.put("REDIS_VERSION", Bytes.utf8(RedisCommands.VERSION));
-      redis.put("REDIS_VERSION_NUM", (double) versionNumber());
+      redis.put("REDIS_VERSION_NUM", (double) VERSION_NUMBER);
     }
     return redis;
   }
@@ -124,18 +125,24 @@ final class ScriptRun {
       return Optional.of(
           Reply.error("Please specify at least one argument for this redis lib call"));
     }
-    boolean areWords =
-        Arrays.stream(arguments).allMatch(each -> each instanceof Bytes || each instanceof Double);
-    return areWords
-        ? Optional.empty()
-        : Optional.of(Reply.error("Lua redis lib command arguments must be strings or integers"));
+    for (Object each : arguments) {
+      if (!(each instanceof Bytes || each instanceof Double)) {
+        return Optional.of(
+            Reply.error("Lua redis lib command arguments must be strings or integers"));
+      }
+    }
+    return Optional.empty();
   }
 
   private List<Bytes> words(Object[] arguments) {
     for (Object argument : arguments) {
       run.charge(argument instanceof Double number ? Reals.costOf(number) : 0);
     }
-    return Arrays.stream(arguments).map(ScriptValues::text).toList();
+    List<Bytes> words = new ArrayList<>(arguments.length);
+    for (Object argument : arguments) {
+      words.add(ScriptValues.text(argument));
+    }
+    return words;
   }
 
   private Object mayCall(Object[] arguments) {
