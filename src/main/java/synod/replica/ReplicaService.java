@@ -1,25 +1,18 @@
 package synod.replica;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import synod.config.Settings;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Events;
 import synod.diagnostics.Fact;
 import synod.diagnostics.FlightRecorder;
 import synod.diagnostics.LogLine;
-import synod.diagnostics.Pauses;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.StatusBoard;
@@ -46,9 +39,6 @@ import synod.store.tables.StateSummary;
  * the state, the log and the diagnostics, so a role that hangs does not delay it.
  */
 final class ReplicaService implements Replica, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ReplicaService.class);
-  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-
   private final ReplicaParts parts;
   private final ReplicaParts.Storage storage;
   private final KvStateMachine machine;
@@ -60,20 +50,18 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final Roles roles;
   private final IdleTicker ticker;
   private final ResourceGuard resources;
-  private final RefusalLog refusals = new RefusalLog(ReplicaService::log);
-  private final Pauses pauses;
+  private final ReplicaHealth health;
+  private final StoreReader reader;
   private final Auditor auditor;
-  private final Supplier<Optional<Instant>> certificateEnds;
   private final long startedAt = System.nanoTime();
 
-  /** {@code certificateEnds}: see {@link Upkeep}. */
   ReplicaService(
       ReplicaParts parts,
       Events events,
       MessageRouter router,
       Roles roles,
       IdleTicker ticker,
-      Supplier<Optional<Instant>> certificateEnds) {
+      ReplicaHealth health) {
     this.parts = parts;
     this.storage = parts.storage();
     this.machine = storage.machine();
@@ -84,39 +72,11 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.router = router;
     this.roles = roles;
     this.ticker = ticker;
-    this.certificateEnds = certificateEnds;
-    this.resources =
-        new ResourceGuard(
-            machine::memory,
-            Runtime.getRuntime().maxMemory() / 100 * parts.settings().store().maxMemoryPercent(),
-            storage.disk());
-    this.pauses =
-        new Pauses(
-            parts.settings().liveness().suspect().toMillis() / 2, millis(), ReplicaService::log);
+    this.health = health;
+    this.resources = health.guard();
+    this.reader = machine.reader(this::age);
     this.auditor = new Auditor(machine, parts.fatal());
     machine.follow(new ScriptLog());
-  }
-
-  void checkResources() {
-    resources.check();
-    refusals.check(resources.shortage(), millis());
-  }
-
-  /** Runs with each tick. */
-  void checkPauses() {
-    pauses.check(millis(), THREADS.getCurrentThreadCpuTime());
-  }
-
-  private static long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
-  private static void log(boolean begin, String text) {
-    if (begin) {
-      LOG.warn("{}", text);
-    } else {
-      LOG.info("{}", text);
-    }
   }
 
   /**
@@ -213,7 +173,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public StoreReader state() {
-    return machine.reader(this::age);
+    return reader;
   }
 
   @Override
@@ -255,12 +215,7 @@ final class ReplicaService implements Replica, AutoCloseable {
         parts.settings().quorums(),
         router.cutPeers(),
         board.clock(),
-        new Status.Resources(
-            resources.used(),
-            resources.limit(),
-            diskHealth(),
-            resources.full(),
-            pauses.describe(millis())),
+        health.resources(),
         router.refusedPeers());
   }
 
@@ -270,23 +225,9 @@ final class ReplicaService implements Replica, AutoCloseable {
         id, member.host(), member.clientPort(), board.reaches(id), board.member(id));
   }
 
-  /** {@code right}, or a description of the problem. */
-  private String diskHealth() {
-    long waits = TimeUnit.MICROSECONDS.toSeconds(recorder.waitsForDisk());
-    return waits > 0
-        ? "has not answered for " + waits + " s"
-        : resources.shortOfDiskAt().orElse("right");
-  }
-
   @Override
   public Upkeep upkeep() {
-    Optional<Backups> backups = storage.disk().backups();
-    return new Upkeep(
-        resources.free(),
-        resources.reserve(),
-        backups.flatMap(Backups::lastSnapshot),
-        backups.flatMap(Backups::lastBackup),
-        certificateEnds.get());
+    return health.upkeep();
   }
 
   @Override

@@ -55,6 +55,7 @@ public final class RunningReplica implements AutoCloseable {
   private final Roles roles;
   private final Outages outages;
   private final IdleTicker ticker;
+  private final ReplicaHealth health;
   private final ReplicaService service;
   private final long startedAt = millis();
 
@@ -108,8 +109,8 @@ public final class RunningReplica implements AutoCloseable {
             IdleTicker.Pace.of(settings.liveness()),
             this::hasUnfinishedWork,
             this::tick);
-    this.service =
-        new ReplicaService(parts, events, router, roles, ticker, () -> tls.map(Tls::expires));
+    this.health = new ReplicaHealth(parts, recorder, () -> tls.map(Tls::expires));
+    this.service = new ReplicaService(parts, events, router, roles, ticker, health);
     router.connectTicker(ticker::wake);
     ticker.start();
     system.systemActorOf(
@@ -191,10 +192,10 @@ public final class RunningReplica implements AutoCloseable {
   private void tick() {
     long now = millis();
     roles.tick();
-    service.checkPauses();
+    health.checkPauses();
     if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {
       resourcesCheckedAt = now;
-      service.checkResources();
+      health.checkResources();
     }
     if (now - expiryCheckedAt > EXPIRY_CHECK_MS) {
       expiryCheckedAt = now;

@@ -1,0 +1,97 @@
+package synod.replica;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.diagnostics.FlightRecorder;
+import synod.diagnostics.Pauses;
+import synod.diagnostics.Status;
+import synod.diagnostics.Upkeep;
+import synod.storage.Backups;
+
+/** Watches the memory, the disk and the pauses of a replica, for its log and its status. */
+final class ReplicaHealth {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaHealth.class);
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+  private final ReplicaParts.Disk disk;
+  private final FlightRecorder recorder;
+  private final Supplier<Optional<Instant>> certificateEnds;
+  private final ResourceGuard resources;
+  private final RefusalLog refusals = new RefusalLog(ReplicaHealth::log);
+  private final Pauses pauses;
+
+  /** {@code certificateEnds}: see {@link Upkeep}. */
+  ReplicaHealth(
+      ReplicaParts parts, FlightRecorder recorder, Supplier<Optional<Instant>> certificateEnds) {
+    this.disk = parts.storage().disk();
+    this.recorder = recorder;
+    this.certificateEnds = certificateEnds;
+    this.resources =
+        new ResourceGuard(
+            parts.storage().machine()::memory,
+            Runtime.getRuntime().maxMemory() / 100 * parts.settings().store().maxMemoryPercent(),
+            disk);
+    this.pauses =
+        new Pauses(
+            parts.settings().liveness().suspect().toMillis() / 2, millis(), ReplicaHealth::log);
+  }
+
+  ResourceGuard guard() {
+    return resources;
+  }
+
+  void checkResources() {
+    resources.check();
+    refusals.check(resources.shortage(), millis());
+  }
+
+  /** Runs with each tick. */
+  void checkPauses() {
+    pauses.check(millis(), THREADS.getCurrentThreadCpuTime());
+  }
+
+  private static long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  private static void log(boolean begin, String text) {
+    if (begin) {
+      LOG.warn("{}", text);
+    } else {
+      LOG.info("{}", text);
+    }
+  }
+
+  Status.Resources resources() {
+    return new Status.Resources(
+        resources.used(),
+        resources.limit(),
+        diskHealth(),
+        resources.full(),
+        pauses.describe(millis()));
+  }
+
+  /** {@code right}, or a description of the problem. */
+  private String diskHealth() {
+    long waits = TimeUnit.MICROSECONDS.toSeconds(recorder.waitsForDisk());
+    return waits > 0
+        ? "has not answered for " + waits + " s"
+        : resources.shortOfDiskAt().orElse("right");
+  }
+
+  Upkeep upkeep() {
+    Optional<Backups> backups = disk.backups();
+    return new Upkeep(
+        resources.free(),
+        resources.reserve(),
+        backups.flatMap(Backups::lastSnapshot),
+        backups.flatMap(Backups::lastBackup),
+        certificateEnds.get());
+  }
+}
