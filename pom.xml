@@ -196,10 +196,10 @@
       <optional>true</optional>
     </dependency>
 
-    <!-- door: RESP framing on TCP -->
+    <!-- server, transport: sockets, and frames on TCP -->
     <dependency>
       <groupId>io.netty</groupId>
-      <artifactId>netty-codec-redis</artifactId>
+      <artifactId>netty-codec-base</artifactId>
     </dependency>
     <!-- TLS on top of the JDK's engine. -->
     <dependency>

@@ -4,18 +4,15 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
-import io.netty.handler.codec.redis.ArrayHeaderRedisMessage;
-import io.netty.handler.codec.redis.DefaultBulkStringRedisContent;
-import io.netty.handler.codec.redis.DefaultLastBulkStringRedisContent;
-import io.netty.handler.codec.redis.InlineCommandRedisMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Decodes the bytes of a client into the pieces of requests, as Redis does (networking.c). The
- * decoder of netty-codec-redis is stricter: it refuses arrays of less than -1 elements, which Redis
- * ignores, and lines that end with LF alone, which nc sends.
+ * Finds the pieces of requests in the bytes of a client, as Redis does (networking.c), and passes
+ * on each request that the {@link RequestReader} makes of them. The decoder of netty-codec-redis is
+ * stricter: it refuses arrays of less than -1 elements, which Redis ignores, and lines that end
+ * with LF alone, which nc sends.
  *
  * <p>After a {@link ProtocolError} it ignores all input.
  */
@@ -33,9 +30,6 @@ final class RequestDecoder extends ByteToMessageDecoder {
 
   /** The first byte of a TLS handshake. A hostile web server can put commands into a handshake. */
   private static final byte TLS = 0x16;
-
-  /** The start of a string. The class of netty-codec-redis does not allow empty strings. */
-  record StringHeader(int length) {}
 
   /** Invalid RESP: the start of the next request is unknown, so the connection must close. */
   static final class ProtocolError extends DecoderException {
@@ -61,6 +55,7 @@ final class RequestDecoder extends ByteToMessageDecoder {
     }
   }
 
+  private final RequestReader reader;
   private final LongAdder bytesIn;
 
   /** Bytes of the open string that have not arrived, or {@link #NONE} between strings. */
@@ -69,7 +64,8 @@ final class RequestDecoder extends ByteToMessageDecoder {
   private boolean failed;
 
   /** {@code bytesIn} counts the bytes of all connections. */
-  RequestDecoder(LongAdder bytesIn) {
+  RequestDecoder(RequestReader reader, LongAdder bytesIn) {
+    this.reader = reader;
     this.bytesIn = bytesIn;
   }
 
@@ -79,6 +75,13 @@ final class RequestDecoder extends ByteToMessageDecoder {
     super.channelRead(context, bytes);
   }
 
+  /** The superclass would read on until a request is complete, even if the server has no room. */
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    discardSomeReadBytes();
+    context.fireChannelReadComplete();
+  }
+
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     if (failed) {
@@ -86,10 +89,12 @@ final class RequestDecoder extends ByteToMessageDecoder {
       return;
     }
     try {
-      if (missing == NONE) {
-        decodeLine(in, out);
-      } else {
-        decodeString(in, out);
+      boolean goesOn = true;
+      while (goesOn && in.isReadable() && !reader.isComplete()) {
+        goesOn = missing == NONE ? decodeLine(in) : decodeString(in);
+      }
+      if (reader.isComplete()) {
+        out.add(reader.take());
       }
     } catch (ProtocolError error) {
       failed = true;
@@ -97,70 +102,75 @@ final class RequestDecoder extends ByteToMessageDecoder {
     }
   }
 
-  private void decodeString(ByteBuf in, List<Object> out) {
-    int ready = in.readableBytes();
-    if (ready >= missing + 2) {
-      if (in.getShort(in.readerIndex() + missing) != CRLF) {
-        throw new ProtocolError("a string is longer than announced");
-      }
-      out.add(new DefaultLastBulkStringRedisContent(in.readRetainedSlice(missing)));
-      in.skipBytes(2);
-      missing = NONE;
-    } else if (missing > 0) {
-      int part = Math.min(missing, ready);
-      out.add(new DefaultBulkStringRedisContent(in.readRetainedSlice(part)));
+  /** Returns whether the string has arrived whole. */
+  private boolean decodeString(ByteBuf in) {
+    if (in.readableBytes() < missing + 2) {
+      int part = Math.min(missing, in.readableBytes());
+      reader.readContent(in, part);
       missing -= part;
+      return false;
     }
+    if (in.getShort(in.readerIndex() + missing) != CRLF) {
+      throw new ProtocolError("a string is longer than announced");
+    }
+    reader.readContent(in, missing);
+    reader.endWord();
+    in.skipBytes(2);
+    missing = NONE;
+    return true;
   }
 
-  private void decodeLine(ByteBuf in, List<Object> out) {
+  /** Returns whether the line has arrived whole. */
+  private boolean decodeLine(ByteBuf in) {
     byte type = in.getByte(in.readerIndex());
     boolean hasLength = type == '*' || type == '$';
     int max = hasLength ? MAX_NUMBER : MAX_INLINE;
     int length = in.bytesBefore(Math.min(max, in.readableBytes()), (byte) '\n');
-    if (length >= 0) {
-      String line = in.readCharSequence(length, StandardCharsets.UTF_8).toString();
-      in.skipBytes(1);
-      out.add(piece(type, line));
-    } else if (in.readableBytes() >= max) {
-      throw new ProtocolError(hasLength ? invalid(type) : "too big inline request");
-    }
-  }
-
-  private Object piece(byte type, String line) {
-    return switch (type) {
-      case '*' -> new ArrayHeaderRedisMessage(Math.max(0, number(type, line)));
-      case '$' -> {
-        long length = number(type, line);
-        if (length < 0 || length > MAX_STRING) {
-          throw new ProtocolError(invalid(type));
-        }
-        missing = (int) length;
-        yield new StringHeader(missing);
+    if (length < 0) {
+      if (in.readableBytes() >= max) {
+        throw new ProtocolError(hasLength ? invalid(type) : "too big inline request");
       }
+      return false;
+    }
+    switch (type) {
+      case '*' -> reader.beginRequest(number(in, length));
+      case '$' -> beginString(number(in, length));
       case '+', '-', ':' -> throw new ProtocolError("expected '*' or a line of words");
       case TLS -> throw new ProtocolError("this port does not speak TLS");
-      default ->
-          new InlineCommandRedisMessage(
-              line.endsWith("\r") ? line.substring(0, line.length() - 1) : line);
-    };
+      default -> reader.readInline(text(in, length));
+    }
+    in.skipBytes(length + 1);
+    return true;
   }
 
-  /** Parses the number between the type and CR. */
-  private static long number(byte type, String line) {
-    int end = line.length() - 1;
-    boolean negative = end > 1 && line.charAt(1) == '-';
-    int from = negative ? 2 : 1;
+  private void beginString(long length) {
+    if (length < 0 || length > MAX_STRING) {
+      throw new ProtocolError(invalid((byte) '$'));
+    }
+    missing = (int) length;
+    reader.beginWord(missing);
+  }
+
+  private static String text(ByteBuf in, int length) {
+    String line = in.toString(in.readerIndex(), length, StandardCharsets.UTF_8);
+    return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
+  }
+
+  /** Parses the number between the type and CR in a line of this length, without its LF. */
+  private static long number(ByteBuf in, int length) {
+    int start = in.readerIndex();
+    int end = start + length - 1;
+    boolean negative = length > 2 && in.getByte(start + 1) == '-';
+    int from = start + (negative ? 2 : 1);
+    boolean isValid = end > from && in.getByte(end) == '\r';
     long number = 0;
-    for (int i = from; i < end; i++) {
-      int digit = line.charAt(i) - '0';
-      if (digit < 0 || digit > 9) {
-        throw new ProtocolError(invalid(type));
-      }
+    for (int i = from; i < end && isValid; i++) {
+      int digit = in.getByte(i) - '0';
+      isValid = digit >= 0 && digit <= 9;
       number = number * 10 + digit;
     }
-    if (end <= from || line.charAt(end) != '\r') {
-      throw new ProtocolError(invalid(type));
+    if (!isValid) {
+      throw new ProtocolError(invalid(in.getByte(start)));
     }
     return negative ? -number : number;
   }

@@ -1,13 +1,6 @@
 package synod.server;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.redis.ArrayHeaderRedisMessage;
-import io.netty.handler.codec.redis.BulkStringRedisContent;
-import io.netty.handler.codec.redis.InlineCommandRedisMessage;
-import io.netty.handler.codec.redis.LastBulkStringRedisContent;
-import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,15 +10,14 @@ import synod.paxos.Bytes;
 import synod.server.RequestDecoder.ProtocolError;
 
 /**
- * Assembles requests from the pieces that the decoder finds. The aggregators of netty-codec-redis
- * limit neither the number of elements nor their total size.
+ * Assembles requests from the pieces that the {@link RequestDecoder} finds.
  *
  * <p>Invariants: 1. an announced length takes no memory before its bytes arrive; 2. the words of an
  * open request stay within {@code maxPipelinedBytes}; 3. a request that is too large is read and
  * discarded, and the connection stays open; 4. an open request is charged to the memory budget,
- * except for its first bytes; 5. after a {@link ProtocolError} all input is ignored.
+ * except for its first bytes.
  */
-final class RequestReader extends ChannelInboundHandlerAdapter {
+final class RequestReader {
   /** The memory of a word besides its bytes: an object, and a place in the list. */
   private static final int WORD_OVERHEAD = 32;
 
@@ -49,39 +41,11 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
   private int bytes;
   private long charged;
   private Optional<String> refusal = Optional.empty();
-  private boolean failed;
+  private boolean isComplete;
 
   RequestReader(ServerSettings.Limits limits, MemoryBudget.Share memory) {
     this.limits = limits;
     this.memory = memory;
-  }
-
-  @Override
-  public void channelRead(ChannelHandlerContext context, Object message) {
-    try {
-      if (!failed) {
-        read(context, message);
-      }
-    } catch (ProtocolError error) {
-      failed = true;
-      throw error;
-    } finally {
-      ReferenceCountUtil.release(message);
-    }
-  }
-
-  private void read(ChannelHandlerContext context, Object message) {
-    if (message instanceof BulkStringRedisContent content) {
-      readContent(context, content);
-    } else if (message instanceof RequestDecoder.StringHeader header) {
-      beginWord(header.length());
-    } else if (message instanceof ArrayHeaderRedisMessage header) {
-      beginRequest(header.length());
-    } else if (message instanceof InlineCommandRedisMessage inline) {
-      readInline(context, inline.content());
-    } else {
-      throw new ProtocolError("expected '*' or a line of words");
-    }
   }
 
   /** Whether a request has begun and some of its words are missing. */
@@ -94,7 +58,7 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     return bytes;
   }
 
-  private void beginRequest(long length) {
+  void beginRequest(long length) {
     if (missingWords > 0) {
       throw new ProtocolError("expected '$', got '*'");
     }
@@ -107,7 +71,7 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     missingWords = (int) Math.max(0, length);
   }
 
-  private void beginWord(int length) {
+  void beginWord(int length) {
     if (missingWords == 0) {
       throw new ProtocolError("expected '*', got '$'");
     }
@@ -129,12 +93,10 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void readContent(ChannelHandlerContext context, BulkStringRedisContent content) {
-    charge((long) bytes + word.memoryWith(content.content().readableBytes()));
-    word.add(content.content());
-    if (content instanceof LastBulkStringRedisContent) {
-      endWord(context);
-    }
+  /** Takes so many more bytes of the open word from the buffer. */
+  void readContent(ByteBuf content, int length) {
+    charge((long) bytes + word.memoryWith(length));
+    word.add(content, length);
   }
 
   private void charge(long size) {
@@ -153,19 +115,17 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void endWord(ChannelHandlerContext context) {
+  void endWord() {
     Bytes read = word.end();
     if (words.size() < limits.maxElements()) {
       bytes += read.size() + WORD_OVERHEAD;
       words.add(read);
     }
     missingWords--;
-    if (missingWords == 0) {
-      emit(context);
-    }
+    isComplete = missingWords == 0;
   }
 
-  private void readInline(ChannelHandlerContext context, String line) {
+  void readInline(String line) {
     if (missingWords > 0) {
       throw new ProtocolError("expected '$', got '" + (line + " ").charAt(0) + "'");
     }
@@ -179,9 +139,7 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     if (words.size() > limits.maxElements()) {
       refuseWords(words.size());
     }
-    if (!words.isEmpty()) {
-      emit(context);
-    }
+    isComplete = !words.isEmpty();
   }
 
   /**
@@ -195,14 +153,21 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     return request || words[0].indexOf(':') >= 0;
   }
 
-  private void emit(ChannelHandlerContext context) {
+  /** Whether all words of a request have arrived. */
+  boolean isComplete() {
+    return isComplete;
+  }
+
+  /** Returns the complete request. The next one may begin. */
+  Request take() {
     Request request = new Request(words, bytes, refusal);
     words = new ArrayList<>(4);
     bytes = 0;
     memory.release(charged);
     charged = 0;
     refusal = Optional.empty();
-    context.fireChannelRead(request);
+    isComplete = false;
+    return request;
   }
 
   /**
@@ -241,14 +206,15 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
       array = EMPTY;
     }
 
-    void add(ByteBuf content) {
+    void add(ByteBuf content, int more) {
       if (kept) {
-        int more = content.readableBytes();
         if (filled + more > array.length) {
           array = Arrays.copyOf(array, grownSize(more));
         }
         content.readBytes(array, filled, more);
         filled += more;
+      } else {
+        content.skipBytes(more);
       }
     }
 

@@ -145,8 +145,7 @@ public final class Server implements AutoCloseable {
                   .addLast(new TlsDetector(() -> handshake(used, parts), connection.client())));
       channel
           .pipeline()
-          .addLast(new RequestDecoder(parts.stats().bytesIn))
-          .addLast(reader)
+          .addLast(new RequestDecoder(reader, parts.stats().bytesIn))
           .addLast(connection);
     } else {
       refuse(channel, "ERR max number of clients reached");

@@ -3,7 +3,7 @@
  * does not depend on Akka or on the consensus protocol.
  *
  * <pre>
- *   bytes -> RequestDecoder -> RequestReader -> ConnectionHandler -> RequestQueue
+ *   bytes -> RequestDecoder, RequestReader -> ConnectionHandler -> RequestQueue
  *                                                                        |
  *                              CommandSpec.handler <- CommandExecutor <--+
  *                                      | Call.answer, on any thread
