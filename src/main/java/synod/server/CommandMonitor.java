@@ -99,7 +99,9 @@ final class CommandMonitor {
   /** Counts a command whose reply has just been written, and records its latency. */
   void answered(Call call) {
     call.failure().ifPresent(failure -> totals.recordError(failure.text()));
-    call.spec().ifPresent(spec -> answered(call, spec));
+    if (call.spec().isPresent()) {
+      answered(call, call.spec().get());
+    }
   }
 
   private void answered(Call call, CommandSpec spec) {

@@ -50,15 +50,14 @@ record CommandSpec(
 
   /** The subcommand that the request names, or else this command. */
   CommandSpec resolve(List<Bytes> words) {
-    return subcommands.flatMap(table -> table.find(words)).orElse(this);
+    return subcommands.isEmpty() ? this : subcommands.get().find(words).orElse(this);
   }
 
   /** The name of a request, with its subcommand: {@code client|list}. */
   String fullName(List<Bytes> words) {
-    return subcommands
-        .flatMap(table -> table.find(words))
-        .map(subcommand -> usage.name() + "|" + subcommand.usage().name())
-        .orElse(usage.name());
+    Optional<CommandSpec> below =
+        subcommands.isEmpty() ? Optional.empty() : subcommands.get().find(words);
+    return below.isEmpty() ? usage.name() : usage.name() + "|" + below.get().usage().name();
   }
 
   /** Nothing runs beside a request that waits. */

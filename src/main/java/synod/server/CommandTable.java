@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,24 +20,22 @@ final class CommandTable {
 
   private final TreeMap<String, CommandSpec> specs = new TreeMap<>();
 
+  /** The same without an order. Each request looks here. */
+  private final Map<Bytes, CommandSpec> byName = new HashMap<>();
+
   CommandTable(List<CommandSpec> specs) {
     add(specs);
   }
 
   void add(List<CommandSpec> more) {
-    more.forEach(spec -> specs.put(spec.usage().name(), spec));
+    for (CommandSpec spec : more) {
+      specs.put(spec.usage().name(), spec);
+      byName.put(Bytes.utf8(spec.usage().name()), spec);
+    }
   }
 
   Optional<CommandSpec> find(Bytes name) {
-    return Optional.ofNullable(specs.get(lowerCase(name.array())));
-  }
-
-  private static String lowerCase(byte[] name) {
-    byte[] lower = new byte[name.length];
-    for (int i = 0; i < name.length; i++) {
-      lower[i] = (byte) (name[i] >= 'A' && name[i] <= 'Z' ? name[i] + 32 : name[i]);
-    }
-    return new String(lower, StandardCharsets.ISO_8859_1);
+    return Optional.ofNullable(byName.get(Words.lowerCase(name)));
   }
 
   Collection<CommandSpec> all() {

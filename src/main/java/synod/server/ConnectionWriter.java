@@ -108,9 +108,9 @@ final class ConnectionWriter {
     Call call = requests.next();
     int before = out.writerIndex();
     try {
-      call.reply()
-          .filter(reply -> !call.isSilent())
-          .ifPresent(reply -> ReplyEncoder.write(out, reply, call.protocol()));
+      if (!call.isSilent()) {
+        ReplyEncoder.write(out, call.reply().orElseThrow(), call.protocol());
+      }
     } catch (RuntimeException fault) { // reads run here, and the other replies must not be lost
       LOG.error("a fault of Synod, please report it", fault);
       out.writerIndex(before);

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -45,6 +44,7 @@ final class Costs implements KvStateMachine.Meter {
   private static final int CALLS_PER_SAMPLE = 16;
 
   private static final int MAX_REMEMBERED = 1000;
+  private static final int HASHED_BYTES = 16;
   private static final int MAX_SUBJECTS = 3000;
   private static final int MAX_KEY_BYTES = 256;
 
@@ -131,10 +131,23 @@ final class Costs implements KvStateMachine.Meter {
     hasLongWrites = true;
   }
 
+  /** A hash that tells the commands in flight apart. It reads only a part of a long word. */
   private static int contentOf(Command command) {
-    return command instanceof SessionRequest.Execute execute
-        ? execute.numbered().command().hashCode()
-        : command.hashCode();
+    if (command instanceof SessionRequest.Execute execute) {
+      return contentOf(execute.numbered().command());
+    }
+    if (!(command instanceof Command.Call call)) {
+      return command.hashCode();
+    }
+    int hash = 0;
+    for (Bytes word : call.words()) {
+      byte[] bytes = word.array();
+      hash = 31 * hash + bytes.length;
+      for (int i = Math.max(0, bytes.length - HASHED_BYTES); i < bytes.length; i++) {
+        hash = 31 * hash + bytes[i];
+      }
+    }
+    return hash;
   }
 
   private synchronized long takeLong(Command command) {
@@ -151,25 +164,28 @@ final class Costs implements KvStateMachine.Meter {
       return;
     }
     CommandSpec spec = call.spec().get();
-    long nanos =
-        call.readNanos()
-            + call.written()
-                .map(command -> hasLongWrites ? takeLong(command) : typicalNanos)
-                .orElse(0L);
+    long nanos = call.readNanos();
+    if (call.written().isPresent()) {
+      nanos += hasLongWrites ? takeLong(call.written().get()) : typicalNanos;
+    }
     boolean isSample = nanos < LONG_NANOS && clock.getAsLong() - samplesUntil < 0;
     if (isSample && ThreadLocalRandom.current().nextInt(CALLS_PER_SAMPLE) > 0) {
       return;
     }
-    boolean failed = call.failure().isPresent();
-    Optional<Bytes> key =
-        spec.resolve(call.words()).usage().keys().of(new Words(call.words())).stream()
-            .filter(named -> named.size() <= MAX_KEY_BYTES)
-            .findFirst();
+    add(subjects(call, spec), nanos, call.failure().isPresent(), isSample ? CALLS_PER_SAMPLE : 1);
+  }
+
+  private static List<Subject> subjects(Call call, CommandSpec spec) {
     List<Subject> subjects = new ArrayList<>();
     subjects.add(new Subject("client", call.client()));
     subjects.add(new Subject("command", spec.fullName(call.words())));
-    key.ifPresent(named -> subjects.add(new Subject("key", named)));
-    add(subjects, nanos, failed, isSample ? CALLS_PER_SAMPLE : 1);
+    for (Bytes key : spec.resolve(call.words()).usage().keys().of(new Words(call.words()))) {
+      if (key.size() <= MAX_KEY_BYTES) {
+        subjects.add(new Subject("key", key));
+        break;
+      }
+    }
+    return subjects;
   }
 
   /** Adds some equal calls to the cost of each subject. */

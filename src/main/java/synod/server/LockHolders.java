@@ -1,16 +1,16 @@
 package synod.server;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import synod.commands.Database;
+import synod.commands.Database.DataType;
 import synod.commands.Keys;
 import synod.commands.Reply;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 import synod.replica.Replica;
-import synod.store.log.Command.CallLimits;
 
 /**
  * Remembers which client of this server took which lock. The store knows only the name that the
@@ -99,33 +99,38 @@ final class LockHolders {
   }
 
   private void remember(Claim claim, Client client) {
-    claim.owners().stream()
-        .limit(MAX_OWNERS)
-        .filter(owner -> owner.size() <= MAX_BYTES && owns(claim.key(), owner))
-        .findFirst()
-        .ifPresent(
-            owner -> {
-              Holder holder =
-                  new Holder(client.id(), client.label(), owner, System.currentTimeMillis());
-              synchronized (holders) {
-                // The newest is the last one to be forgotten.
-                holders.remove(claim.key());
-                holders.put(claim.key(), holder);
-              }
-            });
+    Optional<Bytes> owner = owner(claim);
+    if (owner.isPresent()) {
+      Holder holder =
+          new Holder(client.id(), client.label(), owner.get(), System.currentTimeMillis());
+      synchronized (holders) {
+        // The newest is the last one to be forgotten.
+        holders.remove(claim.key());
+        holders.put(claim.key(), holder);
+      }
+    }
   }
 
-  private boolean owns(Bytes key, Bytes owner) {
-    Reply value = read("get", key);
-    return value instanceof Reply.Bulk text
-        ? text.bytes().equals(owner)
-        : value instanceof Reply.Failure && read("hexists", key, owner).equals(new Reply.Int(1));
+  /** The name that the lock has now, if the claim has it. Each script asks, so this reads once. */
+  private Optional<Bytes> owner(Claim claim) {
+    return replica.state().inspect(database -> owner(database.key(claim.key()), claim.owners()));
   }
 
-  private Reply read(String command, Bytes... words) {
-    List<Bytes> all = new ArrayList<>(List.of(Bytes.utf8(command)));
-    all.addAll(List.of(words));
-    return replica.state().read(all, CallLimits.NONE);
+  private static Optional<Bytes> owner(Database.Key lock, List<Bytes> names) {
+    if (lock.type().isEmpty()) {
+      return Optional.empty();
+    }
+    DataType type = lock.type().get();
+    Optional<Bytes> value = type == DataType.STRING ? lock.string() : Optional.empty();
+    for (Bytes name : names.subList(0, Math.min(names.size(), MAX_OWNERS))) {
+      if (name.size() <= MAX_BYTES
+          && (type == DataType.HASH
+              ? lock.elements(type).get(name).isPresent()
+              : value.equals(Optional.of(name)))) {
+        return Optional.of(name);
+      }
+    }
+    return Optional.empty();
   }
 
   /** The client that has this lock now, if it took or renewed it through this server. */
@@ -134,6 +139,6 @@ final class LockHolders {
     synchronized (holders) {
       holder = Optional.ofNullable(holders.get(key));
     }
-    return holder.filter(one -> owns(key, one.owner()));
+    return holder.filter(one -> owner(new Claim(key, List.of(one.owner()))).isPresent());
   }
 }

@@ -173,11 +173,11 @@ final class StoreAccess {
   void write(Call call, Command command, UnaryOperator<Reply> done) {
     call.writes(command);
     call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
-    call.commandId()
-        .ifPresentOrElse(
-            id ->
-                new NumberedCommand(replica, access, call, done)
-                    .execute(new Command.Numbered(id, command)),
-            () -> replica.write(command, Outcomes.to(call, done)));
+    if (call.commandId().isPresent()) {
+      new NumberedCommand(replica, access, call, done)
+          .execute(new Command.Numbered(call.commandId().get(), command));
+    } else {
+      replica.write(command, Outcomes.to(call, done));
+    }
   }
 }
