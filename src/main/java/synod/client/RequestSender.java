@@ -40,13 +40,9 @@ final class RequestSender implements AutoCloseable {
   /** An idle session ends after an hour, unless the cluster is configured otherwise. */
   private static final long KEEP_ALIVE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Members that leave may be switched off soon after the change. */
-  private static final long MEMBERS_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  private static final List<byte[]> QUESTION = Request.words("SYNOD", "MEMBERS");
-
   private final ClientSettings settings;
   private final Addresses addresses;
+  private final MemberPoll members;
   private final Watches watches;
   private final Machine machine;
   private final ElapsedTime elapsed;
@@ -73,18 +69,13 @@ final class RequestSender implements AutoCloseable {
 
   private boolean wasConnected;
 
-  /** The last question for the members. */
-  private Request membersQuestion = Request.internal();
-
-  /** Replicas of older versions do not know the question. */
-  private boolean knowsMembers;
-
   /** The address of the present or last connection. */
   private String replica = "";
 
   RequestSender(ClientSettings settings, Watches watches, Machine machine, ElapsedTime elapsed) {
     this.settings = settings;
     this.addresses = new Addresses(settings.replicas());
+    this.members = new MemberPoll(addresses, machine);
     this.watches = watches;
     this.machine = machine;
     this.elapsed = elapsed;
@@ -201,9 +192,9 @@ final class RequestSender implements AutoCloseable {
   /** {@code begun}: when the client began to connect. */
   private void begin(Connection socket, long begun) throws IOException {
     socket.send(Request.words("HELLO", 3));
-    socket.send(QUESTION);
+    socket.send(MemberPoll.QUESTION);
     answer(socket, begun);
-    learnMembers(answer(socket, begun));
+    members.learn(answer(socket, begun), replica);
     if (session != 0
         && call(socket, begun, "SYNOD", "SESSION", "RESUME", session) instanceof Failure failure) {
       if (!failure.is("EXPIRED")) {
@@ -328,8 +319,8 @@ final class RequestSender implements AutoCloseable {
         throw new IOException("a reply without a request: " + reply);
       }
       request.isOnWire = false;
-      if (request == membersQuestion) {
-        learnMembers(reply);
+      if (members.isQuestion(request)) {
+        members.learn(reply, replica);
       }
       connection.ifPresent(socket -> askForMembers(lastReply, socket));
       if (!open.contains(request)) {
@@ -345,25 +336,11 @@ final class RequestSender implements AutoCloseable {
     }
   }
 
-  // ---------------------------------------------------------------- members
-
   /** This does not keep the session alive, so it does not count as {@link #lastSent}. */
   private void askForMembers(long now, Connection socket) {
-    if (knowsMembers && !membersQuestion.isOnWire && now - membersQuestion.sentAt > MEMBERS_NANOS) {
-      membersQuestion = new Request(QUESTION, false, Long.MAX_VALUE);
-      membersQuestion.sentAt = now;
-      membersQuestion.isOnWire = true;
-      onWire.add(membersQuestion);
-      socket.send(QUESTION);
-    }
-  }
-
-  private void learnMembers(Object reply) throws IOException {
-    Optional<MemberList> members = MemberList.read(reply);
-    knowsMembers = members.isPresent();
-    membersQuestion.sentAt = machine.monotonicTime();
-    if (members.isPresent() && addresses.learn(members.get(), replica, machine.random())) {
-      throw new IOException("it is no member of the cluster any more");
+    if (members.isDue(now)) {
+      onWire.add(members.ask(now));
+      socket.send(MemberPoll.QUESTION);
     }
   }
 
