@@ -378,6 +378,8 @@
             <arg>-Xdoclint:reference</arg>
             <arg>-Werror</arg>
             <arg>-parameters</arg>
+            <!-- Otherwise the JVM generates classes for each shape of a concatenation, during each start. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:DefaultLocale:ERROR -XepOpt:NullAway:AnnotatedPackages=synod -XepOpt:NullAway:JSpecifyMode=false ${errorprone.also}</arg>

@@ -35,9 +35,15 @@ import synod.transport.TransportSettings;
  */
 public final class RunningReplica implements AutoCloseable {
   private static final Duration START_STOP_TIMEOUT = Duration.ofSeconds(20);
-  private static final Duration JOIN_CLUSTER_AFTER = Duration.ofSeconds(5);
   private static final int REMOTING_SECONDS = 5;
   private static final long RESOURCES_CHECK_MS = 100;
+
+  /**
+   * Joining Akka's cluster takes a tenth of a start. The election and the first clients go first.
+   */
+  private static final long JOIN_AFTER_START_MS = 10_000;
+
+  private static final long JOIN_AFTER_LEADER_MS = 2_000;
 
   /** So long former members are told about the change. */
   private static final long FAREWELL_MS = 3_000;
@@ -57,7 +63,6 @@ public final class RunningReplica implements AutoCloseable {
   private final IdleTicker ticker;
   private final ReplicaHealth health;
   private final ReplicaService service;
-  private final long startedAt = millis();
 
   /** The epoch whose members the outages are about. */
   private Epoch followed;
@@ -68,7 +73,7 @@ public final class RunningReplica implements AutoCloseable {
   private long resourcesCheckedAt;
   private long expiryCheckedAt;
 
-  /** Joining Akka's cluster would delay the first election, so it waits until there is a leader. */
+  private long joinAt = millis() + JOIN_AFTER_START_MS;
   private boolean joinedCluster;
 
   private RunningReplica(ReplicaParts parts, EventLoopThread loop) {
@@ -216,8 +221,16 @@ public final class RunningReplica implements AutoCloseable {
         now,
         peer -> !isMember || board.reaches(peer),
         TimeUnit.MICROSECONDS.toMillis(recorder.waitsForDisk()));
-    boolean mayJoin = board.leader().isPresent() || now - startedAt > JOIN_CLUSTER_AFTER.toMillis();
-    if (!joinedCluster && mayJoin) {
+    if (!joinedCluster) {
+      joinWhenDue(now);
+    }
+  }
+
+  private void joinWhenDue(long now) {
+    if (board.leader().isPresent()) {
+      joinAt = Math.min(joinAt, now + JOIN_AFTER_LEADER_MS);
+    }
+    if (now - joinAt >= 0) {
       joinedCluster = true;
       AkkaCluster.join(system, parts.settings());
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Random;
+import java.util.SplittableRandom;
 import synod.paxos.StoreException;
 
 /**
@@ -17,6 +17,7 @@ import synod.paxos.StoreException;
  */
 final class DiskReserve {
   private static final int BLOCK = 1 << 20;
+  private static final int PAGE = 4096;
 
   /** The reserve is created only if this many times its size is free. */
   private static final int FREE_FACTOR = 4;
@@ -93,10 +94,11 @@ final class DiskReserve {
     return Optional.empty();
   }
 
-  /** Writes random bytes, which no file system can compress. */
+  /** Writes random bytes, which no file system can compress, and no page twice. */
   private void write() throws IOException {
-    byte[] block = new byte[BLOCK];
-    Random random = new Random(1);
+    ByteBuffer block = ByteBuffer.allocate(BLOCK);
+    SplittableRandom random = new SplittableRandom(1);
+    random.nextBytes(block.array());
     try (FileChannel channel =
         FileChannel.open(
             file,
@@ -104,8 +106,10 @@ final class DiskReserve {
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
       for (int i = 0; i < blocks; i++) {
-        random.nextBytes(block);
-        DurableFiles.writeAll(channel, ByteBuffer.wrap(block));
+        for (int page = 0; page < BLOCK; page += PAGE) {
+          block.putLong(page, random.nextLong());
+        }
+        DurableFiles.writeAll(channel, block.duplicate());
       }
     }
   }
