@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * What the classes of a replica are after parsing and verifying, kept for the hundreds of processes
- * that the tests start. Made by a short life of one replica, as {@code run-cluster.sh} does; a
- * process that cannot use it starts without.
+ * that the tests start. Made by a short life of one of two replicas, since a single one loads
+ * nothing for links and elections. A process that cannot use it starts without.
  */
 final class ClassArchive {
   private static final Path TARGET = Path.of(System.getProperty("synod.home", "."), "target");
@@ -65,9 +65,15 @@ final class ClassArchive {
     try {
       Path school = Files.createTempDirectory(TARGET, "archive");
       String option = ReplicaProcess.MAKES_ARCHIVE + ARCHIVE;
-      try (Lone lone = Lone.start(school, "", option, "-Xmx192m")) {
-        lone.awaitServing();
-        lone.process().ifPresent(ReplicaProcess::terminate);
+      try (Processes pair = new Processes(option, "-Xmx192m")) {
+        pair.startOnly(school, List.of(1, 2));
+        pair.set(1, "key", "value");
+        pair.get(1, "key");
+        Await.until(
+            "both are members of Akka's cluster",
+            () -> pair.status(1).ring().stream().noneMatch(peer -> peer.member().equals("absent")),
+            pair::lastLines);
+        pair.process(1).terminate();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

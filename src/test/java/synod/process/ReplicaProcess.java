@@ -97,6 +97,10 @@ final class ReplicaProcess implements AutoCloseable {
     command.add("-XX:+UseSerialGC");
     command.add("-XX:TieredStopAtLevel=1");
     command.add("-XX:+ExitOnOutOfMemoryError");
+    // As the launcher does, for a quick start.
+    command.add("-XX:MetaspaceSize=128m");
+    command.add("-Dakka.java-flight-recorder.enabled=false");
+    command.add("-Dio.netty.jfr.enabled=false");
     if (options.stream().noneMatch(option -> option.startsWith(MAKES_ARCHIVE))) {
       command.addAll(ClassArchive.options());
     }
