@@ -12,7 +12,8 @@ _synod() {
       configuration=${SYNOD_CONF:-$home/conf/synod.conf}
       # Digits only, so that no text of the file is ever run.
       mapfile -t COMPREPLY < <(
-        sed -n 's/^[^#]*[^a-z-]id *[=:] *\([0-9]\{1,9\}\)[^0-9].*/\1/p' "$configuration" 2>/dev/null |
+        sed 's/#.*//; s|//.*||' "$configuration" 2>/dev/null |
+          grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$' |
           grep -- "^${word//[^0-9]/x}"
       )
       ;;

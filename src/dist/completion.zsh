@@ -1,19 +1,20 @@
 #compdef synod
 # Completes the commands of synod, and the ids of the replicas in its configuration.
-local -a commands ids
+local -a subcommands ids
 local configuration
 if (( CURRENT == 2 )); then
-  commands=(
+  subcommands=(
 @COMMANDS@
   )
-  _describe command commands
+  _describe command subcommands
   return
 fi
 case $words[2] in
   start|join|stop|restart|kill|pause|resume|logs|metrics|replica)
     configuration=${SYNOD_CONF:-${$(whence -p $words[1]):A:h:h}/conf/synod.conf}
     # Digits only, so that no text of the file is ever run.
-    ids=(${(f)"$(sed -n 's/^[^#]*[^a-z-]id *[=:] *\([0-9]\{1,9\}\)[^0-9].*/\1/p' $configuration 2>/dev/null)"})
+    ids=(${(f)"$(sed 's/#.*//; s|//.*||' $configuration 2>/dev/null |
+      grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$')"})
     compadd -a ids
     ;;
   restore|migrate|check|export|certificates) _files ;;
