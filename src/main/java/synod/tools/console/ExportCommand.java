@@ -86,7 +86,8 @@ final class ExportCommand {
         throw new FileAlreadyExistsException(file.toString());
       }
       long keys = writeWhole(store, file);
-      screen.print("keys", keys, "ok: " + keys + " keys are in " + file);
+      screen.print(
+          "keys", keys, "ok: " + keys + (keys == 1 ? " key is in " : " keys are in ") + file);
     } catch (FileAlreadyExistsException e) {
       throw new Command.Failed(e.getFile() + " exists already");
     } catch (NoSuchFileException e) {

@@ -90,7 +90,11 @@ final class ImportCommand {
   private static String rate(long keys, long ns) {
     double seconds = Math.max(1, ns) / 1e9;
     return String.format(
-        Locale.ROOT, "read %d keys in %.1f s, %.0f keys/s", keys, seconds, keys / seconds);
+        Locale.ROOT,
+        "read %s in %.1f s, %.0f keys/s",
+        KeyReader.counted(keys),
+        seconds,
+        keys / seconds);
   }
 
   private void report(KeyCopier copier) throws Command.Failed {
@@ -110,7 +114,7 @@ final class ImportCommand {
               String.join("  ", each.getValue().names().stream().map(RawText::display).toList())));
     }
     screen.print(table);
-    throw new Command.Failed(count + " keys were not copied: see the table");
+    throw new Command.Failed(KeyReader.counted(count) + " could not be copied: see the table");
   }
 
   /** The keys of the store that the source does not have. */
@@ -129,9 +133,9 @@ final class ImportCommand {
       if (count[0] == 0) {
         return;
       }
-      String what = "delete " + count[0] + " keys that the source does not have";
-      if (!isConfirmed && !question.ask(what)) {
-        screen.print("kept " + count[0] + " keys that the source does not have");
+      String keys = KeyReader.counted(count[0]) + " that the source does not have";
+      if (!isConfirmed && !question.ask("delete " + keys)) {
+        screen.print("kept " + keys);
         return;
       }
       long agreed = isConfirmed ? Long.MAX_VALUE : count[0];

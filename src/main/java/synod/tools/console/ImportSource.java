@@ -18,7 +18,7 @@ final class ImportSource implements Pipeline, AutoCloseable {
   private static final Pattern ADDRESS =
       Pattern.compile("(?:(\\[[0-9a-fA-F:.]+])|([^:/\\[\\]]+)):([0-9]{1,5})(?:/([0-9]{1,9}))?");
 
-  private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,9}):keys=(\\d+)");
+  private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,9}):keys=(\\d{1,18})");
 
   private static final int TIMEOUT_MS = 60_000;
 
@@ -92,7 +92,10 @@ final class ImportSource implements Pipeline, AutoCloseable {
         .matcher(info instanceof RespReply.Failure ? "" : info.text())
         .results()
         .filter(found -> Integer.parseInt(found.group(1)) != database)
-        .map(found -> "not read: " + found.group(2) + " keys in database " + found.group(1))
+        .map(
+            found ->
+                "not read: %s in database %s"
+                    .formatted(KeyReader.counted(Long.parseLong(found.group(2))), found.group(1)))
         .toList();
   }
 

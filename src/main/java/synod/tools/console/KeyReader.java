@@ -288,4 +288,9 @@ final class KeyReader {
       commands.accept(words);
     }
   }
+
+  /** Returns "1 key", "2 keys", and so on. */
+  static String counted(long keys) {
+    return keys + (keys == 1 ? " key" : " keys");
+  }
 }

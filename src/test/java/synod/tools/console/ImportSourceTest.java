@@ -17,10 +17,11 @@ final class ImportSourceTest {
 
   @Test
   void namesTheDatabasesThatAreLeftBehind() throws Exception {
-    String info = "# Keyspace\r\ndb0:keys=7,expires=0\r\ndb3:keys=2,expires=1\r\n";
+    String info =
+        "# Keyspace\r\ndb0:keys=7,expires=0\r\ndb3:keys=2,expires=1\r\ndb4:keys=1,expires=0\r\n";
 
     assertEquals(
-        List.of("not read: 7 keys in database 0"),
+        List.of("not read: 7 keys in database 0", "not read: 1 key in database 4"),
         besideDatabase3("$" + info.length() + "\r\n" + info + "\r\n"));
   }
 
