@@ -81,13 +81,16 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   /**
    * Keys end with the next slot after their time, and an idle cluster has none for seconds. So the
-   * leader's replica asks for an empty one if a key is due.
+   * leader's replica asks for empty ones if a key is due, or the state has a backlog.
    */
-  void removeDueKeys() {
-    if (board.leader().equals(Optional.of(self()))
-        && machine.nextExpiry() < storage.clock().time()) {
-      roles.proposer().tell(new Envelope<>(self(), self(), new Message.Submit(Bytes.EMPTY)));
-    }
+  boolean needsCleanup() {
+    return board.leader().equals(Optional.of(self()))
+        && (machine.nextExpiry() < storage.clock().time() || machine.hasBacklog());
+  }
+
+  Cleanup cleanup(IdleTicker.Timer timer) {
+    var empty = new Envelope<Message.ToProposer>(self(), self(), new Message.Submit(Bytes.EMPTY));
+    return new Cleanup(timer, machine, () -> roles.proposer().tell(empty));
   }
 
   @Override

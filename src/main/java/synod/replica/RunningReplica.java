@@ -63,6 +63,7 @@ public final class RunningReplica implements AutoCloseable {
   private final IdleTicker ticker;
   private final ReplicaHealth health;
   private final ReplicaService service;
+  private final Cleanup cleanup;
 
   /** The epoch whose members the outages are about. */
   private Epoch followed;
@@ -116,6 +117,7 @@ public final class RunningReplica implements AutoCloseable {
             this::tick);
     this.health = new ReplicaHealth(parts, recorder, () -> tls.map(Tls::expires));
     this.service = new ReplicaService(parts, events, router, roles, ticker, health);
+    this.cleanup = service.cleanup(IdleTicker.Timer.of(loop));
     router.connectTicker(ticker::wake);
     ticker.start();
     system.systemActorOf(
@@ -204,7 +206,9 @@ public final class RunningReplica implements AutoCloseable {
     }
     if (now - expiryCheckedAt > EXPIRY_CHECK_MS) {
       expiryCheckedAt = now;
-      service.removeDueKeys();
+      if (service.needsCleanup()) {
+        cleanup.hurry();
+      }
     }
     if (!followed.equals(parts.membership().epoch())) {
       followed = parts.membership().epoch();

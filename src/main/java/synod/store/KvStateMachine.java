@@ -253,6 +253,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return ExpiryIndex.next(storage.tables());
   }
 
+  /** Whether the last slot has left expired keys, or elements of deleted keys, to later ones. */
+  public boolean hasBacklog() {
+    return storage.tables().size(Tables.Table.GARBAGE) > 0 || nextExpiry() < time();
+  }
+
   // ---------------------------------------------------------------- snapshots
 
   @Override

@@ -240,7 +240,8 @@ final class ReplicaProcess implements MemberView {
 
   /** Keys end with the next slot after their time, so the leader asks for an empty one. */
   private void removeDueKeys() {
-    if (board().leader().equals(Optional.of(self)) && machine.nextExpiry() < clock.time()) {
+    if (board().leader().equals(Optional.of(self))
+        && (machine.nextExpiry() < clock.time() || machine.hasBacklog())) {
       tell(new Message.Submit(Bytes.EMPTY));
     }
   }

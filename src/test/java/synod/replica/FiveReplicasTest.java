@@ -59,7 +59,7 @@ class FiveReplicasTest {
 
   /** Without a slot, a key that has expired is still there. */
   @Test
-  void anIdleClusterHasSlotsForKeysThatAreDueAndForNothingElse() {
+  void anIdleClusterHasSlotsForDueKeysAndDeletedItemsAndForNothingElse() {
     try (TestCluster cluster = TestCluster.ofFive("liveness.heartbeat = 60 s")) {
       int id = cluster.awaitLeader();
       cluster.put(id, "stays", "1");
@@ -73,6 +73,14 @@ class FiveReplicasTest {
 
       long slots = leader.status().applied() - before;
       assertTrue(slots <= 3, slots + " slots, though one will do unless the leader has changed");
+
+      // A full store refuses writes, so only such slots can make room in it.
+      String push = "for i = 1, 50 do redis.call('rpush', 'q', " + "i, ".repeat(99) + "i) end";
+      TestCluster.await(write(cluster, id, Command.Call.of("eval", push, "0")));
+      assertTrue(leader.status().resources().memory() > 100_000);
+      TestCluster.await(write(cluster, id, Command.Call.of("del", "q")));
+      TestCluster.awaitUntil(
+          "the items are gone", () -> leader.status().resources().memory() < 20_000);
     }
   }
 

@@ -1,0 +1,58 @@
+package synod.replica;
+
+import java.time.Duration;
+import synod.store.KvStateMachine;
+
+/**
+ * Asks for one empty slot after the other while the state has a backlog. A slot removes only some
+ * expired keys and some elements of deleted keys. A full store refuses writes, so without these
+ * slots it would stay full for hours after {@code DEL} of a long queue.
+ *
+ * <p>Only the thread of the timer uses it.
+ */
+final class Cleanup {
+  /** Longer than such a slot takes to apply, so that clients keep most of the thread. */
+  private static final Duration PAUSE = Duration.ofMillis(5);
+
+  /** It ends after a second without a call of {@link #hurry}, such as after a change of leader. */
+  private static final int ROUNDS = 200;
+
+  private final IdleTicker.Timer timer;
+  private final KvStateMachine machine;
+  private final Runnable askForSlot;
+  private int roundsLeft;
+
+  /** The applied slot at the last request. A leader that gets nothing chosen asks only once. */
+  private long askedAfter;
+
+  Cleanup(IdleTicker.Timer timer, KvStateMachine machine, Runnable askForSlot) {
+    this.timer = timer;
+    this.machine = machine;
+    this.askForSlot = askForSlot;
+  }
+
+  /** Asks for a slot now, and for more while a backlog is left. */
+  void hurry() {
+    ask();
+    if (roundsLeft == 0) {
+      timer.after(PAUSE, this::goOn);
+    }
+    roundsLeft = ROUNDS;
+  }
+
+  private void goOn() {
+    boolean hasApplied = machine.applied() > askedAfter;
+    roundsLeft = hasApplied && !machine.hasBacklog() ? 0 : roundsLeft - 1;
+    if (roundsLeft > 0) {
+      if (hasApplied) {
+        ask();
+      }
+      timer.after(PAUSE, this::goOn);
+    }
+  }
+
+  private void ask() {
+    askedAfter = machine.applied();
+    askForSlot.run();
+  }
+}
