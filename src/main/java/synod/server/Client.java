@@ -132,6 +132,11 @@ final class Client {
     return invalidations;
   }
 
+  /** Whether messages about its cache must precede the next reply. */
+  boolean hasInvalidationsDue() {
+    return invalidations.isPresent() && protocol() == 3 && invalidations.get().hasNext();
+  }
+
   void setInvalidations(Invalidations queue) {
     invalidations = Optional.of(queue);
   }

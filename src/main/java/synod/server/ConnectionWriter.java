@@ -85,7 +85,9 @@ final class ConnectionWriter {
     ByteBuf out = channel.alloc().ioBuffer();
     hasPostponed = false;
     boolean any = false;
+    Client client = requests.next().client();
     while (out.readableBytes() < BUFFER_BYTES
+        && !(any && client.hasInvalidationsDue())
         && isWritable()
         && !hasPostponed
         && !hasHadTurn

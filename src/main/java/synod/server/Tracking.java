@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.replica.Replica;
@@ -125,10 +126,13 @@ final class Tracking implements KvStateMachine.Follower {
               receivers.remove(queue);
             });
     if (redirectedTo.remove(client.id())) {
-      trackers.values().stream()
-          .filter(tracker -> tracker.options().redirect() == client.id())
-          .forEach(Tracker::breakRedirect);
+      redirectingTo(client).forEach(Tracker::breakRedirect);
     }
+  }
+
+  private Stream<Tracker> redirectingTo(Client receiver) {
+    return trackers.values().stream()
+        .filter(tracker -> tracker.options().redirect() == receiver.id());
   }
 
   /**
@@ -137,6 +141,9 @@ final class Tracking implements KvStateMachine.Follower {
    */
   Reply lastMessages(Client client) {
     client.tracker().ifPresent(Tracker::distrust);
+    if (redirectedTo.contains(client.id())) { // their connections may end after this one
+      redirectingTo(client).forEach(Tracker::distrust);
+    }
     List<Reply> last = new ArrayList<>();
     client
         .invalidations()

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,28 @@ final class TrackingTest extends TrackingFixture {
   }
 
   @Test
+  void aServerThatStopsEndsTheCachesThatRedirect() throws IOException {
+    String id = ask(cache, "CLIENT ID").substring(1);
+    List<RawClient> readers = new ArrayList<>();
+    List<String> expected = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      readers.add(new RawClient(server));
+      ask(readers.get(i), "CLIENT TRACKING ON REDIRECT " + id + "; GET k" + i);
+      expected.add(message("k" + i));
+    }
+    server.close();
+
+    List<String> messages = new ArrayList<>();
+    while (!messages.containsAll(expected)) {
+      messages.add(cache.reply());
+    }
+    assertEquals(ALL, messages.get(0));
+    for (RawClient reader : readers) {
+      reader.close();
+    }
+  }
+
+  @Test
   void cachingConcernsTheNextCommandOfAPipeline() throws IOException {
     ask(cache, "CLIENT TRACKING ON OPTIN; GET a; CLIENT CACHING YES; GET b; GET c");
     ask(writer, "MSET a 1 b 1 c 1");
@@ -74,6 +97,22 @@ final class TrackingTest extends TrackingFixture {
     ask(cache, "CLIENT TRACKING ON; GET other");
     replica.surroundNextWrite(own -> NOTHING, Command.Call.of("set", "other", "new"));
     assertEquals(message("other"), lateReply(SCRIPT));
+  }
+
+  @Test
+  void aReadBehindALateReplyFollowsTheMessagesThatWaitedForIt() throws Exception {
+    ask(cache, "CLIENT TRACKING ON; GET k");
+    replica.surroundNextWrite(own -> NOTHING, Command.Call.of("set", "k", "new"));
+    cache.send("DEL k\r\n");
+    replica.awaitHeld(1);
+    replica.hold();
+    cache.send("GET other\r\n");
+    replica.awaitHeld(2);
+    replica.releaseNewest();
+    replica.releaseAll();
+
+    assertEquals(":0", cache.reply());
+    assertEquals(message("k"), cache.reply());
   }
 
   @Test
