@@ -33,6 +33,11 @@ public final class CommandError extends RuntimeException {
     return of("string exceeds maximum allowed size (proto-max-bulk-len)");
   }
 
+  /** See {@link Database#isOverfull}. */
+  public static CommandError overfull(String consequence) {
+    return new CommandError("OOM used memory is far above 'maxmemory': " + consequence);
+  }
+
   /** The time of day is unknown while the clocks of the replicas disagree. */
   public static CommandError noTimeOfDay() {
     return of(

@@ -64,6 +64,12 @@ public interface Database {
   /** No value may be longer, in bytes. */
   int maxValueBytes();
 
+  /**
+   * Whether the state is far beyond its limit of memory. The commands that take jobs work in a full
+   * store, since they empty it. Now they must not add consumers, keys, or many pending entries.
+   */
+  boolean isOverfull();
+
   /** The time in the log, in ms. It is not the time of day. */
   long now();
 

@@ -67,7 +67,7 @@ final class StreamReadCommands {
       List<Reply> entries =
           request.reader().isPresent()
               ? readAs(request.reader().get(), group(stream, key), id)
-              : replies(entriesAfter(stream, start(stream, id)));
+              : replies(entriesAfter(stream, start(stream, id), request.count()));
       boolean isOfPending = request.reader().isPresent() && !id.equals(StreamRead.UNDELIVERED);
       if (isOfPending || !entries.isEmpty()) {
         found.add(new Reply.Bulk(key));
@@ -87,11 +87,10 @@ final class StreamReadCommands {
     return id.equals(StreamRead.FROM_NOW) ? stream.past().last() : EntryId.parse(id);
   }
 
-  private List<StreamEntry> entriesAfter(StreamValue stream, EntryId id) {
+  private List<StreamEntry> entriesAfter(StreamValue stream, EntryId id, long count) {
     List<StreamEntry> found = new ArrayList<>();
     Predicate<StreamEntry> gather =
-        entry ->
-            found.add(entry) && portion.add(entry.replyBytes()) && found.size() < request.count();
+        entry -> found.add(entry) && portion.add(entry.replyBytes()) && found.size() < count;
     id.next().ifPresent(from -> stream.scan(from, gather));
     return found;
   }
@@ -118,12 +117,14 @@ final class StreamReadCommands {
     }
     Consumer consumer = group.see(reader.consumer(), database.now());
     return id.equals(StreamRead.UNDELIVERED)
-        ? deliver(reader, group)
+        ? deliver(reader, group, group.roomOf(consumer))
         : deliverAgain(consumer, group, EntryId.parse(id));
   }
 
-  private List<Reply> deliver(StreamRead.Reader reader, ConsumerGroup group) {
-    List<StreamEntry> entries = entriesAfter(group.stream(), group.position().delivered());
+  /** Without room it still finds one entry, which the group then refuses with an error. */
+  private List<Reply> deliver(StreamRead.Reader reader, ConsumerGroup group, long room) {
+    long count = reader.acknowledges() ? Math.min(request.count(), room) : request.count();
+    List<StreamEntry> entries = entriesAfter(group.stream(), group.position().delivered(), count);
     if (!entries.isEmpty()) {
       group.advance(entries.get(entries.size() - 1).id(), entries.size());
       group.setActive(reader.consumer(), database.now());

@@ -56,9 +56,9 @@ public interface Replica {
   /** Whether memory and disk space suffice here for commands that add data. */
   boolean hasRoomForData();
 
-  /** Whether they suffice at least for scripts that add data after they have removed some. */
-  default boolean hasReserve() {
-    return hasRoomForData();
+  /** Which commands may add data. */
+  default Command.Room room() {
+    return hasRoomForData() ? Command.Room.FREE : Command.Room.FULL;
   }
 
   /** Passes the events of every applied slot to the follower until the subscription is closed. */

@@ -154,8 +154,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public boolean hasReserve() {
-    return resources.hasReserve();
+  public Command.Room room() {
+    return resources.isShort() ? resources.roomWhileShort() : Command.Room.FREE;
   }
 
   @Override

@@ -144,6 +144,14 @@ final class ResourceGuard {
     return used() - limit <= limit / 8 && shortOfDisk().isEmpty();
   }
 
+  /** The bound of workers lies above the reserve, so that scripts alone never stop them. */
+  Command.Room roomWhileShort() {
+    if (used() - limit > limit / 6) {
+      return Command.Room.OVERFULL;
+    }
+    return hasReserve() ? Command.Room.RESERVE : Command.Room.FULL;
+  }
+
   /** The resource that is too short for commands that add data; empty if both suffice. */
   String full() {
     return used() > limit ? "memory" : shortOfDisk().isPresent() ? "disk" : "";

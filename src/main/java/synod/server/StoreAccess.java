@@ -126,13 +126,8 @@ final class StoreAccess {
 
   /** The limits that the log remembers with a command. */
   CallLimits limits(Client client) {
-    boolean mayGrow = replica.hasRoomForData();
     return new CallLimits(
-        limits.maxKeyBytes(),
-        limits.maxValueBytes(),
-        mayGrow,
-        !mayGrow && replica.hasReserve(),
-        client.limitedUser());
+        limits.maxKeyBytes(), limits.maxValueBytes(), replica.room(), client.limitedUser());
   }
 
   // ---------------------------------------------------------------- reads and writes

@@ -85,6 +85,16 @@ class ResourceGuardTest {
   }
 
   @Test
+  void workersMayExceedTheMemoryByASixth() {
+    used = 112;
+    assertEquals(Command.Room.RESERVE, guard.roomWhileShort());
+    used = 116;
+    assertEquals(Command.Room.FULL, guard.roomWhileShort());
+    used = 117;
+    assertEquals(Command.Room.OVERFULL, guard.roomWhileShort());
+  }
+
+  @Test
   void refusesAllButDeletesWhenTheDiskIsTooFullForASnapshot() {
     free = ResourceGuard.LOG_RESERVE + used - 1;
     assertTrue(refusal(PUT).startsWith("MISCONF the disk of this replica is almost full"));

@@ -19,6 +19,9 @@ public final class ConsumerGroup {
   /** Each pending entry repeats the name of its consumer. */
   private static final int MAX_NAME_BYTES = 1024;
 
+  /** Enough for a worker that acknowledges its entries, and so helps to empty the store. */
+  private static final int MOST_PENDING_IF_OVERFULL = 1_000;
+
   private static final int BYTES = 4 * Long.BYTES + EntryId.BYTES;
 
   private final StreamValue stream;
@@ -204,6 +207,9 @@ public final class ConsumerGroup {
 
   private Consumer create(Bytes consumer) {
     checkName(consumer);
+    if (stream.isStoreOverfull()) {
+      throw CommandError.overfull("a group gets no new consumer");
+    }
     consumerCount++;
     save();
     return new Consumer(consumer, stream.nextNumber(), 0, Consumer.NEVER, 0);
@@ -285,8 +291,19 @@ public final class ConsumerGroup {
     return old.isPresent();
   }
 
+  /** How many more entries may become pending for this consumer. */
+  public long roomOf(Consumer consumer) {
+    return stream.isStoreOverfull()
+        ? Math.max(0, MOST_PENDING_IF_OVERFULL - consumer.pending())
+        : Long.MAX_VALUE;
+  }
+
   private void own(Pending entry) {
-    Consumer owner = put(consumer(entry.consumer()).orElseThrow().withMore(1));
+    Consumer before = consumer(entry.consumer()).orElseThrow();
+    if (roomOf(before) == 0) {
+      throw CommandError.overfull("a consumer gets at most 1,000 pending entries, XACK some");
+    }
+    Consumer owner = put(before.withMore(1));
     owned(owner).put(entry.id().bytes(), Bytes.EMPTY);
   }
 

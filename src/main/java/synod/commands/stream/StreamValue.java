@@ -196,6 +196,10 @@ public final class StreamValue {
     save();
   }
 
+  boolean isStoreOverfull() {
+    return database.isOverfull();
+  }
+
   void saveGroup(Bytes name, Bytes record) {
     groups.put(name, record);
   }

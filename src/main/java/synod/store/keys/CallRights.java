@@ -15,6 +15,7 @@ import synod.commands.Words;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.Room;
 import synod.store.tables.StagedTable;
 
 /** What the present command of a slot may do: its limits, and the rights of its user. */
@@ -45,14 +46,14 @@ final class CallRights {
    */
   void called(Usage usage, int level) {
     usesReserve |=
-        limits.isInReserve()
+        limits.room() == Room.RESERVE
             && level >= Level.LISTS
             && usage.kind() == Usage.Kind.REMOVE
             && !usage.isIn(Category.SCRIPTING);
   }
 
   boolean mayGrow() {
-    return limits.mayGrow() || usesReserve;
+    return limits.room() == Room.FREE || usesReserve;
   }
 
   CallLimits limits() {

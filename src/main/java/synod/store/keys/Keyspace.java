@@ -339,6 +339,11 @@ public final class Keyspace implements Database {
   }
 
   @Override
+  public boolean isOverfull() {
+    return rights.limits().room() == Command.Room.OVERFULL;
+  }
+
+  @Override
   public int maxValueBytes() {
     return rights.limits().maxValueBytes();
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import synod.paxos.Bytes;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.Room;
 import synod.store.log.Command.Transaction;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteSink;
@@ -18,7 +19,7 @@ import synod.store.tables.MalformedException;
  *                 count of calls (varint), then the words of each
  *   limits        longest key (varint), longest value (varint), flags (1 byte)
  *   flags         1 if the state may grow, plus 2 if the name of a user follows, plus 4 if the
- *                 replica is in its reserve of memory
+ *                 replica is in its reserve of memory, plus 8 if it is overfull
  *   words         count (varint), then each word
  *   change of a user   name, rules before, rules after
  *   rules              0 if there are none, else 1 and their text
@@ -28,6 +29,7 @@ final class CallCodec {
   private static final int MAY_GROW = 1;
   private static final int HAS_USER = 2;
   private static final int IN_RESERVE = 4;
+  private static final int OVERFULL = 8;
 
   private CallCodec() {}
 
@@ -79,10 +81,7 @@ final class CallCodec {
   private static void encode(CallLimits limits, ByteSink to) {
     to.varint(limits.maxKeyBytes()).varint(limits.maxValueBytes());
     boolean hasUser = limits.user().size() > 0;
-    to.putByte(
-        (limits.mayGrow() ? MAY_GROW : 0)
-            + (hasUser ? HAS_USER : 0)
-            + (limits.isInReserve() ? IN_RESERVE : 0));
+    to.putByte(flagOf(limits.room()) + (hasUser ? HAS_USER : 0));
     if (hasUser) {
       to.bytes(limits.user());
     }
@@ -95,9 +94,27 @@ final class CallCodec {
     return new CallLimits(
         maxKeyBytes,
         maxValueBytes,
-        (flags & MAY_GROW) != 0,
-        (flags & IN_RESERVE) != 0,
+        roomOf(flags),
         (flags & HAS_USER) != 0 ? from.readBytes() : Bytes.EMPTY);
+  }
+
+  private static int flagOf(Room room) {
+    return switch (room) {
+      case FREE -> MAY_GROW;
+      case RESERVE -> IN_RESERVE;
+      case FULL -> 0;
+      case OVERFULL -> OVERFULL;
+    };
+  }
+
+  private static Room roomOf(int flags) {
+    if ((flags & MAY_GROW) != 0) {
+      return Room.FREE;
+    }
+    if ((flags & IN_RESERVE) != 0) {
+      return Room.RESERVE;
+    }
+    return (flags & OVERFULL) != 0 ? Room.OVERFULL : Room.FULL;
   }
 
   private static void encode(List<Bytes> words, ByteSink to) {

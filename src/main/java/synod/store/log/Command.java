@@ -34,28 +34,36 @@ public sealed interface Command {
    *
    * @param maxKeyBytes longer keys are refused
    * @param maxValueBytes longer values are refused
-   * @param mayGrow false while the client's replica is short of memory or disk space; commands that
-   *     may add data are then refused
-   * @param isInReserve the replica is only a little short of memory: a script or transaction that
-   *     has begun with a removal may still add data
+   * @param room at the client's replica
    * @param user the name of the user whose rights apply to all that the command calls; empty if it
    *     may do everything
    */
-  record CallLimits(
-      int maxKeyBytes, int maxValueBytes, boolean mayGrow, boolean isInReserve, Bytes user) {
+  record CallLimits(int maxKeyBytes, int maxValueBytes, Room room, Bytes user) {
     /** Takes whatever fits into memory. */
     public static final CallLimits NONE =
         new CallLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, true);
 
     /** Limits without a reserve. */
     public CallLimits(int maxKeyBytes, int maxValueBytes, boolean mayGrow, Bytes user) {
-      this(maxKeyBytes, maxValueBytes, mayGrow, false, user);
+      this(maxKeyBytes, maxValueBytes, mayGrow ? Room.FREE : Room.FULL, user);
     }
 
     /** Limits for a user that may do everything. */
     public CallLimits(int maxKeyBytes, int maxValueBytes, boolean mayGrow) {
       this(maxKeyBytes, maxValueBytes, mayGrow, Bytes.EMPTY);
     }
+  }
+
+  /** How short of memory or disk space a replica is. Each step refuses more than the one before. */
+  enum Room {
+    /** All commands may add data. */
+    FREE,
+    /** Only a script or transaction that has begun with a removal may add data. */
+    RESERVE,
+    /** Only the commands that take jobs may add data, such as pending entries. */
+    FULL,
+    /** These commands have used up their share too: see {@code Database.isOverfull}. */
+    OVERFULL
   }
 
   /** The same in the encoding of a log below {@link Level#WORDS}: see {@link OldCommands}. */
