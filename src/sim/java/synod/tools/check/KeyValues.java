@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * The model of a key-value store with the commands of Redis. A state maps keys to values. The
  * elements of hashes, sets and sorted sets are keys of their own, such as {@code hash/field}. A
- * list is one value, since the order of its items counts.
+ * list is one value, since the order of its items counts. {@link Streams} has the streams.
  *
  * <p>Two commands are not in Redis. {@code MOVE a b} sets b to the value of a, deletes a and
  * answers the value: a script. {@code EXEC [IF-ABSENT key ;] command ; command} is a transaction;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 public final class KeyValues implements Model<Map<String, String>> {
   private static final Set<String> READS =
-      Set.of("GET", "MGET", "STRLEN", "EXISTS", "HGET", "SISMEMBER", "LLEN");
+      Set.of("GET", "MGET", "STRLEN", "EXISTS", "HGET", "SISMEMBER", "LLEN", "XPENDING");
 
   private static final Set<String> ONE_KEY =
       Set.of("GET", "STRLEN", "GETDEL", "INCR", "DECR", "LPOP", "RPOP", "LLEN");
@@ -37,7 +37,7 @@ public final class KeyValues implements Model<Map<String, String>> {
   private static final char ITEM = '\n';
 
   /** The state after an operation, and its answer. */
-  private record After(Map<String, String> state, String answer) {}
+  record After(Map<String, String> state, String answer) {}
 
   @Override
   public Map<String, String> initial() {
@@ -48,7 +48,11 @@ public final class KeyValues implements Model<Map<String, String>> {
   public Optional<String> objectionTo(List<String> words) {
     String name = words.get(0);
     int arguments = words.size() - 1;
-    if (ONE_KEY.contains(name)) {
+    if (Streams.has(name)) {
+      return Streams.objectionTo(words);
+    } else if (name.equals("BLPOP")) {
+      return unless(arguments == 2, name + " takes a key and a timeout");
+    } else if (ONE_KEY.contains(name)) {
       return unless(arguments == 1, name + " takes a key");
     } else if (SEVERAL_KEYS.contains(name)) {
       return unless(arguments >= 1, name + " takes keys");
@@ -103,6 +107,9 @@ public final class KeyValues implements Model<Map<String, String>> {
   }
 
   private static List<String> keys(List<String> words) {
+    if (Streams.has(words.get(0))) {
+      return List.of(Streams.key(words));
+    }
     List<String> arguments = words.subList(1, words.size());
     return switch (words.get(0)) {
       case "MGET", "DEL", "EXISTS", "MOVE" -> arguments;
@@ -133,6 +140,9 @@ public final class KeyValues implements Model<Map<String, String>> {
   }
 
   private static After apply(Map<String, String> state, List<String> words) {
+    if (Streams.has(words.get(0))) {
+      return Streams.apply(state, words);
+    }
     String key = words.get(1);
     return switch (words.get(0)) {
       case "GET" -> new After(state, value(state, key));
@@ -160,6 +170,7 @@ public final class KeyValues implements Model<Map<String, String>> {
       case "RPUSH" -> push(state, key, state.getOrDefault(key, "") + ITEM + words.get(2));
       case "LPOP" -> pop(state, key, true);
       case "RPOP" -> pop(state, key, false);
+      case "BLPOP" -> popWithKey(state, key);
       case "MOVE" -> move(state, key, words.get(2));
       case "EXEC" -> execute(state, parts(words));
       default -> throw new IllegalArgumentException("the model does not have " + words.get(0));
@@ -185,6 +196,14 @@ public final class KeyValues implements Model<Map<String, String>> {
     String rest = first ? list.substring(split) : list.substring(0, split);
     return new After(
         rest.isEmpty() ? without(state, List.of(key)) : with(state, key, rest), "$" + item);
+  }
+
+  /** A wait takes effect at one moment, like any other command. */
+  private static After popWithKey(Map<String, String> state, String key) {
+    After popped = pop(state, key, true);
+    return state.containsKey(key)
+        ? new After(popped.state, "[$" + key + " " + popped.answer + "]")
+        : popped;
   }
 
   private static After move(Map<String, String> state, String from, String to) {
@@ -241,7 +260,7 @@ public final class KeyValues implements Model<Map<String, String>> {
     return new After(with(state, key, Long.toString(sum)), number(sum));
   }
 
-  private static Map<String, String> with(Map<String, String> state, String key, String value) {
+  static Map<String, String> with(Map<String, String> state, String key, String value) {
     if (state.isEmpty() || (state.size() == 1 && state.containsKey(key))) {
       return Map.of(key, value);
     }
@@ -250,7 +269,7 @@ public final class KeyValues implements Model<Map<String, String>> {
     return after;
   }
 
-  private static Map<String, String> without(Map<String, String> state, List<String> keys) {
+  static Map<String, String> without(Map<String, String> state, List<String> keys) {
     if (present(state, keys) == 0) {
       return state;
     }
@@ -273,7 +292,7 @@ public final class KeyValues implements Model<Map<String, String>> {
     return value == null ? "nil" : "$" + value;
   }
 
-  private static String number(long number) {
+  static String number(long number) {
     return ":" + number;
   }
 }

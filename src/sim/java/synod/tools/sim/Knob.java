@@ -39,6 +39,8 @@ enum Knob {
   COMPOSED(0),
   /** Requests in a hundred that add to a list, or remove from it. */
   QUEUES(0),
+  /** Of the other requests, those in a hundred that are for a consumer group, or of a wait. */
+  WORKERS(0),
   /** The mean pause of a client between two requests. */
   THINK(60),
   /** Clients in a hundred that have a session. */

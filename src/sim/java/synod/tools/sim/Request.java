@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.commands.Reply;
+import synod.commands.WaitingCommands;
 import synod.paxos.Bytes;
 import synod.store.StoreReader;
 import synod.store.log.Answer;
@@ -24,6 +25,14 @@ record Request(
     List<String> words, Optional<Command> command, List<String> keys, Optional<String> mark) {
   private static final int MOST_BYTES = 1 << 29;
   private static final CallLimits LIMITS = new CallLimits(MOST_BYTES, MOST_BYTES, true);
+
+  /** Workers acknowledge and claim among these entries of a stream, so they often meet. */
+  private static final int FIRST_ENTRIES = 5;
+
+  /** Deadlines of waits, by the time of the log. */
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private static final long PASSED = -1;
 
   private static final String CHANCE =
       "redis.call('set', KEYS[1], math.random() * 1e20, 'PX', 900)";
@@ -126,6 +135,45 @@ record Request(
     };
   }
 
+  /** Draws a request of a producer or a consumer of a stream, or one for a client that waits. */
+  static Request ofWorker(SplittableRandom random, int first, String worker, String mark) {
+    String stream = "x" + first;
+    String queue = "q" + first;
+    String id = "1-" + random.nextInt(FIRST_ENTRIES);
+    String read = "XREADGROUP GROUP g " + worker + " COUNT 1 STREAMS " + stream + " >";
+    String pop = "BLPOP " + queue + " 0";
+    return switch (random.nextInt(16)) {
+      case 0, 1 -> call(stream, split("XGROUP CREATE " + stream + " g 0 MKSTREAM"));
+      case 2, 3 -> call(stream, split(read));
+      case 4 -> take(stream, split(read), read.replace("STREAMS", "BLOCK 0 STREAMS"), NEVER);
+      case 5, 6, 7 -> call("XACK", stream, "g", id);
+      case 8 -> call("XCLAIM", stream, "g", worker, "0", id, "JUSTID");
+      case 9, 10 -> read("XPENDING", List.of(stream, "g"));
+      case 11 -> take(queue, split(pop), pop, NEVER);
+      case 12 -> take(queue, List.of(), pop, PASSED);
+      default -> call("XADD", stream, "1-*", "job", mark);
+    };
+  }
+
+  private static List<String> split(String request) {
+    return List.of(request.split(" ", -1));
+  }
+
+  private static Request call(String key, List<String> words) {
+    Command command = command(words.toArray(String[]::new));
+    return new Request(words, Optional.of(command), List.of(key), Optional.empty());
+  }
+
+  /**
+   * The command that a replica sends for a client that waits. After its deadline it is not in the
+   * history, so an item that it takes counts as lost.
+   */
+  private static Request take(String key, List<String> recorded, String request, long deadline) {
+    List<Bytes> words = split(request).stream().map(Bytes::utf8).toList();
+    Command command = new Command.Call(WaitingCommands.take(words, deadline, 1), LIMITS);
+    return new Request(recorded, Optional.of(command), List.of(key), Optional.empty());
+  }
+
   private static Request read(String name, List<String> keys) {
     List<String> words = new ArrayList<>(List.of(name));
     words.addAll(keys);
@@ -186,9 +234,11 @@ record Request(
       return "$" + bulk.bytes().utf8();
     } else if (reply instanceof Reply.Array array) {
       return array.items().stream().map(Request::text).collect(Collectors.joining(" ", "[", "]"));
+    } else if (reply instanceof Reply.ByKey streams) {
+      return text(new Reply.Array(streams.flat()));
     } else if (reply instanceof Reply.Simple status) {
       return status.text();
     }
-    return reply instanceof Reply.Nil ? "nil" : "ERR";
+    return WaitingCommands.isNothing(reply) ? "nil" : "ERR";
   }
 }

@@ -110,7 +110,13 @@ final class SimulatedClient {
             ? Request.composed(random, clients.firstKey(), keys, padding + mark)
             : Request.any(random, clients.firstKey(), keys, padding + mark);
     boolean isForQueue = ofQueues.nextInt(100) < world.settings().get(Knob.QUEUES);
-    send(isForQueue ? Request.ofQueue(ofQueues, clients.firstKey(), mark) : next);
+    if (isForQueue) {
+      next = Request.ofQueue(ofQueues, clients.firstKey(), mark);
+    } else if (world.settings().is(Knob.WORKERS)
+        && ofQueues.nextInt(100) < world.settings().get(Knob.WORKERS)) {
+      next = Request.ofWorker(ofQueues, clients.firstKey(), name, mark);
+    }
+    send(next);
   }
 
   void send(Request request) {

@@ -77,8 +77,13 @@ final class Swarm {
         !settings.is(Knob.MIXED) && !settings.is(Knob.UPGRADE) && !settings.is(Knob.SLOT);
     boolean possible = beginsAnew && !settings.is(Knob.REFUSED);
     return possible && new SplittableRandom(settings.seed() + 34).nextInt(6) == 0
-        ? settings.with(Knob.QUEUES, 30)
+        ? workers(settings.with(Knob.QUEUES, 30))
         : settings;
+  }
+
+  private static WorldSettings workers(WorldSettings settings) {
+    boolean any = new SplittableRandom(settings.seed() + 35).nextBoolean();
+    return settings.with(Knob.WORKERS, any ? 70 : 0);
   }
 
   /** The log of a mixed world begins with the level of the version before. */

@@ -70,6 +70,47 @@ class CheckerTest {
             .add(5, 6, "LPOP q", "$b"));
   }
 
+  private static Histories twoEntriesForAGroup() {
+    return new Histories()
+        .add(1, 2, "XGROUP CREATE s g 0 MKSTREAM", "OK")
+        .add(3, 4, "XADD s 1-* f a", "$1-0")
+        .add(5, 6, "XADD s 1-* f b", "$1-1");
+  }
+
+  @Test
+  void aGroupDeliversAnEntryOnceAndInOrder() {
+    String read = "XREADGROUP GROUP g ann COUNT 1 STREAMS s >";
+    String first = "[$s [[$1-0 [$f $a]]]]";
+    String second = "[$s [[$1-1 [$f $b]]]]";
+    assertGood(twoEntriesForAGroup().add(7, 10, read, second).add(8, 9, read, first));
+    assertGood(twoEntriesForAGroup().add(7, 8, read, "?").add(9, 10, read, second));
+    assertBad(twoEntriesForAGroup().add(7, 10, read, first).add(8, 9, read, first));
+    assertBad(twoEntriesForAGroup().add(7, 8, read, second));
+    assertBad(twoEntriesForAGroup().add(7, 8, read, "nil"));
+  }
+
+  private static Histories anEntryIsAcknowledged() {
+    return twoEntriesForAGroup()
+        .add(7, 8, "XREADGROUP GROUP g ann COUNT 1 STREAMS s >", "[$s [[$1-0 [$f $a]]]]")
+        .add(9, 10, "XCLAIM s g bob 0 1-0 JUSTID", "[$1-0]")
+        .add(11, 12, "XPENDING s g", "[:1 $1-0 $1-0 [[$bob $1]]]")
+        .add(13, 14, "XACK s g 1-0", ":1");
+  }
+
+  @Test
+  void anAcknowledgedEntryStaysSo() {
+    assertGood(anEntryIsAcknowledged().add(15, 16, "XPENDING s g", "[:0 nil nil nil]"));
+    assertBad(anEntryIsAcknowledged().add(15, 16, "XACK s g 1-0", ":1"));
+    assertBad(anEntryIsAcknowledged().add(15, 16, "XCLAIM s g ann 0 1-0 JUSTID", "[$1-0]"));
+  }
+
+  @Test
+  void aWaitTakesAnItemFromAllOthers() {
+    Histories wait = new Histories().add(1, 9, "BLPOP q 0", "[$q $a]").add(2, 3, "RPUSH q a", ":1");
+    assertGood(wait);
+    assertBad(wait.add(4, 5, "LPOP q", "$a"));
+  }
+
   @Test
   void anUnknownOperationMayTakeEffectLaterOrNever() {
     Histories lost = new Histories().add(1, 2, "INCR a", ":1").add(3, 4, "INCR a", "?");
