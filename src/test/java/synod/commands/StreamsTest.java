@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,31 @@ class StreamsTest {
   private Reply field(String request, String name) {
     List<Reply> flat = ((Reply.Pairs) items(state.call(request)).get(0)).flat();
     return flat.get(flat.indexOf(Reply.text(name)) + 1);
+  }
+
+  @Test
+  void queuesThatAreUsedForLongGiveTheirMemoryBack() {
+    call("xgroup create s g 0 mkstream");
+    call("rpush q last");
+    long empty = state.store.tables().memory();
+    for (int round = 0; round < 5; round++) {
+      fill(3000, "job");
+      call("rpush q" + " job".repeat(3000));
+      assertEquals(3000, read("xreadgroup group g ann streams s >"));
+      String ids =
+          IntStream.range(3000 * round, 3000 * (round + 1))
+              .mapToObj(i -> " 1-" + i)
+              .collect(Collectors.joining());
+      assertEquals("3000", call("xack s g" + ids));
+      call("xtrim s maxlen 0");
+      call("lpop q 3000");
+      for (int i = 0; i < 51; i++) { // until the session has forgotten the large answers
+        call("del none");
+      }
+
+      long left = state.store.tables().memory() - empty;
+      assertTrue(left < 8192, left + " bytes are left");
+    }
   }
 
   @Test
