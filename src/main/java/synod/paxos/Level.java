@@ -21,6 +21,8 @@ package synod.paxos;
  *       what these cost.</td></tr>
  *   <tr><td>5</td><td>The log can hold a change of the members: {@link Epoch}.</td></tr>
  *   <tr><td>6</td><td>The log knows lists, streams, and DUMP and RESTORE.</td></tr>
+ *   <tr><td>7</td><td>A store that is far above its limit of memory refuses new consumers, long
+ *       lists of pending entries, and moves to new lists.</td></tr>
  * </table>
  *
  * <p>To change what a slot does: add a level here, and keep the old rule for the levels below.
@@ -53,8 +55,11 @@ public final class Level {
   /** There are streams. */
   public static final int STREAMS = 6;
 
+  /** The commands of workers cannot grow a full store without a bound. */
+  public static final int BOUNDED_WORKERS = 7;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
-  public static final int NEWEST = LISTS;
+  public static final int NEWEST = BOUNDED_WORKERS;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */
   public static final int OLDEST_SPOKEN = MEMBERS;

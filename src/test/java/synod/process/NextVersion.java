@@ -49,10 +49,12 @@ final class NextVersion {
   }
 
   private static Path patched(Path level, Path directory) throws IOException {
-    String next = replaced(Files.readString(level), "NEWEST = LISTS;", "NEWEST = LISTS + 1;");
+    String next =
+        replaced(
+            Files.readString(level), "NEWEST = BOUNDED_WORKERS;", "NEWEST = BOUNDED_WORKERS + 1;");
     return Files.writeString(
         directory.resolve(LEVEL),
-        replaced(next, "OLDEST_SPOKEN = MEMBERS;", "OLDEST_SPOKEN = LISTS;"));
+        replaced(next, "OLDEST_SPOKEN = MEMBERS;", "OLDEST_SPOKEN = BOUNDED_WORKERS;"));
   }
 
   private static String replaced(String text, String before, String after) {

@@ -54,7 +54,7 @@ class VersionsIT {
           restart(processes, away, id);
           awaitPuts(writers, processes);
         }
-        assertEquals("{log=6, version=7}", levels(processes, 1));
+        assertEquals("{log=7, version=8}", levels(processes, 1));
 
         List<Integer> back = inTurn(processes).subList(3, 5);
         for (int id : back) {
@@ -73,7 +73,7 @@ class VersionsIT {
           restart(processes, away, id);
         }
         processes.synod(1, "UPGRADE", "FINISH");
-        assertEquals("{log=7, version=7}", levels(processes, 1));
+        assertEquals("{log=8, version=8}", levels(processes, 1));
         awaitPuts(writers, processes);
         away.endEqual(writers);
       }
@@ -81,7 +81,7 @@ class VersionsIT {
       processes.process(3).terminate();
       processes.start(3);
       assertEquals(3, processes.process(3).exitCode());
-      assertTrue(!processes.told(3, "needs level 7 of the log").isEmpty(), processes.lastLines());
+      assertTrue(!processes.told(3, "needs level 8 of the log").isEmpty(), processes.lastLines());
     }
   }
 }

@@ -64,7 +64,7 @@ final class CommandsTest extends ServerFixture {
         "SYNOD EXPLAIN SLOT 0 | -ERR a slot is 1 or more",
         "SYNOD EXPLAIN everything | -ERR SYNOD EXPLAIN takes SLOT n, LEADER or KEY key",
         "SYNOD HISTORY 0 | -ERR SYNOD HISTORY [count] takes a number of 1 or more",
-        "SYNOD UPGRADE FINISH | -ERR nothing to finish: the log has level 6, the newest that this"
+        "SYNOD UPGRADE FINISH | -ERR nothing to finish: the log has level 7, the newest that this"
             + " version knows",
         "SYNOD UPGRADE SOON | -ERR say UPGRADE, or UPGRADE FINISH",
         "SYNOD READMIT | -ERR nothing to readmit: the disk of replica 2 is ready, not quarantined",
@@ -99,7 +99,7 @@ final class CommandsTest extends ServerFixture {
   void changesTheMembers() throws IOException {
     try (RawClient client = new RawClient(server)) {
       String before = client.call("SYNOD", "MEMBERS").reply();
-      assertTrue(before.startsWith("[epoch, 0, first_slot, 1, level, 6, quorums, 2 2, "), before);
+      assertTrue(before.startsWith("[epoch, 0, first_slot, 1, level, 7, quorums, 2 2, "), before);
       assertTrue(
           before.contains(
               "member.1, host=10.0.0.1 artery=2551 link=2561 client=7001 priority=0 role=voter"

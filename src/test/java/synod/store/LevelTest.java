@@ -263,6 +263,21 @@ class LevelTest {
   }
 
   @Test
+  void anOverfullStoreStopsWorkersOnlyFromItsLevelOn() {
+    var overfull = new Command.CallLimits(1000, 1000, Command.Room.OVERFULL, Bytes.EMPTY);
+    log.stampWith(Level.BOUNDED_WORKERS - 1);
+    log.apply(Command.Call.of("rpush", "jobs", "a", "b"));
+
+    Command first = new Command.Call(Command.Call.of("rpoplpush", "jobs", "one").words(), overfull);
+    assertEquals(new Answer.Replied(Reply.text("b")), log.apply(first));
+
+    log.stampWith(Level.BOUNDED_WORKERS);
+    Command second =
+        new Command.Call(Command.Call.of("rpoplpush", "jobs", "two").words(), overfull);
+    assertTrue(log.apply(second) instanceof Answer.Refused no && no.reason().startsWith("OOM "));
+  }
+
+  @Test
   void scriptsDoNotHearOfCommandsThatAreNewer() {
     Command question = eval("return redis.acl_check_cmd('LPUSH', 'q', 'x') and 1 or 0");
 

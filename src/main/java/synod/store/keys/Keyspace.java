@@ -340,7 +340,7 @@ public final class Keyspace implements Database {
 
   @Override
   public boolean isOverfull() {
-    return rights.limits().room() == Command.Room.OVERFULL;
+    return rights.limits().room() == Command.Room.OVERFULL && level() >= Level.BOUNDED_WORKERS;
   }
 
   @Override
