@@ -49,13 +49,10 @@ final class UpgradeCommands {
     }
   }
 
+  /** With nothing to finish it succeeds too, so that one script serves for all upgrades. */
   private void finish(Call call) {
     if (replica.level() >= Level.NEWEST) {
-      call.answer(
-          Reply.error(
-              "nothing to finish: the log has level "
-                  + replica.level()
-                  + ", the newest that this version knows"));
+      call.answer(Reply.OK);
       return;
     }
     LOG.info("{} finishes the upgrade to level {}", AdminCommands.author(call), Level.NEWEST);

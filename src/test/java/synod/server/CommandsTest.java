@@ -64,8 +64,7 @@ final class CommandsTest extends ServerFixture {
         "SYNOD EXPLAIN SLOT 0 | -ERR a slot is 1 or more",
         "SYNOD EXPLAIN everything | -ERR SYNOD EXPLAIN takes SLOT n, LEADER or KEY key",
         "SYNOD HISTORY 0 | -ERR SYNOD HISTORY [count] takes a number of 1 or more",
-        "SYNOD UPGRADE FINISH | -ERR nothing to finish: the log has level 7, the newest that this"
-            + " version knows",
+        "SYNOD UPGRADE FINISH | +OK",
         "SYNOD UPGRADE SOON | -ERR say UPGRADE, or UPGRADE FINISH",
         "SYNOD READMIT | -ERR nothing to readmit: the disk of replica 2 is ready, not quarantined",
         "SYNOD MEMBER ADD 2 a 1 2 3 | -ERR replica 2 is a member already: REPLACE 2 takes its new"

@@ -30,7 +30,7 @@ final class UpgradeCommand {
     } else if (words.get(0).equalsIgnoreCase("finish")) {
       Address replica = client.candidates().get(0);
       EpochChange.make(client, replica, screen, "SYNOD", "UPGRADE", "FINISH");
-      screen.print("ok: the log has a new level, and earlier versions cannot return");
+      screen.print("ok: the log has the newest level, and versions without it cannot return");
     } else {
       throw new Command.Failed("say 'upgrade', or 'upgrade finish'");
     }
