@@ -190,7 +190,7 @@ final class MemberChange {
     DiskIs disk = pending.disks.get(id);
     if (disk == null) {
       return Optional.of(
-          "replica "
+          "TRYAGAIN replica "
               + id
               + " does not answer: start it, or wait until it has started, and try again");
     }

@@ -97,7 +97,7 @@ final class AdminCommands {
               state,
               QUARANTINED));
     }
-    replica.readmit(why -> call.answer(why.isEmpty() ? Reply.OK : Reply.error(why)));
+    replica.readmit(why -> call.answer(why.isEmpty() ? Reply.OK : Outcomes.notDone(why)));
   }
 
   // ---------------------------------------------------------------- snapshots and backups

@@ -182,7 +182,7 @@ final class MemberCommands {
           if (reason.isEmpty()) {
             then.execute(() -> call.answer(done));
           } else {
-            call.answer(Reply.error(reason));
+            call.answer(Outcomes.notDone(reason));
           }
         });
   }

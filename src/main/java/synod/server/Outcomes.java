@@ -37,7 +37,7 @@ import synod.store.log.Outcome;
  */
 final class Outcomes {
   /** Codes that clients act on. Other reasons become an {@code ERR}. */
-  private static final List<String> CODES = List.of("BUSY ", "OOM ", "MISCONF ");
+  private static final List<String> CODES = List.of("BUSY ", "OOM ", "MISCONF ", "TRYAGAIN ");
 
   private Outcomes() {}
 

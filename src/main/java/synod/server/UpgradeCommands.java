@@ -59,6 +59,6 @@ final class UpgradeCommands {
     Epoch now = replica.members();
     replica.change(
         now.next(Level.NEWEST, now.members(), now.quorums()),
-        why -> call.answer(why.isEmpty() ? Reply.OK : Reply.error(why)));
+        why -> call.answer(why.isEmpty() ? Reply.OK : Outcomes.notDone(why)));
   }
 }

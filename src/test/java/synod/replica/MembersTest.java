@@ -78,7 +78,7 @@ class MembersTest {
       CompletableFuture<String> early = new CompletableFuture<>();
       Set<ReplicaId> five = Set.of(new ReplicaId(5));
       cluster.replica(1).change(next(cluster, 1, ALL), five, early::complete);
-      assertTrue(TestCluster.await(early).startsWith("replica 5 does not answer"));
+      assertTrue(TestCluster.await(early).startsWith("TRYAGAIN replica 5 does not answer"));
       cluster.join(5);
       TestCluster.awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
 

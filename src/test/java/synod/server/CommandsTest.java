@@ -122,7 +122,7 @@ final class CommandsTest extends ServerFixture {
   @Test
   void answersAChangeWhenItIsInForce() throws Exception {
     replica.hold();
-    replica.refuseChanges("replica 4 does not answer: start it, and try again");
+    replica.refuseChanges("TRYAGAIN replica 4 does not answer: start it, and try again");
     try (RawClient operator = new RawClient(server);
         RawClient other = new RawClient(server)) {
       operator.call("SYNOD", "MEMBER", "ADD", "4", "10.0.0.4", "2551", "2561", "7001");
@@ -131,7 +131,8 @@ final class CommandsTest extends ServerFixture {
 
       replica.releaseAll();
 
-      assertEquals("-ERR replica 4 does not answer: start it, and try again", operator.reply());
+      assertEquals(
+          "-TRYAGAIN replica 4 does not answer: start it, and try again", operator.reply());
     }
   }
 

@@ -1,8 +1,5 @@
 package synod.tools.console;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-
 /**
  * Asks a replica for other members, quorums or another level of the log.
  *
@@ -14,7 +11,8 @@ final class EpochChange {
   /** About half a minute. */
   static final int ATTEMPTS = 20;
 
-  private static final Pattern SILENT = Pattern.compile("ERR (replica \\d+) does not answer:");
+  /** The code of that refusal. */
+  private static final String SILENT = "TRYAGAIN ";
 
   private EpochChange() {}
 
@@ -26,12 +24,11 @@ final class EpochChange {
         client.callWithoutTimeout(replica, request);
         return;
       } catch (Command.Failed e) {
-        Matcher silent = SILENT.matcher(String.valueOf(e.getMessage()));
-        if (!silent.lookingAt() || attempt == ATTEMPTS) {
+        if (!e.getMessage().startsWith(SILENT) || attempt == ATTEMPTS) {
           throw e;
         }
         if (attempt == 1) {
-          screen.print(silent.group(1) + " does not answer yet: waiting for up to 30 s");
+          screen.print("trying for up to 30 s: " + e.getMessage().substring(SILENT.length()));
         }
       }
     }

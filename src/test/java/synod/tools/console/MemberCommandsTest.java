@@ -82,17 +82,18 @@ final class MemberCommandsTest extends ConsoleFixture {
             words.contains("replace")
                     && !words.contains("DRYRUN")
                     && asked.incrementAndGet() <= times
-                ? "-ERR " + reason + "\r\n"
+                ? "-" + reason + "\r\n"
                 : lines());
   }
 
   @Test
   void waitsForAReplicaThatIsStarting() throws IOException {
-    try (FakeReplica replica = refusing(3, "replica 2 does not answer: start it")) {
+    try (FakeReplica replica = refusing(3, "TRYAGAIN replica 2 does not answer: start it")) {
       assertTrue(commands(replica.address(1)).run("member replace 2"), this::output);
 
       assertEquals(
-          List.of("replica 2 does not answer yet: waiting for up to 30 s", "ok: this is in force"),
+          List.of(
+              "trying for up to 30 s: replica 2 does not answer: start it", "ok: this is in force"),
           outputLines());
     }
   }
@@ -100,16 +101,16 @@ final class MemberCommandsTest extends ConsoleFixture {
   @Test
   void givesUpAReplicaThatStaysSilent() throws IOException {
     try (FakeReplica replica =
-        refusing(EpochChange.ATTEMPTS, "replica 2 does not answer: start it")) {
+        refusing(EpochChange.ATTEMPTS, "TRYAGAIN replica 2 does not answer: start it")) {
       assertFalse(commands(replica.address(1)).run("member replace 2"));
 
-      assertEquals("error: ERR replica 2 does not answer: start it", outputLines().get(1));
+      assertEquals("error: TRYAGAIN replica 2 does not answer: start it", outputLines().get(1));
     }
   }
 
   @Test
   void neverRepeatsAChangeThatMayStillCome() throws IOException {
-    try (FakeReplica replica = refusing(1, "no leader has taken the change in time")) {
+    try (FakeReplica replica = refusing(1, "ERR no leader has taken the change in time")) {
       assertFalse(commands(replica.address(1)).run("member replace 2"));
     }
   }
