@@ -52,7 +52,7 @@ final class PrefixCommands {
         });
     shown.forEach(name -> screen.print(RawText.display(name)));
     String rest = count[0] > shown.size() ? ", the first " + shown.size() + " are shown" : "";
-    screen.print("keys", count[0], count[0] + " keys" + rest);
+    screen.print("keys", count[0], KeyReader.counted(count[0]) + rest);
   }
 
   private void scan(String prefix, KeyReader.Sink<List<String>> pages) throws Command.Failed {
@@ -79,7 +79,11 @@ final class PrefixCommands {
   private void deleteAll(String prefix, boolean isConfirmed) throws Command.Failed {
     long[] count = {0};
     scan(prefix, names -> count[0] += names.size());
-    String what = "delete " + count[0] + " keys that begin with " + RawText.display(prefix);
+    String what =
+        "delete "
+            + KeyReader.counted(count[0])
+            + (count[0] == 1 ? " that begins with " : " that begin with ")
+            + RawText.display(prefix);
     if (count[0] == 0) {
       screen.print("(none)");
     } else if (isConfirmed || question.ask(what)) {
@@ -97,7 +101,7 @@ final class PrefixCommands {
                   deleted[0] += names.size();
                 });
       }
-      screen.print("deleted", deleted[0], "deleted " + deleted[0] + " keys");
+      screen.print("deleted", deleted[0], "deleted " + KeyReader.counted(deleted[0]));
     } else {
       screen.print("nothing was deleted");
     }

@@ -23,7 +23,11 @@ interface Question {
   static void checkAgreed(long agreed, long deleted, long next) throws Command.Failed {
     if (deleted + next > agreed) {
       throw new Command.Failed(
-          "deleted " + deleted + " keys; there are more than " + agreed + " now: run it again");
+          "deleted "
+              + KeyReader.counted(deleted)
+              + "; there are more than "
+              + agreed
+              + " now: run it again");
     }
   }
 }

@@ -22,10 +22,9 @@ record Programs(Installation installation) {
   int replica(String id, PrintStream out) throws IOException {
     if (!Installation.canWrite(installation.run().resolve("logs"))) {
       System.out.println(
-          System.getProperty("user.name")
-              + " may not write to "
+          "the log goes to standard output only, since "
               + installation.run().resolve("logs")
-              + ": the log goes to standard output only");
+              + " is not writable");
     }
     List<String> options = new ArrayList<>(Jvm.replica(installation, 1));
     options.addAll(new ClassArchives(installation).option());
