@@ -1,6 +1,7 @@
 package synod.tools.launcher;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
 final class Jvm {
   private static final int NATIVE_ACCESS_IS_ASKED = 22;
   private static final int UNSAFE_IS_REPORTED = 23;
+  private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
   private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
   private static final Pattern LARGEST_HEAP = Pattern.compile("-Xmx|-XX:MaxHeapSize=");
 
@@ -54,12 +56,17 @@ final class Jvm {
             "-XX:ErrorFile=" + installation.run().resolve("logs/hs_err_%p.log"),
             "-Xlog:disable",
             "-Xlog:all=error:stderr",
-            // A method that counts its calls runs at half the speed until it is compiled in full.
-            // A third of the default thresholds costs a tenth of a start, and makes the first
-            // minutes a third faster.
-            "-XX:Tier4InvocationThreshold=1500",
-            "-XX:Tier4MinInvocationThreshold=300",
-            "-XX:Tier4CompileThreshold=5000",
+            // With the default thresholds the optimizing compiler takes a quarter of a start, for
+            // code that never runs again.
+            "-XX:Tier4InvocationThreshold=15000",
+            "-XX:Tier4MinInvocationThreshold=2000",
+            "-XX:Tier4CompileThreshold=50000",
+            "-XX:Tier4BackEdgeThreshold=150000",
+            // Its time grows faster than the code that it inlines. With these bounds a replica is
+            // warm much sooner, and then as fast as without them.
+            "-XX:InlineSmallCode=1000",
+            "-XX:MaxInlineLevel=9",
+            "-XX:FreqInlineSize=120",
             // Flight recorder events of libraries cost each start a third of a second.
             "-Dakka.java-flight-recorder.enabled=false",
             "-Dio.netty.jfr.enabled=false",
@@ -69,6 +76,9 @@ final class Jvm {
             "-Dsynod.logs=" + installation.run().resolve("logs"),
             "-Dsynod.called=" + installation.command()));
     options.addAll(nativeAccess());
+    if (hasHugePages()) {
+      options.add("-XX:+UseTransparentHugePages");
+    }
     // Java on Linux ignores this variable. Netty unpacks its native library there.
     if (!installation.variable("TMPDIR").isEmpty()) {
       options.add("-Djava.io.tmpdir=" + installation.variable("TMPDIR"));
@@ -78,6 +88,18 @@ final class Jvm {
       options.add("--sun-misc-unsafe-memory-access=allow");
     }
     return options;
+  }
+
+  /**
+   * Whether Linux gives huge pages to a process that asks. A replica runs through its young
+   * generation several times a second, and misses the TLB at each small page.
+   */
+  private static boolean hasHugePages() {
+    try {
+      return !Files.readString(HUGE_PAGES).contains("[never]");
+    } catch (IOException otherSystem) {
+      return false;
+    }
   }
 
   /** JLine and Netty have native code. The JVM's warning about it helps no user. */
