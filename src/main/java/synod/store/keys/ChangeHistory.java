@@ -49,8 +49,8 @@ public final class ChangeHistory {
     private int end;
     private long lastVersion;
 
-    Segment(int size) {
-      array = new byte[size];
+    Segment(byte[] array) {
+      this.array = array;
     }
   }
 
@@ -105,18 +105,27 @@ public final class ChangeHistory {
 
   private Segment withRoom(int size) {
     Segment last = segments.peekLast();
-    if (last == null || last.array.length - last.end < size) {
-      last = new Segment(Math.max(size, SEGMENT_BYTES));
-      segments.add(last);
-      bytes += last.array.length;
-      while (bytes > MAX_BYTES && segments.size() > 1) {
-        Segment oldest = segments.remove();
-        forgotten++;
-        bytes -= oldest.array.length;
-        knownFrom = oldest.lastVersion + 1;
-      }
+    if (last != null && last.array.length - last.end >= size) {
+      return last;
     }
-    return last;
+    int length = Math.max(size, SEGMENT_BYTES);
+    byte[] array = {};
+    while (bytes + length > MAX_BYTES && !segments.isEmpty()) {
+      array = forgetOldest();
+    }
+    // A segment outlives several collections, so each new array would fill the old generation.
+    Segment added = new Segment(array.length == length ? array : new byte[length]);
+    segments.add(added);
+    bytes += length;
+    return added;
+  }
+
+  private byte[] forgetOldest() {
+    Segment oldest = segments.remove();
+    forgotten++;
+    bytes -= oldest.array.length;
+    knownFrom = oldest.lastVersion + 1;
+    return oldest.array;
   }
 
   /** The least version of a change that has not happened yet. */
