@@ -66,7 +66,7 @@ public interface Database {
 
   /**
    * Whether the state is far beyond its limit of memory. The commands that take jobs work in a full
-   * store, since they empty it. Now they must not add consumers, keys, or many pending entries.
+   * store, since they empty it. Now they must not add consumers, or many pending entries.
    */
   boolean isOverfull();
 

@@ -197,9 +197,6 @@ final class ListCommands {
     }
     boolean isSame = words.get(1).equals(words.get(2));
     Items target = isSame ? source : database.key(words.get(2)).items();
-    if (target.size() == 0 && database.isOverfull()) {
-      throw CommandError.overfull("an item moves only to a list that exists");
-    }
     List<Bytes> item = new ArrayList<>();
     source.scan(from, 0, (place, first) -> !item.add(first));
     // In this order, a list of one item that is turned keeps its lifetime.

@@ -21,8 +21,8 @@ package synod.paxos;
  *       what these cost.</td></tr>
  *   <tr><td>5</td><td>The log can hold a change of the members: {@link Epoch}.</td></tr>
  *   <tr><td>6</td><td>The log knows lists, streams, and DUMP and RESTORE.</td></tr>
- *   <tr><td>7</td><td>A store that is far above its limit of memory refuses new consumers, long
- *       lists of pending entries, and moves to new lists.</td></tr>
+ *   <tr><td>7</td><td>A store that is far above its limit of memory refuses new consumers, and
+ *       long lists of pending entries.</td></tr>
  * </table>
  *
  * <p>To change what a slot does: add a level here, and keep the old rule for the levels below.

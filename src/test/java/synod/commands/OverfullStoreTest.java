@@ -56,11 +56,9 @@ class OverfullStoreTest {
         "xclaim s g new 0 1-1",
         "xautoclaim s g new 0 0",
         "eval return~redis.call('xautoclaim','s','g','new',0,0) 0",
-        "synod take 9999999 1 xreadgroup group g new block 0 streams s >",
-        "lmove q new left left",
-        "brpoplpush q new 0"
+        "synod take 9999999 1 xreadgroup group g new block 0 streams s >"
       })
-  void refusesNewConsumersAndLists(String request) {
+  void refusesNewConsumers(String request) {
     assertRefused(request);
   }
 
@@ -84,11 +82,12 @@ class OverfullStoreTest {
     assertRefused("xclaim s g ann 0 " + ids + " force");
   }
 
+  /** The list of jobs in progress does not exist while the workers are idle. */
   @Test
-  void itemsMoveToListsThatExist() {
-    state.call("rpush taken c");
+  void workersStillMoveJobsToANewList() {
+    assertEquals("b", call(Room.OVERFULL, "brpoplpush q taken 0"));
+    assertEquals("1", call(Room.OVERFULL, "lrem taken 1 b"));
     assertEquals("a", call(Room.OVERFULL, "lmove q taken left left"));
-    assertEquals("b", call(Room.OVERFULL, "lmove q q left right"));
   }
 
   @ParameterizedTest

@@ -266,15 +266,19 @@ class LevelTest {
   void anOverfullStoreStopsWorkersOnlyFromItsLevelOn() {
     var overfull = new Command.CallLimits(1000, 1000, Command.Room.OVERFULL, Bytes.EMPTY);
     log.stampWith(Level.BOUNDED_WORKERS - 1);
-    log.apply(Command.Call.of("rpush", "jobs", "a", "b"));
+    log.apply(Command.Call.of("xgroup", "create", "s", "g", "0", "mkstream"));
 
-    Command first = new Command.Call(Command.Call.of("rpoplpush", "jobs", "one").words(), overfull);
-    assertEquals(new Answer.Replied(Reply.text("b")), log.apply(first));
+    Answer first = log.apply(readAs("ann", overfull));
+    assertTrue(first instanceof Answer.Replied, first::toString);
 
     log.stampWith(Level.BOUNDED_WORKERS);
-    Command second =
-        new Command.Call(Command.Call.of("rpoplpush", "jobs", "two").words(), overfull);
-    assertTrue(log.apply(second) instanceof Answer.Refused no && no.reason().startsWith("OOM "));
+    Answer second = log.apply(readAs("bob", overfull));
+    assertTrue(second instanceof Answer.Refused no && no.reason().startsWith("OOM "));
+  }
+
+  private static Command readAs(String consumer, Command.CallLimits limits) {
+    Command.Call read = Command.Call.of("xreadgroup", "group", "g", consumer, "streams", "s", "0");
+    return new Command.Call(read.words(), limits);
   }
 
   @Test
