@@ -14,7 +14,7 @@ final class Cleanup {
   /** Longer than such a slot takes to apply, so that clients keep most of the thread. */
   private static final Duration PAUSE = Duration.ofMillis(5);
 
-  /** It ends after a second without a call of {@link #hurry}, such as after a change of leader. */
+  /** The requests end a second after the last {@link #hurry}, such as after a change of leader. */
   private static final int ROUNDS = 200;
 
   private final IdleTicker.Timer timer;

@@ -144,7 +144,9 @@ final class ResourceGuard {
     return used() - limit <= limit / 8 && shortOfDisk().isEmpty();
   }
 
-  /** The bound of workers lies above the reserve, so that scripts alone never stop them. */
+  /**
+   * A store is overfull only above its reserve, so scripts alone cannot make it refuse consumers.
+   */
   Command.Room roomWhileShort() {
     if (used() - limit > limit / 6) {
       return Command.Room.OVERFULL;

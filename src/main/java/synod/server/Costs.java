@@ -44,7 +44,7 @@ final class Costs implements KvStateMachine.Meter {
   private static final int CALLS_PER_SAMPLE = 16;
 
   private static final int MAX_REMEMBERED = 1000;
-  private static final int HASHED_BYTES = 16;
+  private static final int HASHED_BYTES = 64;
   private static final int MAX_SUBJECTS = 3000;
   private static final int MAX_KEY_BYTES = 256;
 
@@ -131,7 +131,7 @@ final class Costs implements KvStateMachine.Meter {
     hasLongWrites = true;
   }
 
-  /** A hash that tells the commands in flight apart. It reads only a part of a long word. */
+  /** A hash that tells the commands in flight apart. It takes samples of a long word. */
   private static int contentOf(Command command) {
     if (command instanceof SessionRequest.Execute execute) {
       return contentOf(execute.numbered().command());
@@ -143,7 +143,8 @@ final class Costs implements KvStateMachine.Meter {
     for (Bytes word : call.words()) {
       byte[] bytes = word.array();
       hash = 31 * hash + bytes.length;
-      for (int i = Math.max(0, bytes.length - HASHED_BYTES); i < bytes.length; i++) {
+      int step = 1 + bytes.length / HASHED_BYTES;
+      for (int i = 0; i < bytes.length; i += step) {
         hash = 31 * hash + bytes[i];
       }
     }

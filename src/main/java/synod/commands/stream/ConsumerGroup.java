@@ -301,7 +301,8 @@ public final class ConsumerGroup {
   private void own(Pending entry) {
     Consumer before = consumer(entry.consumer()).orElseThrow();
     if (roomOf(before) == 0) {
-      throw CommandError.overfull("a consumer gets at most 1,000 pending entries, XACK some");
+      throw CommandError.overfull(
+          "a consumer gets at most " + MOST_PENDING_IF_OVERFULL + " pending entries; XACK some");
     }
     Consumer owner = put(before.withMore(1));
     owned(owner).put(entry.id().bytes(), Bytes.EMPTY);

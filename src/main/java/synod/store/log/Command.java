@@ -62,7 +62,7 @@ public sealed interface Command {
     RESERVE,
     /** Only the commands that take jobs may add data, such as pending entries. */
     FULL,
-    /** These commands have used up their share too: see {@code Database.isOverfull}. */
+    /** A group gets no new consumer, and a consumer only a limited number of pending entries. */
     OVERFULL
   }
 
