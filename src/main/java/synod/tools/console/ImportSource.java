@@ -94,8 +94,10 @@ final class ImportSource implements Pipeline, AutoCloseable {
         .filter(found -> Integer.parseInt(found.group(1)) != database)
         .map(
             found ->
-                "not read: %s in database %s"
-                    .formatted(KeyReader.counted(Long.parseLong(found.group(2))), found.group(1)))
+                "not read: "
+                    + KeyReader.counted(Long.parseLong(found.group(2)))
+                    + " in database "
+                    + found.group(1))
         .toList();
   }
 
