@@ -75,7 +75,7 @@ final class ApplicationsIT {
     }
     killed = processes.awaitLeader(Processes.ALL);
     if (killed == REPLICA) {
-      processes.synod(REPLICA + 1, "LEAD");
+      processes.lead(REPLICA + 1);
       killed = processes.awaitLeader(List.of(REPLICA + 1));
     }
     processes.process(killed).kill();

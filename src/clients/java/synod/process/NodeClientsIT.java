@@ -36,7 +36,7 @@ final class NodeClientsIT {
       processes.startIn(Files.createDirectory(directory.resolve("replicas")));
       int leader = processes.awaitLeader(Processes.ALL);
       if (leader == REPLICA) {
-        processes.synod(REPLICA + 1, "LEAD");
+        processes.lead(REPLICA + 1);
         leader = processes.awaitLeader(List.of(REPLICA + 1));
       }
       processes.process(leader).kill();

@@ -68,7 +68,7 @@ final class QueuesIT {
 
   private void lead(int leader) {
     new Away(processes).untilBack(leader);
-    processes.synod(leader, "LEAD");
+    processes.lead(leader);
     processes.awaitLeader(List.of(leader));
   }
 

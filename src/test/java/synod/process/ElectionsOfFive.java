@@ -1,6 +1,5 @@
 package synod.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
@@ -114,7 +113,7 @@ abstract class ElectionsOfFive {
       for (int id : List.of(3, 1, 5, 2, 4, 4)) {
         long asked = System.nanoTime();
 
-        assertEquals("OK", new String((byte[]) processes.synod(id, "LEAD"), UTF_8));
+        assertEquals("OK", processes.lead(id));
 
         assertEquals(Optional.of(new ReplicaId(id)), processes.status(id).leader());
         awaitPuts(writers, System.nanoTime());

@@ -313,6 +313,20 @@ final class Processes implements AutoCloseable {
     }
   }
 
+  /** Has it take over, and returns its answer. A replica serves for a while before it may lead. */
+  String lead(int id) {
+    Await.until("replica " + id + " votes", () -> votes(id), this::lastLines);
+    return text(synod(id, "LEAD"));
+  }
+
+  private boolean votes(int id) {
+    try {
+      return text(synod(id, "READY", "VOTER")).equals("OK");
+    } catch (JedisException notYet) {
+      return false;
+    }
+  }
+
   /** The one that all of these take for the leader, and that is among them. */
   int awaitLeader(List<Integer> among) {
     int[] leader = new int[1];

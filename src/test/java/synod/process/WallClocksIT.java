@@ -1,6 +1,5 @@
 package synod.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -103,9 +102,7 @@ class WallClocksIT {
 
   private void lead(int id) {
     Await.until(
-        "replica " + id + " leads",
-        () -> new String((byte[]) processes.synod(id, "LEAD"), UTF_8).equals("OK"),
-        processes::lastLines);
+        "replica " + id + " leads", () -> processes.lead(id).equals("OK"), processes::lastLines);
   }
 
   private void locksHold(int leader) {
