@@ -100,6 +100,24 @@ class ChangeHistoryTest {
     }
   }
 
+  /** The history holds 16 MiB, so the last of these changes stand in arrays that it reuses. */
+  @Test
+  void laterChangesOverwriteNoneThatIsStillKnown() {
+    String value = "x".repeat(50_000);
+    for (int i = 0; i < 400; i++) {
+      state.apply(put("old", value));
+    }
+    long known = state.machine().changes().next();
+    StringBuilder expected = new StringBuilder();
+
+    for (int i = 0; i < 100; i++) {
+      state.apply(put("key" + i, value));
+      expected.append("set key").append(i).append("=50000 bytes; ");
+    }
+
+    assertEquals(expected.toString(), from(known));
+  }
+
   @Test
   void changesThatAreNoLongerKnownAreReportedAsSuch() {
     state.apply(put("a", "1"));
