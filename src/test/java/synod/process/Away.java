@@ -101,7 +101,7 @@ final class Away {
    */
   private void untilTheOthersHaveTruncated(List<Integer> away, long applied) {
     List<Integer> others = Processes.ALL.stream().filter(id -> !away.contains(id)).toList();
-    Await.until(
+    Await.closely(
         "the others truncate past slot " + applied,
         () -> {
           processes.set(others.get(0), "ballast", BALLAST);
@@ -159,7 +159,7 @@ final class Away {
 
   /** Returns when so much of a state has arrived at it, and not yet all. */
   void untilReceived(int id, long bytes) {
-    Await.until(
+    Await.closely(
         "replica " + id + " has received " + bytes + " bytes",
         () -> received(id) >= bytes,
         processes::lastLines);

@@ -29,6 +29,8 @@ final class Bursts implements AutoCloseable {
   /** Without it, they take the processors from the replicas that a test waits for. */
   private static final long PAUSE_NANOS = 10_000_000;
 
+  private static final long REFUSED_PAUSE_NANOS = 100_000_000;
+
   private final Processes processes;
   private final AtomicBoolean ending = new AtomicBoolean();
   private final List<Client> clients = new ArrayList<>();
@@ -64,7 +66,7 @@ final class Bursts implements AutoCloseable {
             LockSupport.parkNanos(PAUSE_NANOS);
           }
         } catch (JedisConnectionException broken) {
-          LockSupport.parkNanos(PAUSE_NANOS);
+          LockSupport.parkNanos(REFUSED_PAUSE_NANOS);
         } catch (RuntimeException e) {
           failures.add(name + ": " + e);
         }

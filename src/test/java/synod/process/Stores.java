@@ -51,7 +51,7 @@ final class Stores {
   /** An idle leader goes on to fill slots, so the five are compared when they are at the same. */
   static void areEqual(Processes processes) {
     List<Status> seen = new ArrayList<>();
-    Await.until(
+    Await.closely(
         "all five stores at one slot",
         () -> {
           seen.clear();

@@ -95,7 +95,7 @@ class TroubledDiskIT {
       int other = Away.others(one).get(0);
 
       disk(one).fill();
-      Await.until(
+      Await.closely(
           "replica " + one + " finds its disk full",
           () -> {
             processes.set(other, "large", LARGE);

@@ -29,6 +29,9 @@ final class Writers implements AutoCloseable {
   /** Without it, they take the processors from the replicas that a test waits for. */
   private static final long PAUSE_NANOS = 5_000_000;
 
+  /** A replica that refuses connections may be starting, which needs the processors most. */
+  private static final long REFUSED_PAUSE_NANOS = 100_000_000;
+
   private final Processes processes;
   private final List<Integer> through;
   private final List<Thread> threads = new ArrayList<>();
@@ -63,6 +66,7 @@ final class Writers implements AutoCloseable {
       } catch (JedisConnectionException e) {
         lost.incrementAndGet();
         close(connections.remove(replica));
+        LockSupport.parkNanos(REFUSED_PAUSE_NANOS);
       } catch (RuntimeException e) {
         failures.add(writer + " through " + replica + ": " + e);
       }
