@@ -47,7 +47,7 @@ scp() {
 }
 
 # No archives, which each host would make for itself, and small heaps: one machine plays all five.
-export SYNOD_NO_ARCHIVE=1 SYNOD_JAVA_OPTS=-Xmx160m
+export SYNOD_NO_ARCHIVE=1 SYNOD_JAVA_OPTS="${SYNOD_JAVA_OPTS:-} -Xmx160m"
 cd "$work/own"
 # shellcheck source=/dev/null
 source "$script"

@@ -10,6 +10,8 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the classes of a replica are after parsing and verifying, kept for the hundreds of processes
@@ -36,6 +38,16 @@ final class ClassArchive {
         "-Xshare:auto",
         "-Xlog:disable",
         "-Xlog:all=error:stderr");
+  }
+
+  /**
+   * The value of {@code SYNOD_JAVA_OPTS} with which the launcher starts replicas as quickly as the
+   * other tests do. It cannot name a file with a space.
+   */
+  static String forLauncher() {
+    return Stream.concat(Stream.of("-XX:TieredStopAtLevel=1"), options().stream())
+        .filter(option -> !option.contains(" "))
+        .collect(Collectors.joining(" "));
   }
 
   /** Another process that runs tests may be making it. */

@@ -18,6 +18,8 @@ record ConsoleRun(int exitCode, String output) {
     List<String> line =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             HOME.resolve("target/synod.jar")
                 + File.pathSeparator

@@ -81,6 +81,7 @@ class FiveHostsIT {
             script.toString());
     builder.environment().keySet().removeIf(name -> name.startsWith("SYNOD_"));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("SYNOD_JAVA_OPTS", ClassArchive.forLauncher());
     Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {
       boolean hasEnded = process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES);

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -42,6 +43,9 @@ class LauncherIT {
 
   private static final List<String> TOOLS =
       List.of("sh", "cat", "dirname", "find", "grep", "id", "mkdir", "readlink", "sed", "stty");
+
+  /** Without it, a client takes the processors from the replica that starts. */
+  private static final long WRITER_PAUSE_NANOS = 5_000_000;
 
   private Path copy = Path.of("");
 
@@ -82,9 +86,18 @@ class LauncherIT {
   @AfterEach
   void deleteTheLinks() throws IOException {
     Files.deleteIfExists(copy.resolve("target/lib"));
+    Files.deleteIfExists(copy.resolve("target/synod.jar"));
     for (String tool : TOOLS) {
       Files.deleteIfExists(copy.resolve("tools").resolve(tool));
     }
+  }
+
+  /** Returns the environment for starts with the archive of the tests, which fits only one jar. */
+  private String[] quickStarts() throws IOException {
+    Path jar = copy.resolve("target/synod.jar");
+    Files.delete(jar);
+    Files.createSymbolicLink(jar, HOME.resolve("target/synod.jar"));
+    return new String[] {"SYNOD_NO_ARCHIVE", "1", "SYNOD_JAVA_OPTS", ClassArchive.forLauncher()};
   }
 
   private String launch(int exitCode, List<String> words, String... environment)
@@ -173,7 +186,7 @@ class LauncherIT {
   @Test
   void restartsOneReplicaAfterAnotherWhileClientsGoOn() throws IOException, InterruptedException {
     List<String> addresses = configure(3);
-    String[] environment = {"SYNOD_NO_ARCHIVE", "1"};
+    String[] environment = quickStarts();
     AtomicBoolean isEnding = new AtomicBoolean();
     try {
       launch(0, List.of("start"), environment);
@@ -185,6 +198,7 @@ class LauncherIT {
                   while (!isEnding.get()) {
                     count++;
                     assertEquals(count, client.increment("sum", 1).join());
+                    LockSupport.parkNanos(WRITER_PAUSE_NANOS);
                   }
                   return count;
                 });
@@ -284,13 +298,13 @@ class LauncherIT {
     Path configuration = copy.resolve("conf/synod.conf");
     String both = Files.readString(configuration);
     Files.writeString(configuration, both.replaceFirst("\\{ id = 2[^\n]*", ""));
-    String[] slower = {"SYNOD_NO_ARCHIVE", "1"};
+    String[] environment = quickStarts();
     try {
-      launch(0, List.of("start"), slower);
+      launch(0, List.of("start"), environment);
       launch(0, List.of("exec", "put a 1"));
       Files.writeString(configuration, both);
 
-      String joined = launch(0, List.of("join", "2"), slower);
+      String joined = launch(0, List.of("join", "2"), environment);
       int from = joined.indexOf("member add 2");
       String add = joined.substring(from, joined.indexOf('\'', from));
       assertTrue(joined.contains("replica 2 runs, and only learns"), joined);

@@ -103,6 +103,7 @@ final class ReleasedCluster {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("SYNOD_START_TIMEOUT", "300");
     builder.environment().put("SYNOD_NO_ARCHIVE", "1");
+    builder.environment().put("SYNOD_JAVA_OPTS", ClassArchive.forLauncher());
     builder.environment().put("SYNOD_RUN", run.toString());
     builder.environment().put("SYNOD_CONF", directory.resolve("synod.conf").toString());
     Path output = directory.resolve("output");
