@@ -161,7 +161,9 @@ final class Tlc {
   private List<String> command(Model model) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx3g", "-Xss16m", "-XX:+UseSerialGC"));
+    // TLC clears a fourth of the heap for fingerprints before it begins.
+    command.add(compilers == 1 ? "-Xmx512m" : "-Xmx3g");
+    command.addAll(List.of("-Xmn128m", "-Xss16m", "-XX:+UseSerialGC"));
     command.addAll(List.of("-XX:TieredStopAtLevel=" + compilers, "-cp", classPath()));
     command.add("tlc2.TLC");
     command.addAll(options);

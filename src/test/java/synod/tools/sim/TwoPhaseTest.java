@@ -17,6 +17,7 @@ import synod.diagnostics.Fact;
 class TwoPhaseTest {
   private static final Comparison.Scenario SCENARIO =
       new Comparison.Scenario(1, 1_000_000, Optional.of(2_000_000L), 4_500_000);
+  private static final List<String> OUTCOMES = List.of("Committed", "Aborted");
 
   @Test
   @Tag("full")
@@ -46,7 +47,7 @@ class TwoPhaseTest {
     cluster.timeline().run(1_000_000);
     TreeMap<Long, String> outcomes = new TreeMap<>();
     for (Entry entry : cluster.log().entries()) {
-      if (entry.fact() instanceof Fact.Happened one && one.kind().matches("Committed|Aborted")) {
+      if (entry.fact() instanceof Fact.Happened one && OUTCOMES.contains(one.kind())) {
         String before = outcomes.putIfAbsent(one.slot(), one.kind());
         assertTrue(before == null || before.equals(one.kind()), "seed " + seed + ": " + one);
       }
