@@ -1,5 +1,6 @@
 package synod.paxos;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -42,6 +43,7 @@ final class Leader {
   private final LogClock clock;
   private final CommandQueue commands;
   private final LinearizableReads reads;
+  private final QuorumSelector selector;
   private final Phase2 phase2;
 
   private Ballot ballot = Ballot.NONE;
@@ -66,7 +68,7 @@ final class Leader {
   Leader(ProposerSettings settings, LogClock clock) {
     this.settings = settings;
     this.clock = clock;
-    QuorumSelector selector =
+    this.selector =
         new QuorumSelector(
             settings.replicas(), settings.quorums().phase2(), settings.timing().patienceMs());
     this.phase2 = new Phase2(settings, selector);
@@ -88,7 +90,8 @@ final class Leader {
   }
 
   /** Phase 1 of another ballot begins. Commands go on waiting, and gateways repeat their reads. */
-  void prepare() {
+  void prepare(List<ReplicaId> silent) {
+    selector.avoid(silent);
     reads.clear();
     successor = Optional.empty();
   }

@@ -181,8 +181,13 @@ public sealed interface Message {
    * From the own elector: make a ballot with a round above {@code above}, and lead.
    *
    * @param chosen the prefix that the own learner knows
+   * @param silent the replicas that do not answer the elector, such as a leader that has died
    */
-  record Lead(long above, long chosen) implements ToProposer, Local {}
+  record Lead(long above, long chosen, List<ReplicaId> silent) implements ToProposer, Local {
+    public Lead(long above, long chosen) {
+      this(above, chosen, List.of());
+    }
+  }
 
   /**
    * From the elector of a replica that an operator wants to lead: the leader at this ballot should

@@ -139,7 +139,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     seen(ballot);
     out.makeBallot(ballot);
     out.emit(new Event.BallotMade(ballot));
-    leader.prepare();
+    leader.prepare(lead.silent());
     rejections.end();
     long from = Math.max(lead.chosen() + 1, settings.group().first());
     phase1 = new Phase1(ballot, from, settings.quorums());

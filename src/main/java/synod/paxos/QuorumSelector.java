@@ -20,6 +20,7 @@ final class QuorumSelector {
   private final List<ReplicaId> replicas;
   private final int size;
   private final long patience;
+  private List<ReplicaId> avoided = List.of();
   private int turn;
   private long allUntil = Long.MIN_VALUE;
 
@@ -33,6 +34,15 @@ final class QuorumSelector {
     this.patience = patience;
   }
 
+  /**
+   * Leaves these replicas out until a quorum is too slow, if the others are enough. Otherwise the
+   * first slot of a new leader may wait for the dead one.
+   */
+  void avoid(List<ReplicaId> silent) {
+    List<ReplicaId> acceptors = replicas.stream().filter(silent::contains).toList();
+    avoided = replicas.size() - acceptors.size() >= size ? acceptors : List.of();
+  }
+
   /** The acceptors that are asked now. */
   List<ReplicaId> quorum(ReplicaId leader, long now) {
     if (patience == 0 || now < allUntil) {
@@ -42,7 +52,7 @@ final class QuorumSelector {
     int first = replicas.indexOf(leader) + turn;
     for (int i = 1; quorum.size() < size; i++) {
       ReplicaId next = replicas.get((first + i) % replicas.size());
-      if (!next.equals(leader)) {
+      if (!next.equals(leader) && !avoided.contains(next)) {
         quorum.add(next);
       }
     }
@@ -63,6 +73,7 @@ final class QuorumSelector {
   /** The quorum was too slow: selects all acceptors for a while, and then the next quorum. */
   void selectAll(long now) {
     allUntil = now + TIMES * patience;
+    avoided = List.of();
     turn = (turn + 1) % replicas.size();
   }
 }

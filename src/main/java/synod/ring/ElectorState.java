@@ -84,7 +84,8 @@ final class ElectorState {
 
   /** Has the own proposer try to lead with a round above this one. */
   void stand(long above, long now, Outbox outbox) {
-    leadership.stand(above, chosen, now, outbox);
+    List<ReplicaId> silent = peers.stream().filter(peer -> !reach.reaches(peer, now)).toList();
+    leadership.stand(new Message.Lead(above, chosen, silent), now, outbox);
   }
 
   // ---------------------------------------------------------------- elections

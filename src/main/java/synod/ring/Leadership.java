@@ -122,11 +122,11 @@ final class Leadership {
         && now - unanswered.getAsLong() < FORGOTTEN_MS;
   }
 
-  /** The own proposer should lead with a round above this one. */
-  void stand(long above, long chosen, long now, Outbox outbox) {
+  /** Asks the own proposer to lead. */
+  void stand(Message.Lead lead, long now, Outbox outbox) {
     unanswered = isIgnored(0, now) ? unanswered : OptionalLong.of(now);
-    candidacy = OptionalLong.of(above);
-    outbox.sendSelf(new Message.Lead(above, chosen));
+    candidacy = OptionalLong.of(lead.above());
+    outbox.sendSelf(lead);
   }
 
   void withdraw() {

@@ -5,8 +5,11 @@ import static synod.paxos.Probe.ballot;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.paxos.ProposerSettings.Sizes;
 import synod.paxos.ProposerSettings.Timing;
 import synod.testing.Clocks;
@@ -143,6 +146,46 @@ class QuorumSelectorTest {
     choose();
     put(2, "b");
     assertEquals(List.of("accept 3 behind 2"), words(5).subList(2, 3));
+  }
+
+  /** Returns the replicas that the next ballot asks to accept its no-op. */
+  private List<Integer> leadAgainWithout(int... silent) {
+    List<ReplicaId> ids = IntStream.of(silent).mapToObj(ReplicaId::new).toList();
+    probe.tell(proposer, 1, new Message.StepDown(ballot(2, 3)));
+    probe.tell(proposer, 1, new Message.Lead(2, 1, ids));
+    for (int acceptor : List.of(1, 4, 5)) {
+      probe.tell(proposer, acceptor, new Message.Promise(ballot(3, 1), 2, List.of(), 0, 1, 0));
+    }
+    return asked();
+  }
+
+  private List<Integer> asked() {
+    return IntStream.rangeClosed(2, 5)
+        .filter(id -> words(id).stream().anyMatch(word -> word.startsWith("accept")))
+        .boxed()
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 2, '[3, 4]'", "3, 3, '[2, 4]'", "5, 5, '[2, 3]'", "2, 3, '[4, 5]'"})
+  void aNewLeaderDoesNotWaitForSilentReplicas(int one, int other, String asked) {
+    assertEquals(asked, leadAgainWithout(one, other).toString());
+  }
+
+  /** So it is after a restart of the elector, which has not heard anybody yet. */
+  @Test
+  void aNewLeaderAsksSilentReplicasIfTheOthersAreTooFew() {
+    assertEquals(List.of(2, 3), leadAgainWithout(2, 3, 4));
+  }
+
+  @Test
+  void aSilentReplicaIsAskedAgainOnceAQuorumWasTooSlow() {
+    QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, PATIENCE);
+    selector.avoid(List.of(new ReplicaId(3)));
+
+    selector.selectAll(0);
+
+    assertEquals("[1, 3, 4]", selector.quorum(new ReplicaId(1), 100 * PATIENCE).toString());
   }
 
   @Test

@@ -57,7 +57,7 @@ class ElectorLearnsTest extends ElectorFixture {
   void theWinnerLeadsAboveAllThatItsPathHasPromised() {
     receive(ONE, new Message.Coordinator(4, ONE, SELF, List.of(entryAt(HIGH))));
 
-    assertEquals(List.of(new Message.Lead(9, 0)), said(Message.Lead.class));
+    assertEquals(List.of(new Message.Lead(9, 0, List.of(THREE, ONE))), said(Message.Lead.class));
   }
 
   /** The incarnation before this one has forwarded it. */

@@ -97,7 +97,7 @@ class ElectorTest extends ElectorFixture {
   @Test
   void theOwnBallotLeadsWhenItsNoOpIsChosenNotWhenItsPrepareIsHeard() {
     receive(ONE, coordinator(4, SELF));
-    assertEquals(List.of(new Message.Lead(3, 0)), said(Message.Lead.class));
+    assertEquals(List.of(new Message.Lead(3, 0, List.of(THREE, ONE))), said(Message.Lead.class));
 
     hear(OURS);
     assertEquals("electing", elector.state());
@@ -106,6 +106,16 @@ class ElectorTest extends ElectorFixture {
     receive(new Message.Leading(OURS));
     assertEquals("leading", elector.state());
     assertEquals(List.of(new Message.Leader(OURS)), said(Message.Leader.class));
+  }
+
+  @Test
+  void theProposerLearnsThatTheOldLeaderHasEnded() {
+    pong(0);
+    receive(new Message.Gone(THREE));
+
+    receive(ONE, coordinator(4, SELF));
+
+    assertEquals(List.of(new Message.Lead(3, 0, List.of(THREE))), said(Message.Lead.class));
   }
 
   @Test
@@ -126,7 +136,7 @@ class ElectorTest extends ElectorFixture {
 
     receive(new Message.ProposerStarted());
 
-    assertEquals(List.of(new Message.Lead(4, 70)), said(Message.Lead.class));
+    assertEquals(List.of(new Message.Lead(4, 70, List.of(THREE, ONE))), said(Message.Lead.class));
     assertEquals("leading", elector.state());
   }
 

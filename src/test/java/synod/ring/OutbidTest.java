@@ -24,7 +24,7 @@ class OutbidTest extends ElectorFixture {
 
     receive(OUTBID);
 
-    assertEquals(List.of(new Message.Lead(7, 9)), leads());
+    assertEquals(List.of(new Message.Lead(7, 9, List.of(THREE, ONE))), leads());
   }
 
   /** Two that do not hear each other would go on for ever. */
@@ -42,7 +42,7 @@ class OutbidTest extends ElectorFixture {
     elector.tick(now, outbox);
     receive(new Message.Leading(new Ballot(10, SELF)));
     receive(new Message.Outbid(new Ballot(10, SELF), new Ballot(11, THREE)));
-    assertEquals(List.of(new Message.Lead(11, 0)), leads());
+    assertEquals(List.of(new Message.Lead(11, 0, List.of(THREE, ONE))), leads());
   }
 
   /** An operator may have asked for the election. */
