@@ -99,6 +99,7 @@ final class ReplicaProcess implements AutoCloseable {
     command.add("-XX:+ExitOnOutOfMemoryError");
     // As the launcher does, for a quick start.
     command.add("-XX:MetaspaceSize=128m");
+    command.add("-XX:C1MaxInlineSize=8");
     command.add("-Dakka.java-flight-recorder.enabled=false");
     command.add("-Dio.netty.jfr.enabled=false");
     if (options.stream().noneMatch(option -> option.startsWith(MAKES_ARCHIVE))) {

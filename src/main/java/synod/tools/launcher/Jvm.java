@@ -67,6 +67,8 @@ final class Jvm {
             "-XX:InlineSmallCode=1000",
             "-XX:MaxInlineLevel=9",
             "-XX:FreqInlineSize=120",
+            // The first compiler inlines less, too, which saves a twentieth of a start.
+            "-XX:C1MaxInlineSize=8",
             // Flight recorder events of libraries cost each start a third of a second.
             "-Dakka.java-flight-recorder.enabled=false",
             "-Dio.netty.jfr.enabled=false",
