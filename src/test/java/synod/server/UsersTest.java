@@ -342,8 +342,8 @@ final class UsersTest extends ServerFixture {
         RawClient bob = new RawClient(server)) {
       ask(admin, "SET b secret");
       ask(admin, "SYNOD SESSION OPEN");
-      ask(admin, "ACL SETUSER bob on >b ~a* +@all -@dangerous");
-      ask(bob, "AUTH bob b");
+      ask(admin, "ACL SETUSER bob on nopass ~a* +@all -@dangerous");
+      assertEquals("+OK", ask(bob, "AUTH bob b"));
 
       String reply = ask(bob, request);
 
