@@ -50,7 +50,9 @@
     <tests.in/>
     <tests.out>full | soak</tests.out>
     <!-- So many test classes run beside each other, each in a process of its own. -->
-    <tests.forks>2</tests.forks>
+    <tests.forks>3</tests.forks>
+    <!-- Most tests end before the JVM's optimizing compiler pays for itself. -->
+    <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <!-- How long SoakIT makes trouble; -Psoak makes it five minutes, -Dsoak.seconds=3600 an hour. -->
     <soak.seconds>30</soak.seconds>
     <!-- EveryStepIT spoils each so many-th step of a run; -Psoak all. -->
@@ -412,10 +414,19 @@
               </compileSourceRoots>
               <outputDirectory>${sim.classes}</outputDirectory>
               <generatedTestSourcesDirectory>${project.build.directory}/sim-sources</generatedTestSourcesDirectory>
-              <!-- Error Prone checks these sources when they are compiled with the tests. -->
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Error Prone takes five times as long as compiling. It checks the tests with -Pfull. -->
+            <id>default-testCompile</id>
+            <configuration>
               <compilerArgs combine.self="override">
-                <arg>-proc:none</arg>
+                <arg>-Xlint:all,-processing,-classfile</arg>
+                <arg>-Xdoclint:reference</arg>
+                <arg>-Werror</arg>
                 <arg>-parameters</arg>
+                <arg>-XDstringConcat=inline</arg>
+                <arg>-proc:none</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -482,6 +493,8 @@
           <groups>${tests.in}</groups>
           <excludedGroups>${tests.out}</excludedGroups>
           <forkCount>${tests.forks}</forkCount>
+          <!-- The tests of package replica mostly wait. In the middle, others use the processors meanwhile. -->
+          <runOrder>alphabetical</runOrder>
           <environmentVariables>
             <!-- In the locale C, as in a bare container, Java makes no file whose name has other letters. -->
             <LC_ALL>C.UTF-8</LC_ALL>
@@ -490,7 +503,7 @@
             <!-- Without the 0x, Maven would take it for a property of its own that is missing. -->
             <tests.fork>0x${surefire.forkNumber}</tests.fork>
           </systemPropertyVariables>
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=4</argLine>
+          <argLine>-Xmx1g -Xmn128m -XX:MetaspaceSize=256m -XX:+UseSerialGC ${tests.compilers}</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -512,6 +525,7 @@
             <steps.each>${steps.each}</steps.each>
             <fuzz.seconds>${fuzz.seconds}</fuzz.seconds>
           </systemPropertyVariables>
+          <argLine>-XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>
         <executions>
           <execution>
@@ -803,10 +817,36 @@
 
   <profiles>
     <profile>
+      <!-- Only the jars, as run-cluster.sh builds them. The checks take five times as long as compiling. -->
+      <id>quick</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.self="override">
+                <arg>-proc:none</arg>
+                <arg>-parameters</arg>
+                <arg>-XDstringConcat=inline</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>soak</id>
       <properties>
         <tests.in>soak | variant</tests.in>
         <tests.out/>
+        <tests.forks>2</tests.forks>
+        <tests.compilers/>
         <soak.seconds>300</soak.seconds>
         <steps.each>1</steps.each>
       </properties>
@@ -864,6 +904,9 @@
       <properties>
         <tests.in>full</tests.in>
         <tests.out>variant</tests.out>
+        <tests.forks>2</tests.forks>
+        <!-- For the simulator. Without these bounds, compiling takes as long as its first thousand seeds. -->
+        <tests.compilers>-XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 -XX:FreqInlineSize=120 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=50000</tests.compilers>
         <clients.classes>${project.build.directory}/clients-classes</clients.classes>
       </properties>
       <build>
@@ -872,6 +915,21 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>
+              <execution>
+                <!-- Only for Error Prone: nothing runs these classes. -->
+                <id>checks</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.build.testSourceDirectory}</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/checked-classes</outputDirectory>
+                  <generatedTestSourcesDirectory>${project.build.directory}/checked-sources</generatedTestSourcesDirectory>
+                </configuration>
+              </execution>
               <execution>
                 <id>clients</id>
                 <phase>test-compile</phase>
@@ -900,6 +958,8 @@
                 </goals>
                 <configuration>
                   <testClassesDirectory>${clients.classes}</testClassesDirectory>
+                  <!-- The last ones are short, so neither process waits long for the other. -->
+                  <runOrder>alphabetical</runOrder>
                   <additionalClasspathElements>
                     <additionalClasspathElement>${project.build.testOutputDirectory}</additionalClasspathElement>
                   </additionalClasspathElements>
