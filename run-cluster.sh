@@ -63,8 +63,6 @@ build() {
     "$java" --list-modules | grep -q '^jdk.compiler@' || die "$java has no compiler: install a JDK, not a JRE"
     say "building target/synod.jar (a first time takes minutes: Maven fetches what it needs) ..."
     (cd "$here" && mvn -B -q -Pquick package) >&2 || die "the build failed: what Maven says stands above"
-    # The next 'mvn verify' must compile again, with its checks.
-    rm -rf "$here/target/maven-status"
     # Maven leaves the jar alone if only its contents' dates changed.
     touch "$jar"
   fi
