@@ -9,7 +9,7 @@ final class ConnectionTimeouts {
   /** The stall limit while the memory budget is full. */
   private static final long SHORT_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** How long a client may take to log in, unless the stall limit is shorter. */
+  /** How long a client may take to log in. */
   private static final long LOGIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** How long a client may take to read its last reply and close the connection. */
@@ -85,7 +85,6 @@ final class ConnectionTimeouts {
     boolean isStranger =
         parts.client().user().isEmpty() || channel.pipeline().get(TlsDetector.class) != null;
     boolean isInTheWay = parts.reader().isIncomplete() && memory.isCrowded();
-    boolean isLate = now - openedAt > Math.min(LOGIN_NANOS, limits.stallLimit().toNanos());
-    return isStranger && parts.requests().isIdle() && (isInTheWay || isLate);
+    return isStranger && parts.requests().isIdle() && (isInTheWay || now - openedAt > LOGIN_NANOS);
   }
 }

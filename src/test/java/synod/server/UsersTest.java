@@ -263,15 +263,10 @@ final class UsersTest extends ServerFixture {
 
   @Test
   void aStrangerLosesItsConnectionAfterAWhile() throws IOException {
-    server.close();
-    ServerSettings.Limits impatient =
-        new ServerSettings.Limits(
-            64, 64, 4096, 1 << 20, 64, 64, Duration.ofSeconds(1), Duration.ZERO);
-    server = Server.open(new ServerSettings("127.0.0.1", 0, impatient), loop, replica);
     try (RawClient admin = new RawClient(server)) {
       ask(admin, "ACL SETUSER default >secret");
       try (Socket stranger = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-        stranger.setSoTimeout(20_000);
+        stranger.setSoTimeout(60_000);
         assertEquals(-1, stranger.getInputStream().read());
       }
       assertEquals("+PONG", admin.call("PING").reply());
