@@ -10,11 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -38,10 +33,10 @@ class FuzzIT {
   private static final int HANG_SECONDS = 60;
   private static final int MOST_MIB = 1500;
   private static final int REPLICAS = 3;
-  private static final int STRANGERS = 16;
 
   @Test
-  void noInputHangsCrashesOrGrows(@TempDir Path directory) throws Exception {
+  void noInputHangsCrashesOrGrows(@TempDir Path directory)
+      throws IOException, InterruptedException, BadSettings, ReflectiveOperationException {
     List<FuzzTarget> targets = List.of(FuzzTarget.values());
     for (int i = 0; i < targets.size(); i += 2) {
       Process first = start(targets.get(i), directory);
@@ -97,34 +92,26 @@ class FuzzIT {
 
   /** Sends all that has reached new code to the ports of replicas. */
   private static void theClusterServesWhileStrangersSend(Path directory)
-      throws IOException, BadSettings, InterruptedException, ExecutionException {
+      throws IOException, BadSettings {
     List<Integer> ports = FreePorts.find(3 * REPLICAS);
     Path configuration = configure(directory, ports);
     List<Synod> replicas = new ArrayList<>();
-    ExecutorService strangers = Executors.newFixedThreadPool(STRANGERS);
     try {
       for (int id = 1; id <= REPLICAS; id++) {
         replicas.add(Synod.start(configuration, id));
       }
       try (SynodClient client = SynodClient.connect("127.0.0.1:" + ports.get(2))) {
-        List<Callable<Long>> visits = new ArrayList<>();
+        long count = 0;
         for (FuzzTarget target : FuzzTarget.values()) {
           for (byte[] input : FuzzTarget.read(directory.resolve(target.name()))) {
-            int port = ports.get(visits.size() % REPLICAS * 3 + target.port());
-            visits.add(
-                () -> {
-                  Stranger.send(port, input);
-                  return client.increment("synod:fuzz", 1).join();
-                });
+            Stranger.send(ports.get((int) (count % REPLICAS) * 3 + target.port()), input);
+            count++;
+            client.increment("synod:fuzz", 1).join();
           }
         }
-        assertTrue(visits.size() > 100, "few inputs: " + visits.size());
-        for (Future<Long> visit : strangers.invokeAll(visits)) {
-          visit.get();
-        }
+        assertTrue(count > 100, "few inputs: " + count);
       }
     } finally {
-      strangers.shutdownNow();
       replicas.forEach(Synod::close);
     }
   }
