@@ -20,7 +20,10 @@ final class Await {
     until(what, condition, evidence, MOST_PAUSE_NANOS);
   }
 
-  /** For a condition that holds only for a moment, or that does the work which makes it true. */
+  /**
+   * For a condition that holds only for a moment, whose time a test measures, or that does the work
+   * which makes it true.
+   */
   static void closely(String what, BooleanSupplier condition, Supplier<String> evidence) {
     until(what, condition, evidence, LEAST_PAUSE_NANOS);
   }

@@ -115,7 +115,7 @@ class WallClocksIT {
   private void lockHolds(String key, SetParams params) {
     long sent = System.nanoTime();
     set(key, "A", params);
-    Await.until("the lock ends", () -> processes.get(5, key).isEmpty(), processes::lastLines);
+    Await.closely("the lock ends", () -> processes.get(5, key).isEmpty(), processes::lastLines);
     long held = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sent);
     assertTrue(held >= LOCK_MS - 5, key + " was held for " + held + " ms only");
   }
