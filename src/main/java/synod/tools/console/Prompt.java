@@ -45,7 +45,10 @@ final class Prompt {
 
   private Prompt() {}
 
-  /** JLine prints a stack trace if the system does not know TERM, and works all the same. */
+  /**
+   * JLine prints a stack trace if the system does not know TERM, or lacks infocmp, as Alpine does.
+   * It works all the same.
+   */
   private static Terminal systemTerminal() throws IOException {
     JLINE.setLevel(Level.SEVERE);
     return TerminalBuilder.builder().system(true).dumb(true).build();

@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.config.BadSettings;
@@ -29,9 +27,6 @@ public final class Main {
 
   private static final int LOG_LINES = 40;
   private static final int MERGED_LINES = 60;
-
-  /** Where infocmp is missing, as on Alpine, JLine knows enough, but prints a stack trace. */
-  private static final Logger LINE_EDITOR = Logger.getLogger("org.jline");
 
   private final Installation installation = Installation.find();
   private final Processes processes = new Processes(installation.run());
@@ -325,7 +320,6 @@ public final class Main {
   }
 
   private int console(String mode, List<String> words) throws Refused, IOException {
-    LINE_EDITOR.setLevel(Level.SEVERE);
     Settings settings = settings();
     if (installation.variable("SYNOD_TLS").isEmpty()) {
       certificates(settings)
