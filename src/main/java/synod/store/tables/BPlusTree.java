@@ -115,12 +115,17 @@ final class BPlusTree {
     return memory;
   }
 
-  Optional<Bytes> get(Bytes key) {
+  /** The only leaf that may contain the key. */
+  private LeafNode leafOf(byte[] key) {
     Node node = root;
     while (node instanceof Inner inner) {
-      node = inner.children[inner.childOf(key.array())];
+      node = inner.children[inner.childOf(key)];
     }
-    LeafNode leaf = (LeafNode) node;
+    return (LeafNode) node;
+  }
+
+  Optional<Bytes> get(Bytes key) {
+    LeafNode leaf = leafOf(key.array());
     int record = leaf.find(key.array());
     return record < 0 ? Optional.empty() : Optional.of(Bytes.of(leaf.value(record)));
   }
@@ -158,36 +163,41 @@ final class BPlusTree {
   }
 
   /**
-   * Adds the records of a leaf at once if they follow all that are here.
+   * Makes a leaf a part of the tree if its records fit between two others, or at an end.
    *
    * @return whether they do
    */
-  boolean append(LeafNode more) {
-    if (leafFrom(more.key(0)) != null) {
+  boolean adopt(LeafNode more) {
+    byte[] first = more.key(0);
+    byte[] last = more.key(more.count() - 1);
+    LeafNode neighbour = leafOf(first);
+    int place = neighbour.find(first);
+    boolean isAtAnEnd = place == -1 || place == -1 - neighbour.count();
+    if (!isAtAnEnd || leafOf(last) != neighbour || neighbour.find(last) != place) {
       return false;
     }
-    grow(append(root, more));
     size += more.count();
     bytes += more.bytes() - (long) LeafNode.HEADER * more.count();
+    grow(adopt(root, first, more));
     return true;
   }
 
-  private @Nullable Split append(Node node, LeafNode more) {
+  private @Nullable Split adopt(Node node, byte[] first, LeafNode more) {
     if (node instanceof Inner inner) {
       inner.records += more.count();
-      int last = inner.count - 1;
-      return insertAfter(inner, last, append(inner.children[last], more));
+      int child = inner.childOf(first);
+      return insertAfter(inner, child, adopt(inner.children[child], first, more));
     }
     LeafNode leaf = (LeafNode) node;
     beforeChange.accept(leaf);
     memory -= leaf.memory();
-    LeafNode rest = leaf.append(more);
+    leaf.join(more);
     memory += leaf.memory();
-    if (rest.count() == 0) {
+    if (more.count() == 0) {
       return null;
     }
-    memory += rest.memory();
-    return new Split(Bytes.of(rest.key(0)), rest);
+    memory += more.memory();
+    return new Split(Bytes.of(more.key(0)), more);
   }
 
   private static @Nullable Split insertAfter(Inner inner, int child, @Nullable Split split) {

@@ -53,7 +53,7 @@ final class LeafNode implements BPlusTree.Node {
   }
 
   /**
-   * A leaf with these records. It shares the array, so it must not be changed.
+   * A leaf with these records. It keeps the array, and changes it later.
    *
    * @param packed in the layout of a leaf; empty if they are damaged, not in order, or too many for
    *     one
@@ -92,25 +92,36 @@ final class LeafNode implements BPlusTree.Node {
         page, from, from + keyLength(record), page, to, to + keyLength(other));
   }
 
-  /** Takes as many of these records as fit behind its own, and returns the others in a new leaf. */
-  LeafNode append(LeafNode more) {
-    int fit = 0;
-    while (fit < more.count && (bytes() + more.starts[fit + 1] <= MAX_BYTES || count + fit == 0)) {
-      fit++;
+  /**
+   * Becomes the neighbour of a new leaf, whose records all precede or all follow its own. This leaf
+   * then has the lower records, and the other one the higher. If both are small, it has all.
+   */
+  void join(LeafNode other) {
+    other.savedFor = savedFor;
+    if (count == 0 || compare(0, other.key(0)) > 0) {
+      swap(other);
     }
-    LeafNode rest = more.copy(fit, more.count);
-    rest.savedFor = savedFor;
-    if (fit > 0) {
+    if (other.count > 0 && bytes() + other.bytes() <= MAX_BYTES / 2) {
       int end = bytes();
-      page = Arrays.copyOf(page, end + more.starts[fit]);
-      System.arraycopy(more.page, 0, page, end, more.starts[fit]);
-      starts = Arrays.copyOf(starts, Math.max(MIN_STARTS, count + fit + 2));
-      for (int i = 1; i <= fit; i++) {
-        starts[count + i] = end + more.starts[i];
+      page = Arrays.copyOf(page, end + other.bytes());
+      System.arraycopy(other.page, 0, page, end, other.bytes());
+      for (int i = 0; i < other.count; i++) {
+        add(other.starts[i + 1] - other.starts[i]);
       }
-      count += fit;
+      other.count = 0;
     }
-    return rest;
+  }
+
+  private void swap(LeafNode other) {
+    byte[] ownPage = page;
+    int[] ownStarts = starts;
+    int ownCount = count;
+    page = other.page;
+    starts = other.starts;
+    count = other.count;
+    other.page = ownPage;
+    other.starts = ownStarts;
+    other.count = ownCount;
   }
 
   private LeafNode copy(int first, int end) {

@@ -31,6 +31,8 @@ public final class Tables {
   /** Each write asks for it, so it is counted after each change and read without the lock. */
   private volatile long memory;
 
+  private volatile long changed;
+
   /** The tables, with the class that defines the records of each. */
   public enum Table {
     /** One record: {@link StateSummary}. */
@@ -165,6 +167,11 @@ public final class Tables {
     return memory;
   }
 
+  /** How many records the commits have changed since these tables were made. */
+  public long changed() {
+    return changed;
+  }
+
   private void countMemory() {
     long all = 0;
     for (BPlusTree tree : trees.values()) {
@@ -176,6 +183,7 @@ public final class Tables {
   // ---------------------------------------------------------------- changes
 
   public synchronized void commit(Changes changes) {
+    changed += changes.all().size();
     if (changes.clearsKeys()) {
       trees.keySet().stream().filter(Table::isOfKeys).forEach(this::clear);
     }
@@ -201,10 +209,13 @@ public final class Tables {
     trees.put(table, new BPlusTree(changed -> save(table, changed)));
   }
 
-  /** Adds records. Those that follow all others of their table, as in a snapshot, cost little. */
+  /**
+   * Adds records, and may keep and change their array. The leaves of a snapshot cost little in any
+   * order, since no other key lies between theirs.
+   */
   public synchronized void put(Records records) {
     BPlusTree tree = tree(records.table());
-    if (LeafNode.of(records.packed().array()).filter(tree::append).isEmpty()) {
+    if (LeafNode.of(records.packed().array()).filter(tree::adopt).isEmpty()) {
       records.forEach(
           (key, value) -> {
             tree.put(key, value);

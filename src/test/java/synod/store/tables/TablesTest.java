@@ -106,7 +106,7 @@ class TablesTest {
     holdsWhatTheMapHolds();
   }
 
-  /** The leaves of a snapshot are in order, except those that changed while it was made. */
+  /** The leaves of a snapshot come early if they changed while it was made. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void isTheSameFromItsLeavesInAnyOrder(long seed) {
@@ -125,14 +125,14 @@ class TablesTest {
     try (Tables.View view = source.view()) {
       view.forEach(leaves::add);
     }
-    for (int moved = random.nextInt(5); moved > 0; moved--) {
+    for (int moved = seed % 2 == 0 ? random.nextInt(5) : 3 * leaves.size(); moved > 0; moved--) {
       leaves.add(random.nextInt(leaves.size()), leaves.remove(random.nextInt(leaves.size())));
     }
 
     leaves.forEach(tables::put);
 
     holdsWhatTheMapHolds();
-    assertTrue(tables.memory() < 1.1 * source.memory(), tables.memory() + " of " + source.memory());
+    assertTrue(tables.memory() <= source.memory(), tables.memory() + " of " + source.memory());
     for (int i = 0; i < 6_000; i += 7) {
       remove(bytes("k" + i));
       put(bytes("k" + (i + 1) + "x"), Bytes.of(new byte[random.nextInt(largest)]));
@@ -140,6 +140,34 @@ class TablesTest {
     holdsWhatTheMapHolds();
     assertEquals(
         List.copyOf(map.keySet()).get(map.size() / 2), tables.keyAt(Table.DATA, map.size() / 2));
+  }
+
+  /** A leaf may overlap others, and may fall into a range whose keys were deleted. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void takesLeavesBetweenAnyChanges(long seed) {
+    random = new Random(seed);
+    for (int round = 0; round < 600; round++) {
+      boolean removes = random.nextInt(3) == 0;
+      Changes changes = new Changes();
+      int first = random.nextInt(4_000);
+      for (int i = first + random.nextInt(removes ? 200 : 40); i >= first; i--) {
+        Bytes key = bytes(String.format(Locale.ROOT, "%05d", i));
+        if (removes) {
+          remove(key);
+        } else {
+          map.put(key, bytes("v".repeat(random.nextInt(200))));
+          changes.put(Table.DATA, key, map.get(key));
+        }
+      }
+      Tables more = new Tables();
+      more.commit(changes);
+      try (Tables.View view = more.view()) {
+        view.forEach(tables::put);
+      }
+      map.forEach((key, value) -> assertEquals(Optional.of(value), tables.get(Table.DATA, key)));
+    }
+    holdsWhatTheMapHolds();
   }
 
   @Test
