@@ -101,7 +101,11 @@ final class DiskThread implements ReplicaParts.Disk {
             new DataDirectory.Owner(
                 settings.cluster(), self, settings.members(), settings.store().joins()),
             new DataDirectory.Options(
-                settings.store().sync(), RESERVE_MEBIBYTES, fatal, why -> LOG.warn("{}", why)));
+                settings.store().sync(),
+                RESERVE_MEBIBYTES,
+                settings.log().maxBytes(),
+                fatal,
+                why -> LOG.warn("{}", why)));
     directory.notes().forEach(note -> LOG.warn("{}", note));
     DiskThread disk =
         new DiskThread(

@@ -53,14 +53,19 @@ public final class DataDirectory implements AutoCloseable {
    * @param sync false for experiments only. After a power cut the acceptor has then lost what it
    *     said, and must learn before it votes again.
    * @param reserveMebibytes space that is reserved for a start on a full disk
+   * @param retainedBytes the log keeps so many bytes of applied slots for other replicas
    * @param fatal receives the reason of a failure on a background thread. The process must end
    *     then, even if some of its threads hang in the store.
    * @param warn receives messages for the operator about damage that the directory survives
    */
   public record Options(
-      boolean sync, int reserveMebibytes, Consumer<String> fatal, Consumer<String> warn) {
+      boolean sync,
+      int reserveMebibytes,
+      long retainedBytes,
+      Consumer<String> fatal,
+      Consumer<String> warn) {
     public Options(boolean sync, int reserveMebibytes, Consumer<String> fatal) {
-      this(sync, reserveMebibytes, fatal, why -> {});
+      this(sync, reserveMebibytes, 0, fatal, why -> {});
     }
   }
 
@@ -117,7 +122,7 @@ public final class DataDirectory implements AutoCloseable {
           "the sums over sessions are wrong, by a fault of an earlier version: the next slot counts"
               + " them anew, and nothing is lost");
     }
-    state.attach(log);
+    state.attach(log, new SnapshotSchedule(options.retainedBytes()));
     this.backups = new Backups(path, state);
     if (!check.isNew()) {
       identity.write(path);

@@ -18,9 +18,8 @@ import synod.store.tables.MalformedException;
 import synod.store.tables.Tables;
 
 /**
- * The state in memory, with its snapshots on disk. A new snapshot is made when the log has grown by
- * the size of the last one. So a start reads at most about twice the size of the state, and
- * snapshots at most double the bytes that are written.
+ * The state in memory, with its snapshots on disk. {@link SnapshotSchedule} tells when it makes a
+ * new one.
  */
 final class DurableState implements KvStateMachine.Storage {
   /**
@@ -29,9 +28,6 @@ final class DurableState implements KvStateMachine.Storage {
    * makes wrong again. The file is deleted when the next snapshot is durable.
    */
   static final String RECOUNT = "recount";
-
-  /** A shorter log needs no new snapshot. */
-  private static final long MIN_LOG_BYTES = 16 << 20;
 
   /** A shorter log is applied in less time than a snapshot takes. */
   private static final long QUICK_LOG_BYTES = 4 << 20;
@@ -52,6 +48,10 @@ final class DurableState implements KvStateMachine.Storage {
   /** The same, but it also counts on if no snapshot could be made. */
   private final AtomicLong truncatableBytes = new AtomicLong();
 
+  /** {@link Tables#changed} when the last snapshot was due. */
+  private volatile long changedBefore;
+
+  private volatile SnapshotSchedule schedule = new SnapshotSchedule(0);
   private volatile Optional<Log> log = Optional.empty();
   private final Path recount;
 
@@ -121,7 +121,8 @@ final class DurableState implements KvStateMachine.Storage {
   }
 
   /** Connects the log, which may release the slots that a snapshot has. */
-  void attach(Log opened) {
+  void attach(Log opened, SnapshotSchedule when) {
+    schedule = when;
     snapshots.newest().ifPresent(newest -> opened.onSnapshot(newest.slot()));
     log = Optional.of(opened);
     if (isToCountAnew()) {
@@ -132,9 +133,12 @@ final class DurableState implements KvStateMachine.Storage {
 
   void onLogGrowth(long bytes) {
     truncatableBytes.addAndGet(bytes);
-    long limit = Math.max(MIN_LOG_BYTES, snapshots.newest().map(Snapshot::bytes).orElse(0L));
-    if (bytesSinceSnapshot.addAndGet(bytes) > limit) {
+    long changed = tables.changed();
+    var growth =
+        new SnapshotSchedule.Growth(bytesSinceSnapshot.addAndGet(bytes), changed - changedBefore);
+    if (schedule.isDue(snapshots.newest().map(Snapshot::bytes).orElse(0L), growth)) {
       bytesSinceSnapshot.set(0);
+      changedBefore = changed;
       snapshots.make();
     }
   }
@@ -147,7 +151,7 @@ final class DurableState implements KvStateMachine.Storage {
   void makeRoom() {
     long covered = snapshots.newest().map(Snapshot::slot).orElse(0L);
     log.ifPresent(attached -> attached.truncate(Math.min(covered, attached.applied())));
-    if (truncatableBytes.get() > MIN_LOG_BYTES) {
+    if (truncatableBytes.get() > SnapshotSchedule.MIN_LOG_BYTES) {
       snapshots.make();
     }
   }
@@ -201,5 +205,6 @@ final class DurableState implements KvStateMachine.Storage {
   @Override
   public void install() {
     tables = snapshots.takeReceived();
+    changedBefore = 0;
   }
 }
