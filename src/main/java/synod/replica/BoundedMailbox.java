@@ -52,7 +52,7 @@ public final class BoundedMailbox
   }
 
   /** A queue that counts the bytes of its messages. */
-  static final class ByteBoundedQueue implements MessageQueue {
+  static class ByteBoundedQueue implements MessageQueue {
     private final Queue<Envelope> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytes = new AtomicLong();
     private final long bound;
@@ -79,8 +79,17 @@ public final class BoundedMailbox
       }
     }
 
+    /** The next message, which stays in the queue. */
+    @Nullable Envelope peek() {
+      return queue.peek();
+    }
+
     @Override
     public @Nullable Envelope dequeue() {
+      return take();
+    }
+
+    private @Nullable Envelope take() {
       Envelope next = queue.poll();
       if (next != null) {
         bytes.addAndGet(-size(next.message()));
@@ -101,7 +110,7 @@ public final class BoundedMailbox
     /** Called when the actor has stopped. Requests that it has not taken are not done. */
     @Override
     public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
-      for (Envelope next = dequeue(); next != null; next = dequeue()) {
+      for (Envelope next = take(); next != null; next = take()) {
         if (next.message() instanceof ControlMessage.ClientRequest request) {
           request.then().accept(Gateway.STOPPED);
         }
@@ -122,10 +131,10 @@ public final class BoundedMailbox
               && !(envelope.message() instanceof Message.Proposed);
       return !local && !(untraced(message) instanceof ControlMessage<?>);
     }
+  }
 
-    private static Object untraced(Object message) {
-      return message instanceof ControlMessage.Traced<?> traced ? traced.envelope() : message;
-    }
+  static Object untraced(Object message) {
+    return message instanceof ControlMessage.Traced<?> traced ? traced.envelope() : message;
   }
 
   /** The bytes of clients' data in a message. */

@@ -38,9 +38,11 @@ import synod.paxos.Role;
  * </pre>
  */
 final class Guardian {
-  private static final Props MAILBOX = MailboxSelector.fromConfig("synod.mailbox");
+  private static final Props OF_ACCEPTOR =
+      MailboxSelector.fromConfig("synod.acceptor-mailbox")
+          .withDispatcherFromConfig("synod.acceptor-dispatcher");
   private static final Props ON_EVENT_LOOP =
-      MAILBOX.withDispatcherFromConfig("synod.role-dispatcher");
+      MailboxSelector.fromConfig("synod.mailbox").withDispatcherFromConfig("synod.role-dispatcher");
 
   private final ActorContext<Void> context;
   private final ReplicaParts parts;
@@ -161,11 +163,9 @@ final class Guardian {
     return watched(context.spawn(behavior, name.toString(), dispatcher(name)));
   }
 
-  /** The acceptor waits for its disk, so it has a thread of its own. */
+  /** The acceptor waits for its disk, so it has a thread of its own: {@link AcceptorThreads}. */
   private static Props dispatcher(RoleName name) {
-    return name == RoleName.ACCEPTOR
-        ? MAILBOX.withDispatcherFromConfig("synod.acceptor-dispatcher")
-        : ON_EVENT_LOOP;
+    return name == RoleName.ACCEPTOR ? OF_ACCEPTOR : ON_EVENT_LOOP;
   }
 
   private <T> ActorRef<T> watched(ActorRef<T> child) {

@@ -103,6 +103,7 @@ public final class RunningReplica implements AutoCloseable {
             BootstrapSetup.create(
                 AkkaCluster.config(parts.membership().configured(), parts.self())),
             new EventLoopExecutor.On(loop),
+            new AcceptorThreads(loop, settings.links().maxMailbox()),
             ArteryTls.setup(settings, tls));
     this.system = ActorSystem.create(guardian, settings.cluster(), setup);
     this.roles =

@@ -35,9 +35,14 @@ public final class EventLoopThread implements AutoCloseable {
     return group.next();
   }
 
+  /** Whether the caller is on this thread. */
+  public boolean isCurrent() {
+    return group.next().inEventLoop();
+  }
+
   /** Runs the task at once if the caller is on this thread, else soon. */
   public void run(Runnable task) {
-    if (group.next().inEventLoop()) {
+    if (isCurrent()) {
       task.run();
     } else {
       group.next().execute(task);

@@ -58,8 +58,14 @@ class GuardianTest {
 
   /** Without sockets there is no event loop. */
   private Config config() {
-    return ConfigFactory.parseString("synod.role-dispatcher.executor = fork-join-executor")
-        .withFallback(AkkaCluster.config(settings, ONE));
+    return ConfigFactory.parseString(
+            """
+            synod.role-dispatcher.executor = fork-join-executor
+            synod.acceptor-dispatcher.executor = thread-pool-executor
+            synod.acceptor-mailbox = ${synod.mailbox}
+            """)
+        .withFallback(AkkaCluster.config(settings, ONE))
+        .resolve();
   }
 
   private MessageRouter router() {

@@ -47,7 +47,7 @@ class HungDiskTest {
     };
   }
 
-  /** Blocks the acceptor, as a hung disk does. */
+  /** Blocks the acceptor at its next write, as a hung disk does. */
   private final class Hanging<M extends Message> implements Role<M> {
     private final int replica;
     private final Role<M> inner;
@@ -64,7 +64,10 @@ class HungDiskTest {
 
     @Override
     public void receive(Envelope<M> envelope, Outbox outbox) {
-      if (hung.get() == replica) {
+      boolean writes =
+          envelope.message() instanceof Message.Prepare
+              || (envelope.message() instanceof Message.Accept accept && accept.pressing());
+      if (writes && hung.get() == replica) {
         waitUntilRepaired();
       }
       inner.receive(envelope, outbox);

@@ -1,0 +1,86 @@
+package synod.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+import synod.diagnostics.RoleName;
+import synod.paxos.Envelope;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+import synod.paxos.Role;
+
+/** Rule 21: the acceptor does nothing on the event loop that may wait for the disk. */
+class AcceptorThreadsTest {
+  private final Set<String> onTheLoop = ConcurrentHashMap.newKeySet();
+
+  @Test
+  void onlyConfirmsAndPassesOnAtTheEventLoop() {
+    try (TestCluster cluster = TestCluster.of(3, replica -> hooks())) {
+      int leader = cluster.awaitLeader();
+      TestCluster.awaitUntil(
+          "a batch is passed on, and a ballot confirmed",
+          () -> {
+            mixReadsAndWrites(cluster, leader);
+            return onTheLoop.size() >= 2;
+          });
+
+      assertEquals(Set.of("Confirm", "Accept to pass on"), onTheLoop);
+      assertEquals(Optional.of("199"), cluster.get(leader, "key"));
+      cluster.awaitEqualStores();
+    }
+  }
+
+  /** So that messages of both kinds follow each other in the mailboxes. */
+  private static void mixReadsAndWrites(TestCluster cluster, int leader) {
+    for (int i = 0; i < 200; i++) {
+      var read = cluster.getAsync(1 + i % 3, "key");
+      cluster.put(leader, "key", Integer.toString(i));
+      TestCluster.await(read);
+    }
+  }
+
+  private ReplicaParts.Hooks hooks() {
+    return new ReplicaParts.Hooks() {
+      @Override
+      public <M extends Message> Role<M> role(RoleName name, Role<M> role) {
+        return name == RoleName.ACCEPTOR ? new Watched<>(role) : role;
+      }
+    };
+  }
+
+  private void step(String name) {
+    if (Thread.currentThread().getName().startsWith("loop")) {
+      onTheLoop.add(name);
+    }
+  }
+
+  private final class Watched<M extends Message> implements Role<M> {
+    private final Role<M> inner;
+
+    Watched(Role<M> inner) {
+      this.inner = inner;
+    }
+
+    @Override
+    public void start(long now, Outbox outbox) {
+      step("start");
+      inner.start(now, outbox);
+    }
+
+    @Override
+    public void receive(Envelope<M> envelope, Outbox outbox) {
+      boolean passesOn = envelope.message() instanceof Message.Accept accept && !accept.pressing();
+      step(passesOn ? "Accept to pass on" : envelope.message().getClass().getSimpleName());
+      inner.receive(envelope, outbox);
+    }
+
+    @Override
+    public void tick(long now, Outbox outbox) {
+      step("tick");
+      inner.tick(now, outbox);
+    }
+  }
+}
