@@ -30,7 +30,7 @@ public final class CommandError extends RuntimeException {
   }
 
   public static CommandError tooLong() {
-    return of("string exceeds maximum allowed size (proto-max-bulk-len)");
+    return DataRefusal.LONG_STRING.error();
   }
 
   /** See {@link Database#isOverfull}. */

@@ -2,7 +2,6 @@ package synod.commands;
 
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Set;
 import synod.paxos.Bytes;
 
@@ -141,9 +140,7 @@ public record Usage(
 
   static void checkKey(Bytes key, int maxBytes) {
     if (key.size() > maxBytes) {
-      throw CommandError.of(
-          String.format(
-              Locale.ROOT, "key of %d bytes, at most %d are taken", key.size(), maxBytes));
+      throw DataRefusal.LONG_KEY.error(key.size(), maxBytes);
     }
   }
 

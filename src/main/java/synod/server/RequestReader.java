@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import synod.commands.DataRefusal;
 import synod.paxos.Bytes;
 import synod.server.RequestDecoder.ProtocolError;
 
@@ -76,15 +77,15 @@ final class RequestReader {
       throw new ProtocolError("expected '*', got '$'");
     }
     if (length > limits.maxValueBytes()) {
-      refuse("argument of " + length + " bytes, at most " + limits.maxValueBytes() + " are stored");
+      refuse(DataRefusal.LONG_ARGUMENT.reason(length, limits.maxValueBytes()));
     } else if ((long) bytes + length + WORD_OVERHEAD > limits.maxPipelinedBytes()) {
-      refuse("request of more than " + limits.maxPipelinedBytes() + " bytes, send it in parts");
+      refuse(DataRefusal.LONG_REQUEST.reason(limits.maxPipelinedBytes()));
     }
     word.begin(length, refusal.isEmpty());
   }
 
   private void refuseWords(long count) {
-    refuse("request of " + count + " words, at most " + limits.maxElements() + " are taken");
+    refuse(DataRefusal.MANY_WORDS.reason(count, limits.maxElements()));
   }
 
   private void refuse(String reason) {

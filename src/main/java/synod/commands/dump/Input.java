@@ -3,6 +3,7 @@ package synod.commands.dump;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 import synod.commands.CommandError;
+import synod.commands.DataRefusal;
 import synod.paxos.Bytes;
 
 /**
@@ -50,7 +51,7 @@ final class Input {
     }
 
     private static CommandError tooLarge() {
-      return CommandError.of("the value is too large to be restored at once: copy it in parts");
+      return DataRefusal.LARGE_DUMP.error();
     }
 
     /** An element of the value, or a string. */
@@ -88,7 +89,7 @@ final class Input {
   }
 
   static CommandError malformed() {
-    return CommandError.of("Bad data format");
+    return DataRefusal.BAD_FORMAT.error();
   }
 
   static void check(boolean isSound) {

@@ -3,6 +3,7 @@ package synod.commands.dump;
 import java.util.Collection;
 import java.util.function.LongConsumer;
 import synod.commands.CommandError;
+import synod.commands.DataRefusal;
 import synod.paxos.Bytes;
 
 /**
@@ -46,7 +47,7 @@ public final class Payload {
     byte[] bytes = payload.array();
     int end = bytes.length - FOOTER;
     if (end < 0 || !isKnown(number(bytes, end, Short.BYTES)) || !isWhole(bytes)) {
-      throw CommandError.of("DUMP payload version or checksum are wrong");
+      throw DataRefusal.DUMP_VERSION.error();
     }
     Input in = new Input(bytes, end, new Input.Budget(maxValueBytes, work));
     Dumped value = new ValueReader(in).read();

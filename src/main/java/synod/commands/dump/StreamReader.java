@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import synod.commands.CommandError;
+import synod.commands.DataRefusal;
 import synod.commands.dump.DumpedStream.Consumer;
 import synod.commands.dump.DumpedStream.Group;
 import synod.commands.stream.ConsumerGroup;
@@ -185,7 +185,7 @@ final class StreamReader {
   /** Reads a list that must be empty. */
   private void refuseAny(String items) {
     if (values.length() > 0) {
-      throw CommandError.of("Bad data format: the stream has " + items + ": copy it in parts");
+      throw DataRefusal.NEWER_STREAM.error(items);
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
 import synod.commands.CommandError;
+import synod.commands.DataRefusal;
 import synod.commands.Reals;
 import synod.paxos.Bytes;
 
@@ -55,7 +56,7 @@ final class ValueReader {
   }
 
   private static CommandError unknown(String what) {
-    return CommandError.of("Bad data format: Synod has no " + what);
+    return DataRefusal.UNKNOWN_KIND.error(what);
   }
 
   // ---------------------------------------------------------------- types

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import synod.commands.CommandError;
+import synod.commands.DataRefusal;
 import synod.paxos.Bytes;
 
 /**
@@ -119,8 +120,7 @@ public final class ConsumerGroup {
 
   private static void checkName(Bytes name) {
     if (name.size() > MAX_NAME_BYTES) {
-      throw CommandError.of(
-          "the name of a group or consumer has at most " + MAX_NAME_BYTES + " bytes");
+      throw DataRefusal.LONG_GROUP_NAME.error(MAX_NAME_BYTES);
     }
   }
 

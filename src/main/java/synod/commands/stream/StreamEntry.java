@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import synod.commands.CommandError;
+import synod.commands.DataRefusal;
 import synod.commands.Reply;
 import synod.paxos.Bytes;
 
@@ -25,7 +26,7 @@ public record StreamEntry(EntryId id, List<Bytes> fields) {
   /** Throws a {@link CommandError} if no stream may have this entry. */
   public void checkSize() {
     if (replyBytes() > MAX_BYTES) {
-      throw CommandError.of("the fields and values of an entry are larger than 4 MiB");
+      throw DataRefusal.LARGE_ENTRY.error();
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import synod.commands.DataRefusal;
 
 /**
  * Copies keys from a Redis into the store. A key that is the same there already is left alone.
@@ -20,9 +21,6 @@ final class KeyCopier {
       List.of("string", "hash", "set", "zset", "list", "stream");
   private static final int NAMED = 5;
 
-  /** How a store begins to refuse a word that is longer than {@code door.max-value}. */
-  private static final String TOO_LONG = "ERR argument of ";
-
   /** How keys begin in which large values are gathered before they get their names. */
   static final String UNFINISHED = "synod:import:";
 
@@ -31,7 +29,7 @@ final class KeyCopier {
 
   /** As the store refuses such a hash when it is small. */
   private static final RespReply.Failure FIELDS_EXPIRE =
-      new RespReply.Failure("ERR Bad data format: Synod has no fields that expire");
+      new RespReply.Failure(DataRefusal.UNKNOWN_KIND.error("fields that expire").text());
 
   private final Pipeline source;
   private final Pipeline store;
@@ -148,12 +146,15 @@ final class KeyCopier {
     }
     List<RespReply> replies = restoreAll(dumps);
     for (int i = 0; i < dumps.size(); i++) {
+      KeyReader.Entry key = dumps.get(i).key();
       if (!(replies.get(i) instanceof RespReply.Failure failure)) {
         copied++;
-      } else if (isOfFormat(failure) || isOfAllElements(failure, dumps.get(i).key())) {
-        copyLarge(dumps.get(i).key());
+      } else if (DataRefusal.of(failure.message())
+          .filter(why -> fitsInParts(why, key))
+          .isPresent()) {
+        copyLarge(key);
       } else {
-        refuse(reason(failure), dumps.get(i).key().name());
+        refuse(reason(failure), key.name());
       }
     }
   }
@@ -172,41 +173,31 @@ final class KeyCopier {
         : store.call(transaction.subList(1, transaction.size() - 1));
   }
 
-  /** A newer format, or too much at once: the commands for elements still work. */
-  private static boolean isOfFormat(RespReply.Failure failure) {
-    String text = failure.message();
-    return text.contains("payload version")
-        || text.contains("copy it in parts")
-        || text.equals("ERR Bad data format");
-  }
-
-  /** All elements together are longer than a value may be. Each of them may fit. */
-  private static boolean isOfAllElements(RespReply.Failure failure, KeyReader.Entry key) {
-    return !key.type().equals("string") && failure.message().startsWith(TOO_LONG);
+  /** Whether the commands for elements may store a value that RESTORE has refused. */
+  private static boolean fitsInParts(DataRefusal refusal, KeyReader.Entry key) {
+    return switch (refusal) {
+      case DUMP_VERSION, BAD_FORMAT, NEWER_STREAM, LARGE_DUMP -> true;
+      case LONG_ARGUMENT -> !key.type().equals("string");
+      default -> false;
+    };
   }
 
   /** The reason for one key. All other errors end the import. */
   private static String reason(RespReply.Failure failure) throws Command.Failed {
     String text = failure.message();
-    if (text.startsWith("ERR key of ")) {
-      return "names longer than door.max-key";
-    }
-    if (text.startsWith(TOO_LONG) || text.startsWith("ERR string exceeds ")) {
-      return "values longer than door.max-value";
-    }
-    if (text.startsWith("ERR the fields and values of an entry ")) {
-      return "streams with entries above 4 MiB";
-    }
-    if (text.startsWith("ERR request of ")) {
-      return "elements too large for one request";
-    }
-    if (text.startsWith("ERR the name of a group or consumer ")) {
-      return "names of groups or consumers above 1 KiB";
-    }
-    if (text.contains("Synod has no ")) {
-      return text.replaceFirst(".*Synod has no ", "");
-    }
-    throw new Command.Failed("the store refuses the data: " + text);
+    return switch (DataRefusal.of(text).orElseThrow(() -> fatal(text))) {
+      case LONG_KEY -> "names longer than door.max-key";
+      case LONG_ARGUMENT, LONG_STRING -> "values longer than door.max-value";
+      case LONG_REQUEST, MANY_WORDS -> "elements too large for one request";
+      case LARGE_ENTRY -> "streams with entries above 4 MiB";
+      case LONG_GROUP_NAME -> "names of groups or consumers above 1 KiB";
+      case UNKNOWN_KIND -> DataRefusal.UNKNOWN_KIND.detail(text);
+      case DUMP_VERSION, BAD_FORMAT, NEWER_STREAM, LARGE_DUMP -> throw fatal(text);
+    };
+  }
+
+  private static Command.Failed fatal(String error) {
+    return new Command.Failed("the store refuses the data: " + error);
   }
 
   // ---------------------------------------------------------------- large values
