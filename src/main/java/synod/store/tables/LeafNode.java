@@ -73,6 +73,7 @@ final class LeafNode implements BPlusTree.Node {
         return Optional.empty();
       }
     }
+    leaf.starts = Arrays.copyOf(leaf.starts, Math.max(MIN_STARTS, leaf.count + 2));
     boolean isOne = leaf.count == 1 || (leaf.count > 1 && packed.length <= MAX_BYTES);
     return isOne ? Optional.of(leaf) : Optional.empty();
   }

@@ -142,6 +142,19 @@ class TablesTest {
         List.copyOf(map.keySet()).get(map.size() / 2), tables.keyAt(Table.DATA, map.size() / 2));
   }
 
+  /** A replica that was just below {@code store.max-memory} must not be above it after a start. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 14, 40, 100})
+  void aCopyOfFullLeavesTakesNoMoreMemory(int valueBytes) {
+    for (int i = 0; i < 20_000; i++) {
+      put(bytes(String.format(Locale.ROOT, "%09d", i)), Bytes.of(new byte[valueBytes]));
+    }
+
+    long copy = tables.copy().memory();
+
+    assertTrue(copy <= tables.memory(), copy + " of " + tables.memory());
+  }
+
   /** A leaf may overlap others, and may fall into a range whose keys were deleted. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
