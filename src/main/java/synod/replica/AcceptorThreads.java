@@ -46,7 +46,7 @@ public final class AcceptorThreads extends Setup {
    * An answer may have to wait for earlier writes. The acceptor then sends itself a {@link
    * ControlMessage.Flush}, which is no such message.
    */
-  static boolean needsNoDisk(@Nullable Envelope next) {
+  private static boolean needsNoDisk(@Nullable Envelope next) {
     return next != null
         && BoundedMailbox.untraced(next.message()) instanceof synod.paxos.Envelope<?> envelope
         && (envelope.message() instanceof Message.Confirm
@@ -61,7 +61,7 @@ public final class AcceptorThreads extends Setup {
   static final class Inbox extends BoundedMailbox.ByteBoundedQueue {
     private final EventLoopThread loop;
 
-    private Inbox(long bound, EventLoopThread loop) {
+    Inbox(long bound, EventLoopThread loop) {
       super(bound);
       this.loop = loop;
     }

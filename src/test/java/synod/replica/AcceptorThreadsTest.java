@@ -2,19 +2,54 @@ package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import akka.actor.ActorRef;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.RoleName;
+import synod.paxos.Ballot;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
+import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.transport.EventLoopThread;
 
 /** Rule 21: the acceptor does nothing on the event loop that may wait for the disk. */
 class AcceptorThreadsTest {
   private final Set<String> onTheLoop = ConcurrentHashMap.newKeySet();
+
+  @Test
+  void theEventLoopGetsNoMessageFromTheFirstOnThatMayWaitForTheDisk() {
+    ReplicaId one = new ReplicaId(1);
+    var confirm = new Envelope<>(one, one, new Message.Confirm(new Ballot(3, one), 1));
+    Object traced = new ControlMessage.Traced<>("id", confirm, new TraceRecorder(one, 1));
+    Object flush = new ControlMessage.Flush<>();
+    try (EventLoopThread loop = EventLoopThread.start("loop")) {
+      AcceptorThreads.Inbox inbox = new AcceptorThreads.Inbox(1 << 20, loop);
+      for (Object message : List.of(confirm, traced, flush, confirm)) {
+        inbox.enqueue(
+            ActorRef.noSender(), new akka.dispatch.Envelope(message, ActorRef.noSender()));
+      }
+
+      var atTheLoop = CompletableFuture.supplyAsync(() -> drain(inbox), loop.executor());
+
+      assertEquals(List.of(confirm, traced), TestCluster.await(atTheLoop));
+      assertEquals(List.of(flush, confirm), drain(inbox));
+    }
+  }
+
+  private static List<Object> drain(AcceptorThreads.Inbox inbox) {
+    return Stream.generate(inbox::dequeue)
+        .takeWhile(Objects::nonNull)
+        .map(akka.dispatch.Envelope::message)
+        .toList();
+  }
 
   @Test
   void onlyConfirmsAndPassesOnAtTheEventLoop() {
