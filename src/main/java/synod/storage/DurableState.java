@@ -48,9 +48,7 @@ final class DurableState implements KvStateMachine.Storage {
   /** The same, but it also counts on if no snapshot could be made. */
   private final AtomicLong truncatableBytes = new AtomicLong();
 
-  /** {@link Tables#changed} when the last snapshot was due. */
-  private volatile long changedBefore;
-
+  private final AtomicLong operationsSinceSnapshot = new AtomicLong();
   private volatile SnapshotSchedule schedule = new SnapshotSchedule(0);
   private volatile Optional<Log> log = Optional.empty();
   private final Path recount;
@@ -133,12 +131,12 @@ final class DurableState implements KvStateMachine.Storage {
 
   void onLogGrowth(long bytes) {
     truncatableBytes.addAndGet(bytes);
-    long changed = tables.changed();
     var growth =
-        new SnapshotSchedule.Growth(bytesSinceSnapshot.addAndGet(bytes), changed - changedBefore);
+        new SnapshotSchedule.Growth(
+            bytesSinceSnapshot.addAndGet(bytes), operationsSinceSnapshot.get());
     if (schedule.isDue(snapshots.newest().map(Snapshot::bytes).orElse(0L), growth)) {
       bytesSinceSnapshot.set(0);
-      changedBefore = changed;
+      operationsSinceSnapshot.set(0);
       snapshots.make();
     }
   }
@@ -205,6 +203,10 @@ final class DurableState implements KvStateMachine.Storage {
   @Override
   public void install() {
     tables = snapshots.takeReceived();
-    changedBefore = 0;
+  }
+
+  @Override
+  public void applied(int operations) {
+    operationsSinceSnapshot.addAndGet(operations);
   }
 }

@@ -92,6 +92,9 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
     /** Replaces the state by that of the received snapshot, which has been verified. */
     void install();
+
+    /** A slot was applied, with so many commands or changed records, whichever are more. */
+    default void applied(int operations) {}
   }
 
   /**
@@ -146,7 +149,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     keys.removeExpired(commands.size());
     exactlyOnce.beginSlot(keys.now(), before.levelWith(batch));
     List<CommandResult> results = runAll(commands, keys);
-    commit(keys);
+    storage.applied(Math.max(commands.size(), commit(keys).size()));
     if (batch.endsEpoch()) {
       epoch = StoredEpoch.read(storage.tables());
     }
@@ -213,13 +216,14 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     }
   }
 
-  private void commit(Keyspace keys) {
+  private Changes commit(Keyspace keys) {
     Changes changes = new Changes();
     exactlyOnce.stage(summary.applied() + 1, changes);
     StateSummary after = keys.stage(changes);
     storage.tables().commit(changes);
     summary = after;
     history.add(after);
+    return changes;
   }
 
   @Override
@@ -391,10 +395,5 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   /** Verifies the state while it changes. Reads every record. */
   public Audit audit() {
     return Audit.of(storage.tables());
-  }
-
-  /** Computes the summary from every record. It equals {@link #summary} at the same slot. */
-  public StateSummary recount() {
-    return audit().counted();
   }
 }

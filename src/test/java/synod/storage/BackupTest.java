@@ -89,7 +89,7 @@ class BackupTest {
     assertEquals(state.digest(), begun.digest());
     try (DataDirectory restored = DataDirectory.open(fresh, owner(1))) {
       KvStateMachine machine = restored.machine();
-      assertEquals(begun, machine.recount());
+      assertEquals(begun, machine.audit().counted());
       assertEquals(begun.applied(), restored.journal().truncated());
       assertEquals(begun.applied(), restored.journal().highest());
       assertEquals(DiskStatus.Kind.FRESH, restored.journal().diskStatus().kind());
@@ -113,7 +113,7 @@ class BackupTest {
     assertEquals(three, Identity.read(fresh).orElseThrow().members());
     assertThrows(StoreException.class, () -> DataDirectory.open(fresh, owner(1)));
     try (DataDirectory restored = DataDirectory.open(fresh, one)) {
-      assertEquals(begun, restored.machine().recount());
+      assertEquals(begun, restored.machine().audit().counted());
     }
   }
 
@@ -214,7 +214,7 @@ class BackupTest {
     assertTrue(refusal(file).contains("is there already"));
     assertTrue(refusal(file.resolve("below")).contains("there is no directory " + file));
     assertTrue(refusal(temporary.resolve("data/x")).contains("within the data directory"));
-    assertEquals(state, data.machine().recount());
+    assertEquals(state, data.machine().audit().counted());
     assertEquals(new Backups.Result.Done(state), backUpTo(backup));
   }
 
@@ -231,7 +231,7 @@ class BackupTest {
 
     assertEquals(before, Files.getAttribute(mounted, "unix:ino"));
     try (DataDirectory restored = DataDirectory.open(mounted, owner(1))) {
-      assertEquals(state.digest(), restored.machine().recount().digest());
+      assertEquals(state.digest(), restored.machine().audit().counted().digest());
     }
   }
 

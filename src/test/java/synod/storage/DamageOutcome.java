@@ -127,7 +127,8 @@ record DamageOutcome(Kind kind, String why) {
       FullDirectory.after(then.applied())
           .forEach(batch -> machine.apply(machine.applied() + 1, batch));
       return new DamageOutcome(
-          machine.recount().equals(whole.summary()) ? Kind.EARLIER : Kind.WRONG, "after " + then);
+          machine.audit().counted().equals(whole.summary()) ? Kind.EARLIER : Kind.WRONG,
+          "after " + then);
     }
 
     private DamageOutcome snapshots(Optional<Bytes> made) {
@@ -157,7 +158,7 @@ record DamageOutcome(Kind kind, String why) {
       }
       KvStateMachine machine = data.machine();
       machine.install();
-      boolean right = machine.summary().equals(machine.recount());
+      boolean right = machine.summary().equals(machine.audit().counted());
       return new DamageOutcome(
           right ? Kind.UNHARMED : Kind.WRONG, "installed " + machine.summary());
     }

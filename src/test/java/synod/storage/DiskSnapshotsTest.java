@@ -106,7 +106,7 @@ class DiskSnapshotsTest extends SnapshotsContractTest {
 
     DurableState again = afterKill("maker", "again");
 
-    assertEquals(summary, KvStateMachine.open(again).recount());
+    assertEquals(summary, KvStateMachine.open(again).audit().counted());
     assertEquals(Optional.of(snapshot), again.snapshots().newest());
   }
 
@@ -159,10 +159,12 @@ class DiskSnapshotsTest extends SnapshotsContractTest {
         Transfers.sendAll(maker.snapshots(), again.snapshots());
         again.await();
         machine.install();
-        assertEquals(next, machine.recount());
+        assertEquals(next, machine.audit().counted());
       } else {
         assertEquals(
-            next, KvStateMachine.open(again).recount(), "it was sound before the process died");
+            next,
+            KvStateMachine.open(again).audit().counted(),
+            "it was sound before the process died");
       }
     }
   }
@@ -196,7 +198,7 @@ class DiskSnapshotsTest extends SnapshotsContractTest {
 
       assertEquals(Stage.DAMAGED, taker.snapshots().stage(), "byte " + at);
     }
-    assertEquals(old.summary(), old.recount());
+    assertEquals(old.summary(), old.audit().counted());
     assertEquals(List.of(), failures);
   }
 

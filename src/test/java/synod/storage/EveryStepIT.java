@@ -67,7 +67,7 @@ class EveryStepIT {
       }
       KvStateMachine machine = data.machine();
       StateSummary summary = machine.summary();
-      assertEquals(summary, machine.recount());
+      assertEquals(summary, machine.audit().counted());
       assertTrue(summary.applied() >= Math.max(journal.truncated(), last("installed")));
       assertEquals(List.of(), data.notes());
     }

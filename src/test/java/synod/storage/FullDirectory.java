@@ -82,7 +82,7 @@ final class FullDirectory {
       for (Table table : Table.values()) {
         state.tables().scan(table, Bytes.EMPTY, (key, value) -> records.add(List.of(key, value)));
       }
-      return new OfState(machine.summary(), machine.recount(), records);
+      return new OfState(machine.summary(), machine.audit().counted(), records);
     }
 
     /** The newest snapshot as a peer receives it; nothing if a piece is missing. */

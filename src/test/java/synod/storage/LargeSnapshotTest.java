@@ -48,7 +48,7 @@ class LargeSnapshotTest {
     }
 
     try (DataDirectory data = DataDirectory.open(path, Directories.OWNER)) {
-      assertEquals(last, data.machine().recount());
+      assertEquals(last, data.machine().audit().counted());
     }
   }
 

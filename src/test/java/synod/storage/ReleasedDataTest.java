@@ -100,7 +100,7 @@ class ReleasedDataTest {
       assertEquals(expected, keys(data.state().tables()));
       assertEquals(slot, summary.applied());
       assertEquals(digest, Long.toHexString(summary.wholeDigest()));
-      assertEquals(summary, data.machine().recount());
+      assertEquals(summary, data.machine().audit().counted());
     }
   }
 

@@ -101,7 +101,7 @@ class CommandEffectsTest {
     Answer answer = feed.apply(batch).get(0);
     String after = shown(answer) + " > " + feed.describe("k");
     StateSummary summary = feed.machine().summary();
-    assertEquals(feed.machine().recount(), summary);
+    assertEquals(feed.machine().audit().counted(), summary);
 
     assertEquals(List.of(answer), feed.apply(batch), "a repeat gets the first answer");
     assertEquals(summary.digest(), feed.machine().summary().digest(), "and changes nothing");

@@ -74,7 +74,7 @@ class ExpiryTest {
 
     assertEquals("v 300", feed.describe("a"));
     assertEquals("w", feed.describe("b"));
-    assertEquals(feed.machine().recount(), feed.machine().summary());
+    assertEquals(feed.machine().audit().counted(), feed.machine().summary());
   }
 
   @Test
@@ -121,7 +121,7 @@ class ExpiryTest {
 
     assertEquals(List.of(Answers.integer(0), Answers.integer(1)), answers);
     assertEquals("1", feed.describe(last));
-    assertEquals(feed.machine().recount(), feed.machine().summary());
+    assertEquals(feed.machine().audit().counted(), feed.machine().summary());
   }
 
   @Test
@@ -165,7 +165,7 @@ class ExpiryTest {
       }
 
       assertEquals(feed.machine().summary(), other.machine().summary());
-      assertEquals(feed.machine().recount(), feed.machine().summary());
+      assertEquals(feed.machine().audit().counted(), feed.machine().summary());
       assertEquals(feed.store.tables().size(Table.EXPIRY), other.store.tables().size(Table.EXPIRY));
       removed |= feed.machine().summary().keys() < before;
     }

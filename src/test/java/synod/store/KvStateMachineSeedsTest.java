@@ -48,7 +48,7 @@ class KvStateMachineSeedsTest {
 
   private static void compare(ReferenceModel model, StateMachineFixture feed) {
     assertEquals(model.size(), feed.machine().summary().keys());
-    assertEquals(feed.machine().recount(), feed.machine().summary());
+    assertEquals(feed.machine().audit().counted(), feed.machine().summary());
     for (String key : KEYS) {
       assertEquals(model.versioned(key), feed.read("synod", "version", key));
       assertEquals(new Reply.Int(model.timeToLive(key)), feed.read("pttl", key));

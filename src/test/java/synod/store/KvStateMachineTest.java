@@ -80,7 +80,7 @@ class KvStateMachineTest {
 
     assertEquals(List.of(DONE, Answers.integer(1), Answers.integer(0), DONE), answers);
     assertEquals(values("2"), get("a"));
-    assertEquals(machine.recount(), machine.summary());
+    assertEquals(machine.audit().counted(), machine.summary());
   }
 
   @Test
@@ -122,7 +122,7 @@ class KvStateMachineTest {
       String key = "k" + random.nextInt(20);
       apply(random.nextInt(3) == 0 ? delete(key, "k1") : put(key, "v" + random.nextInt(5)));
 
-      assertEquals(machine.recount(), machine.summary());
+      assertEquals(machine.audit().counted(), machine.summary());
     }
   }
 
@@ -191,7 +191,7 @@ class KvStateMachineTest {
 
     assertThrows(MalformedException.class, () -> machine.apply(1, malformed));
 
-    assertEquals(StateSummary.EMPTY, KvStateMachine.open(store).recount());
+    assertEquals(StateSummary.EMPTY, KvStateMachine.open(store).audit().counted());
   }
 
   private static StateSummary after(Batch... batches) {

@@ -72,7 +72,7 @@ public abstract class SnapshotsContractTest {
     other.install();
 
     assertEquals(machine.summary(), other.summary());
-    assertEquals(machine.summary(), other.recount());
+    assertEquals(machine.summary(), other.audit().counted());
     assertEquals(Optional.empty(), taker().snapshots().incoming());
     assertEquals(
         machine.apply(2_501, Transfers.put(2_501, "a")),
@@ -92,7 +92,7 @@ public abstract class SnapshotsContractTest {
 
     assertEquals(machine.apply(6, repeat), other.apply(6, repeat));
     assertEquals(machine.summary(), other.summary());
-    assertEquals(machine.summary(), other.recount());
+    assertEquals(machine.summary(), other.audit().counted());
   }
 
   @Test
@@ -128,7 +128,7 @@ public abstract class SnapshotsContractTest {
     sendAll(maker().snapshots(), taker().snapshots());
     KvStateMachine other = KvStateMachine.open(taker());
     other.install();
-    assertEquals(machine.summary(), other.recount());
+    assertEquals(machine.summary(), other.audit().counted());
   }
 
   @Test

@@ -108,7 +108,7 @@ class StateImportTest {
     KvStateMachine machine = open(state.finish(0));
     assertEquals(Reply.text("1"), value(machine));
     assertEquals(1, machine.audit().counted().keys());
-    assertEquals(machine.summary(), machine.recount());
+    assertEquals(machine.summary(), machine.audit().counted());
   }
 
   @Test
@@ -124,7 +124,7 @@ class StateImportTest {
     Tables tables = state.finish(0);
     Bytes record = tables.get(Table.DATA, KEY).orElseThrow();
     assertEquals(StoredValue.version(state.applied(), 0), StoredValue.token(record));
-    assertEquals(open(tables).summary(), open(tables).recount());
+    assertEquals(open(tables).summary(), open(tables).audit().counted());
   }
 
   @Test

@@ -26,6 +26,10 @@ public final class Changes {
     return changes;
   }
 
+  public int size() {
+    return changes.size();
+  }
+
   /** Deletes all keys with their elements before the changes. */
   public void clearKeys() {
     clearsKeys = true;

@@ -31,8 +31,6 @@ public final class Tables {
   /** Each write asks for it, so it is counted after each change and read without the lock. */
   private volatile long memory;
 
-  private volatile long changed;
-
   /** The tables, with the class that defines the records of each. */
   public enum Table {
     /** One record: {@link StateSummary}. */
@@ -167,11 +165,6 @@ public final class Tables {
     return memory;
   }
 
-  /** How many records the commits have changed since these tables were made. */
-  public long changed() {
-    return changed;
-  }
-
   private void countMemory() {
     long all = 0;
     for (BPlusTree tree : trees.values()) {
@@ -183,7 +176,6 @@ public final class Tables {
   // ---------------------------------------------------------------- changes
 
   public synchronized void commit(Changes changes) {
-    changed += changes.all().size();
     if (changes.clearsKeys()) {
       trees.keySet().stream().filter(Table::isOfKeys).forEach(this::clear);
     }

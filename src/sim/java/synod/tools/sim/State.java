@@ -231,6 +231,6 @@ final class State implements StateMachine {
 
   /** The summary, made from the records themselves. */
   StateSummary recount() {
-    return machine.recount();
+    return machine.audit().counted();
   }
 }

@@ -54,7 +54,7 @@ class ElementTablesTest {
           StateMachineFixture.command(randomRequest()),
           StateMachineFixture.command(randomRequest()));
       if (i % 100 == 0) {
-        assertEquals(state.machine().recount(), state.machine().summary());
+        assertEquals(state.machine().audit().counted(), state.machine().summary());
         state.reopen();
       }
     }
@@ -79,7 +79,7 @@ class ElementTablesTest {
     }
 
     assertEquals(0, records());
-    assertEquals(state.machine().recount(), state.machine().summary());
+    assertEquals(state.machine().audit().counted(), state.machine().summary());
   }
 
   @Test

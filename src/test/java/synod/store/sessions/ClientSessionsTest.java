@@ -71,7 +71,7 @@ class ClientSessionsTest {
       assertEquals(sum, fresh.count("a"));
       assertEquals(0, fresh.count("b"));
       assertEquals(got, fresh.execute(session, number, increment(key)), "a repeat");
-      assertEquals(fresh.machine().recount(), fresh.machine().summary());
+      assertEquals(fresh.machine().audit().counted(), fresh.machine().summary());
     }
   }
 
@@ -97,7 +97,7 @@ class ClientSessionsTest {
       assertEquals(
           outcome.equals("DONE") ? applied(ONE) : answer(outcome), fresh.outcome(session, number));
       assertEquals(sum, fresh.count("a"));
-      assertEquals(fresh.machine().recount(), fresh.machine().summary());
+      assertEquals(fresh.machine().audit().counted(), fresh.machine().summary());
     }
   }
 
@@ -174,7 +174,7 @@ class ClientSessionsTest {
       log.apply(increment("b"));
     }
     assertEquals(1, log.size(Table.CLIENTS), "the number of sessions that were opened stays");
-    assertEquals(log.machine().recount(), log.machine().summary());
+    assertEquals(log.machine().audit().counted(), log.machine().summary());
   }
 
   @Test
@@ -204,7 +204,7 @@ class ClientSessionsTest {
       assertEquals(1, log.count("k" + number));
     }
     assertEquals(most, log.size(Table.ANSWERS));
-    assertEquals(log.machine().recount(), log.machine().summary());
+    assertEquals(log.machine().audit().counted(), log.machine().summary());
   }
 
   @Test
@@ -352,7 +352,7 @@ class ClientSessionsTest {
     assertEquals(refusedFirst ? refusal(Reason.SEALED) : applied(ONE), log.outcome(session, 1));
     assertEquals(Optional.of(first), log.machine().firstAnswer(copy));
     assertEquals(refusedFirst ? 0 : 1, log.count("a"));
-    assertEquals(log.machine().recount(), log.machine().summary());
+    assertEquals(log.machine().audit().counted(), log.machine().summary());
   }
 
   @Test
@@ -473,7 +473,7 @@ class ClientSessionsTest {
 
     assertEquals(0, log.size(Table.ANSWERS));
     assertEquals(1, log.size(Table.CLIENTS), "the number of sessions that were opened stays");
-    assertEquals(log.machine().recount(), log.machine().summary());
+    assertEquals(log.machine().audit().counted(), log.machine().summary());
   }
 
   @Test

@@ -69,7 +69,7 @@ class GatewaySessionsTest {
       assertEquals(
           Optional.ofNullable(reply).map(GatewaySessionsTest::reply).map(AnswerCodec::encode),
           results.stream().map(CommandResult::answer).findFirst());
-      assertEquals(machine.recount(), machine.summary());
+      assertEquals(machine.audit().counted(), machine.summary());
     }
   }
 
@@ -245,7 +245,7 @@ class GatewaySessionsTest {
     assertEquals(expected, outcome(2));
     assertEquals(superseded(2), AnswerCodec.decode(apply(delete).get(0).answer()));
     assertEquals(1, machine.summary().keys());
-    assertEquals(machine.recount(), machine.summary());
+    assertEquals(machine.audit().counted(), machine.summary());
   }
 
   @Test
@@ -279,7 +279,7 @@ class GatewaySessionsTest {
         AnswerCodec.decode(third.get(0).answer()));
     assertEquals(AnswerCodec.encode(Answers.OK), fourth.get(0).answer());
     assertEquals(1, machine.summary().keys());
-    assertEquals(machine.recount(), machine.summary());
+    assertEquals(machine.audit().counted(), machine.summary());
   }
 
   /** With a limit of one session, a second number fits, but a second session does not. */

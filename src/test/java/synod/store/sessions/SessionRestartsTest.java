@@ -89,7 +89,7 @@ class SessionRestartsTest {
         assertEquals(steady.apply(slot, batch), restarting.apply(slot, batch), "slot " + slot);
         assertEquals(steady.summary(), restarting.summary(), "slot " + slot);
         if (random.nextInt(20) == 0) {
-          assertEquals(steady.recount(), steady.summary(), "slot " + slot);
+          assertEquals(steady.audit().counted(), steady.summary(), "slot " + slot);
           restarting = KvStateMachine.open(disk);
         }
       }

@@ -117,7 +117,7 @@ class SessionSeedsTest {
       model.effects.forEach((key, count) -> assertEquals(1, count, key));
       model.effects.forEach((key, count) -> assertEquals(1, log.count(key), key));
       assertEquals(model.effects.size(), log.machine().summary().keys());
-      assertEquals(log.machine().recount(), log.machine().summary());
+      assertEquals(log.machine().audit().counted(), log.machine().summary());
     }
   }
 
