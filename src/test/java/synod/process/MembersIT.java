@@ -42,6 +42,8 @@ class MembersIT {
         }
         awaitPuts(writers, processes);
 
+        // A newcomer votes only when it has applied its own addition. Before, no quorum would stay.
+        List.of(4, 5).forEach(processes::awaitVoting);
         processes.process(2).kill();
         processes.process(3).kill();
         awaitPuts(writers, processes);
@@ -50,7 +52,8 @@ class MembersIT {
 
         writers.end();
         assertEquals(List.of(), writers.failures());
-        assertEquals(0, writers.unknownOrLost());
+        assertEquals(
+            0, writers.unknownOrLost(), () -> writers.summary() + "\n" + processes.lastLines());
         writers
             .acknowledged()
             .forEach((key, value) -> assertEquals(value, processes.get(4, key).orElse("")));

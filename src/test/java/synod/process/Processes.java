@@ -315,8 +315,12 @@ final class Processes implements AutoCloseable {
 
   /** Has it take over, and returns its answer. A replica serves for a while before it may lead. */
   String lead(int id) {
-    Await.until("replica " + id + " votes", () -> votes(id), this::lastLines);
+    awaitVoting(id);
     return text(synod(id, "LEAD"));
+  }
+
+  void awaitVoting(int id) {
+    Await.until("replica " + id + " votes", () -> votes(id), this::lastLines);
   }
 
   private boolean votes(int id) {
