@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The errors for data that the store cannot take. An import goes on behind them, and so has to tell
+ * The errors for data that the store cannot take. An import continues after them, so it must tell
  * them apart. The Redis protocol gives them all the code {@code ERR}, so each is known by its
  * beginning, up to the first argument. Most texts are answers in the replicated state, and change
  * only with a new level of the log.
@@ -42,7 +42,7 @@ public enum DataRefusal {
     return CommandError.of(reason(arguments));
   }
 
-  /** The refusal that an error reply is. Of two that begin alike, the longer one stands first. */
+  /** Recognizes an error reply. If two begin alike, the longer one must be declared first. */
   public static Optional<DataRefusal> of(String error) {
     return Arrays.stream(values()).filter(one -> error.startsWith(one.beginning)).findFirst();
   }

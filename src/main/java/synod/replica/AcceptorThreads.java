@@ -43,8 +43,8 @@ public final class AcceptorThreads extends Setup {
   }
 
   /**
-   * An answer may have to wait for earlier writes. The acceptor then sends itself a {@link
-   * ControlMessage.Flush}, which is no such message.
+   * If the answer must wait for earlier writes, the acceptor sends itself a {@link
+   * ControlMessage.Flush}. The flush runs on its own thread.
    */
   private static boolean needsNoDisk(@Nullable Envelope next) {
     return next != null

@@ -7,7 +7,8 @@ package synod.storage;
  * <p>A snapshot is due when the log has grown by the size of the last one. A start then reads about
  * twice the size of the state, and snapshots double the bytes that are written. But a log of few
  * large commands is applied quickly, and may grow further. The disk has room for a snapshot's size
- * plus {@code retainedBytes} of log. Half of the latter stays for the time of the next snapshot.
+ * plus {@code retainedBytes} of log. Half of {@code retainedBytes} stays free, since the log grows
+ * while the snapshot is written.
  *
  * @param retainedBytes the log keeps so many bytes of applied slots, with or without a snapshot
  */
@@ -15,7 +16,7 @@ record SnapshotSchedule(long retainedBytes) {
   /** A shorter log needs no new snapshot. */
   static final long MIN_LOG_BYTES = 16 << 20;
 
-  /** An operation takes about as long as to apply so many more bytes of a large value. */
+  /** The time to apply a command or change a record, in bytes of a large value. An estimate. */
   private static final int BYTES_OF_OPERATION = 512;
 
   /** A log of large values grows to at most so many times the usual length. */

@@ -149,7 +149,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     keys.removeExpired(commands.size());
     exactlyOnce.beginSlot(keys.now(), before.levelWith(batch));
     List<CommandResult> results = runAll(commands, keys);
-    storage.applied(Math.max(commands.size(), commit(keys).size()));
+    Changes committed = commit(keys);
+    storage.applied(Math.max(commands.size(), committed.size()));
     if (batch.endsEpoch()) {
       epoch = StoredEpoch.read(storage.tables());
     }
