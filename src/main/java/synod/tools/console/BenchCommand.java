@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import synod.tools.load.CoreTimes;
 import synod.tools.load.Interval;
 import synod.tools.load.Plan;
 import synod.tools.load.Result;
@@ -54,6 +56,20 @@ final class BenchCommand {
   }
 
   /**
+   * The time of all cores during a load, in parts from 0 to 1.
+   *
+   * @param stolen see {@link CoreTimes}; 0 if the system does not tell
+   */
+  record Use(double busy, double stolen) {
+    /** A request waits for several threads, so each of them loses what is stolen from one. */
+    private static final double STOLEN = 0.05;
+
+    boolean isDisturbed() {
+      return stolen >= STOLEN;
+    }
+  }
+
+  /**
    * The limits of a machine.
    *
    * @param syncMs a small write that is synced
@@ -66,14 +82,16 @@ final class BenchCommand {
      * A put waits for one sync, and for the trips to the replica, from there to the leader, and to
      * the acceptors; a get for the trips alone. The processor has the rest of the time.
      *
-     * @param busy the part of all cores that was in use
      * @param medianMs of the requests
      */
-    String limit(Plan.Kind kind, double busy, double medianMs) {
+    String limit(Plan.Kind kind, Use use, double medianMs) {
+      if (use.isDisturbed()) {
+        return "host";
+      }
       double disk = kind == Plan.Kind.GET ? 0 : syncMs;
       double network = 3 * tripMs;
       double rest = medianMs - disk - network;
-      if (busy >= BUSY || rest > Math.max(disk, network)) {
+      if (use.busy() >= BUSY || rest > Math.max(disk, network)) {
         return "processor";
       }
       return disk > network ? "disk" : "network";
@@ -172,13 +190,17 @@ final class BenchCommand {
             new Plan(Plan.Kind.PUT, 1, seconds, VALUE_BYTES),
             new Plan(Plan.Kind.PUT, MANY, seconds, VALUE_BYTES),
             new Plan(Plan.Kind.GET, MANY, seconds, VALUE_BYTES));
-    Table table = new Table("the store", "ops/s", "p50 ms", "p99 ms", "busy %", "held back by");
+    Table table =
+        new Table("the store", "ops/s", "p50 ms", "p99 ms", "busy %", "stolen %", "held back by");
+    boolean isDisturbed = false;
     for (Plan plan : plans) {
       OperatingSystemMXBean system =
           ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
       system.getCpuLoad(); // the next call tells the load since this one
+      Optional<CoreTimes> before = CoreTimes.now();
       Interval total = measure(plan).total();
-      double busy = Math.max(0, system.getCpuLoad());
+      Use use = new Use(Math.max(0, system.getCpuLoad()), stolenSince(before));
+      isDisturbed |= use.isDisturbed();
       if (total.isOutage()) {
         throw new Command.Failed("no request succeeded; 'status' shows the replicas");
       }
@@ -188,10 +210,19 @@ final class BenchCommand {
               String.valueOf(Math.round(total.rate())),
               String.format(Locale.ROOT, "%.2f", total.latency().p50()),
               String.format(Locale.ROOT, "%.2f", total.latency().p99()),
-              String.valueOf(Math.round(busy * 100)),
-              machine.limit(plan.kind(), busy, total.latency().p50())));
+              String.valueOf(Math.round(use.busy() * 100)),
+              String.valueOf(Math.round(use.stolen() * 100)),
+              machine.limit(plan.kind(), use, total.latency().p50())));
     }
     screen.print(table);
+    if (isDisturbed) {
+      screen.print(
+          "the host gave the cores of this virtual machine to others: measure again later");
+    }
+  }
+
+  private static double stolenSince(Optional<CoreTimes> before) {
+    return before.flatMap(then -> CoreTimes.now().map(now -> now.stolenSince(then))).orElse(0.0);
   }
 
   private Result measure(Plan plan) throws InterruptedException {

@@ -16,13 +16,18 @@ final class BenchCommandTest extends ConsoleFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "PUT, 0.30, 4.0, disk", // of 4 ms, the disk takes 3
-    "GET, 0.30, 0.4, network", // a get needs no disk
-    "PUT, 0.30, 9.0, processor", // most of the time is neither
-    "PUT, 0.95, 4.0, processor",
+    "PUT, 0.30, 0.04, 4.0, disk", // of 4 ms, the disk takes 3
+    "GET, 0.30, 0, 0.4, network", // a get needs no disk
+    "PUT, 0.30, 0, 9.0, processor", // most of the time is neither
+    "PUT, 0.95, 0, 4.0, processor",
+    "PUT, 0.30, 0.05, 4.0, host",
+    "PUT, 0.95, 0.40, 9.0, host",
   })
-  void namesWhatHoldsTheStoreBack(Plan.Kind kind, double busy, double medianMs, String limit) {
-    assertEquals(limit, new BenchCommand.Machine(3, 0.1, 2).limit(kind, busy, medianMs));
+  void namesWhatHoldsTheStoreBack(
+      Plan.Kind kind, double busy, double stolen, double medianMs, String limit) {
+    BenchCommand.Use use = new BenchCommand.Use(busy, stolen);
+
+    assertEquals(limit, new BenchCommand.Machine(3, 0.1, 2).limit(kind, use, medianMs));
   }
 
   private static String answer(List<String> words) {
@@ -42,7 +47,7 @@ final class BenchCommandTest extends ConsoleFixture {
 
       String table = output().replaceAll("[0-9.]+", "N").replaceAll(" +", " ");
       assertTrue(table.contains("disk N N a synced write in target"), this::output);
-      assertTrue(table.contains("put, N clients N N N N "), this::output);
+      assertTrue(table.contains("put, N clients N N N N N "), this::output);
       assertEquals("DEL", replica.requests().get(replica.requests().size() - 1).get(0));
     }
   }
