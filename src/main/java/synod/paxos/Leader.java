@@ -238,8 +238,9 @@ final class Leader {
     }
   }
 
-  /** A quorum has accepted this slot at this ballot. */
-  void chosen(long slot, Outbox out) {
+  /** These acceptors, a quorum, have accepted this slot at this ballot. */
+  void chosen(long slot, List<ReplicaId> acceptors, Outbox out) {
+    selector.chosenBy(acceptors, now);
     reads.chosen(slot, out);
     if (!window().choose(slot)) {
       return;

@@ -165,7 +165,7 @@ public final class Learner implements Role<Message.ToLearner> {
     }
     List<ReplicaId> quorum = count.acceptors(accepted.slot());
     out.emit(new Event.SlotChosen(accepted.ballot(), accepted.slot(), quorum));
-    out.sendSelf(new Message.SlotChosen(accepted.ballot(), accepted.slot()));
+    out.sendSelf(new Message.SlotChosen(accepted.ballot(), accepted.slot(), quorum));
     if (isWithinReach(accepted.slot())) {
       hold(counted, accepted.slot(), accepted.ballot());
       applyChosen(out);

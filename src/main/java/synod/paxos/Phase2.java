@@ -110,7 +110,7 @@ final class Phase2 {
    */
   void askAll(long now, Outbox out) {
     List<ReplicaId> others = selector.others(out.self(), now);
-    selector.selectAll(now);
+    selector.selectAll(out.self(), now);
     for (Window.Open open : window.open()) {
       out.sendAll(others, accept(open, true));
     }

@@ -239,7 +239,7 @@ public final class Proposer implements Role<Message.ToProposer> {
 
   private void slotChosen(Message.SlotChosen chosen, Outbox out) {
     if (leadsAt(chosen.ballot())) {
-      leader.chosen(chosen.slot(), out);
+      leader.chosen(chosen.slot(), chosen.acceptors(), out);
     }
   }
 

@@ -1,28 +1,40 @@
 package synod.paxos;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * Selects the acceptors that a leader asks to accept: a bare quorum, itself included. The other
  * replicas receive the batches too, since they have to learn them. They do not accept them, and no
  * answer waits for their disks. This spares two of five replicas most of their work for a slot.
  *
- * <p>When the quorum is too slow, all acceptors are asked for a while, and then another quorum is.
+ * <p>The first quorum is the leader and the replicas after it. When a quorum is too slow, there is
+ * a <em>trial</em>: all acceptors are asked for a while. Those that were most often among the first
+ * to answer are the next quorum.
  *
  * <p>Source: "thrifty" operation, There Is More Consensus in Egalitarian Parliaments (SOSP 2013),
  * 6.
  */
 final class QuorumSelector {
-  /** All acceptors are asked for this many times the patience. */
-  private static final int TIMES = 100;
+  /** A trial lasts this many times the patience. */
+  private static final int TRIAL = 10;
 
   private final List<ReplicaId> replicas;
   private final int size;
   private final long patience;
-  private List<ReplicaId> avoided = List.of();
-  private int turn;
-  private long allUntil = Long.MIN_VALUE;
+
+  /** How many slots each acceptor has helped to choose in the last trial. */
+  private final TreeMap<ReplicaId, Integer> helped = new TreeMap<>();
+
+  /** Of two acceptors that have helped equally often, one of these is asked last. */
+  private List<ReplicaId> suspects = List.of();
+
+  /** Empty until it is needed. */
+  private List<ReplicaId> quorum = List.of();
+
+  private long trialUntil = Long.MIN_VALUE;
 
   /**
    * @param size acceptors in a quorum
@@ -35,45 +47,58 @@ final class QuorumSelector {
   }
 
   /**
-   * Leaves these replicas out until a quorum is too slow, if the others are enough. Otherwise the
-   * first slot of a new leader may wait for the dead one.
+   * A ballot begins. Its quorum has as few of these replicas as it can. Otherwise the first slot of
+   * a new leader may wait for the dead one.
    */
   void avoid(List<ReplicaId> silent) {
-    List<ReplicaId> acceptors = replicas.stream().filter(silent::contains).toList();
-    avoided = replicas.size() - acceptors.size() >= size ? acceptors : List.of();
+    suspects = silent;
+    helped.clear();
+    quorum = List.of();
   }
 
   /** The acceptors that are asked now. */
   List<ReplicaId> quorum(ReplicaId leader, long now) {
-    if (patience == 0 || now < allUntil) {
+    if (patience == 0 || now < trialUntil) {
       return replicas;
     }
-    List<ReplicaId> quorum = new ArrayList<>(List.of(leader));
-    int first = replicas.indexOf(leader) + turn;
-    for (int i = 1; quorum.size() < size; i++) {
-      ReplicaId next = replicas.get((first + i) % replicas.size());
-      if (!next.equals(leader) && !avoided.contains(next)) {
-        quorum.add(next);
-      }
+    if (quorum.isEmpty()) {
+      quorum = fastest(leader);
     }
     return quorum;
   }
 
+  private List<ReplicaId> fastest(ReplicaId leader) {
+    int own = replicas.indexOf(leader);
+    List<ReplicaId> ranking = new ArrayList<>(replicas.subList(own + 1, replicas.size()));
+    ranking.addAll(replicas.subList(0, Math.max(0, own)));
+    ranking.sort(
+        Comparator.comparing((ReplicaId acceptor) -> -helped.getOrDefault(acceptor, 0))
+            .thenComparing(suspects::contains));
+    ranking.add(0, leader);
+    return List.copyOf(ranking.subList(0, size));
+  }
+
   /** The replicas outside the {@link #quorum}. */
   List<ReplicaId> others(ReplicaId leader, long now) {
-    List<ReplicaId> quorum = quorum(leader, now);
-    return replicas.stream().filter(replica -> !quorum.contains(replica)).toList();
+    List<ReplicaId> asked = quorum(leader, now);
+    return replicas.stream().filter(replica -> !asked.contains(replica)).toList();
   }
 
   /** Whether a question that left at that time, and has no quorum yet, is overdue. */
   boolean isOverdue(long sentAt, long now) {
-    return patience > 0 && now >= allUntil && now - sentAt >= patience;
+    return patience > 0 && now >= trialUntil && now - sentAt >= patience;
   }
 
-  /** The quorum was too slow: selects all acceptors for a while, and then the next quorum. */
-  void selectAll(long now) {
-    allUntil = now + TIMES * patience;
-    avoided = List.of();
-    turn = (turn + 1) % replicas.size();
+  /** The quorum was too slow: begins a trial. */
+  void selectAll(ReplicaId leader, long now) {
+    avoid(quorum(leader, now));
+    trialUntil = now + TRIAL * patience;
+  }
+
+  /** These acceptors were the first to accept a slot. */
+  void chosenBy(List<ReplicaId> acceptors, long now) {
+    if (now < trialUntil) {
+      acceptors.forEach(acceptor -> helped.merge(acceptor, 1, Integer::sum));
+    }
   }
 }

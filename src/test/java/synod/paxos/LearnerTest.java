@@ -206,6 +206,8 @@ class LearnerTest {
     probe.tell(leader, 4, new Message.Accepted(own, 1));
 
     assertEquals(1, machine.applied());
-    assertEquals(List.of(new Message.SlotChosen(own, 1)), probe.only(Message.SlotChosen.class));
+    List<ReplicaId> quorum = List.of(new ReplicaId(1), new ReplicaId(2), new ReplicaId(4));
+    assertEquals(
+        List.of(new Message.SlotChosen(own, 1, quorum)), probe.only(Message.SlotChosen.class));
   }
 }

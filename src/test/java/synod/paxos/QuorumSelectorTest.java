@@ -17,6 +17,7 @@ import synod.testing.Clocks;
 /** Replica 1 leads five. It asks itself, 2 and 3 to accept, and not 4 and 5. */
 class QuorumSelectorTest {
   private static final int PATIENCE = 75;
+  private static final int TRIAL = 10 * PATIENCE;
   private static final int BATCH_BYTES = 1_000;
   private static final Ballot OURS = ballot(1, 1);
 
@@ -175,17 +176,81 @@ class QuorumSelectorTest {
   /** So it is after a restart of the elector, which has not heard anybody yet. */
   @Test
   void aNewLeaderAsksSilentReplicasIfTheOthersAreTooFew() {
-    assertEquals(List.of(2, 3), leadAgainWithout(2, 3, 4));
+    assertEquals(List.of(2, 5), leadAgainWithout(2, 3, 4));
+  }
+
+  private static List<ReplicaId> ids(String digits) {
+    return digits.chars().mapToObj(digit -> new ReplicaId(digit - '0')).toList();
+  }
+
+  /**
+   * The open slot is overdue. In the trial, each word is the two other acceptors that answer first
+   * for a slot. Returns the replicas that are asked for the first slot after the trial.
+   */
+  private List<Integer> askedAfterATrial(String words) {
+    submit(1, "slow");
+    proposer.tick(PATIENCE, probe.outbox());
+    for (String word : words.split(" ")) {
+      probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot++, ids("1" + word)));
+      submit(1, "in the trial");
+    }
+    choose();
+    proposer.tick(PATIENCE + TRIAL, probe.outbox());
+    probe.all();
+    put(1, "after the trial");
+    return asked();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "23, '[2, 3]'",
+    "35, '[3, 5]'",
+    "24, '[2, 4]'",
+    "23 45 45, '[4, 5]'",
+    "45 45 23, '[4, 5]'",
+    "25 35 25, '[2, 5]'",
+    "23 45, '[4, 5]'"
+  })
+  void theAcceptorsThatAnsweredFirstInATrialAreTheNextQuorum(String first, String asked) {
+    assertEquals(asked, askedAfterATrial(first).toString());
   }
 
   @Test
-  void aSilentReplicaIsAskedAgainOnceAQuorumWasTooSlow() {
+  void aTrialDoesNotCountTheAnswersOfAnEarlierOne() {
+    QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, PATIENCE);
+    selector.selectAll(OURS.replica(), 0);
+    selector.chosenBy(ids("135"), 1);
+    selector.chosenBy(ids("135"), 2);
+    selector.selectAll(OURS.replica(), TRIAL);
+    selector.chosenBy(ids("124"), TRIAL + 1);
+
+    assertEquals(ids("124"), selector.quorum(OURS.replica(), 2 * TRIAL));
+  }
+
+  @Test
+  void aTrialLastsTenTimesThePatience() {
+    submit(1, "slow");
+    proposer.tick(PATIENCE, probe.outbox());
+    choose();
+
+    proposer.tick(PATIENCE + TRIAL - 1, probe.outbox());
+    probe.all();
+    put(1, "a");
+    assertEquals(List.of(2, 3, 4, 5), asked());
+    proposer.tick(PATIENCE + TRIAL, probe.outbox());
+    put(1, "b");
+    assertEquals(List.of(4, 5), asked());
+  }
+
+  @Test
+  void aSilentReplicaIsAskedAgainIfItAnswersFirstInATrial() {
     QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, PATIENCE);
     selector.avoid(List.of(new ReplicaId(3)));
 
-    selector.selectAll(0);
+    selector.selectAll(OURS.replica(), 0);
+    selector.chosenBy(Probe.replicas(3), 1);
 
-    assertEquals("[1, 3, 4]", selector.quorum(new ReplicaId(1), 100 * PATIENCE).toString());
+    assertEquals("[1, 3, 2]", selector.quorum(OURS.replica(), TRIAL).toString());
   }
 
   @Test
