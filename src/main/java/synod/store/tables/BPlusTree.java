@@ -17,8 +17,6 @@ import synod.paxos.Bytes;
  * <p>Not safe for use by several threads.
  */
 final class BPlusTree {
-  private static final int MAX_CHILDREN = 64;
-
   private final Consumer<LeafNode> beforeChange;
   private Node root = LeafNode.empty();
   private long size;
@@ -32,73 +30,13 @@ final class BPlusTree {
   }
 
   /** A leaf or an inner node. */
-  sealed interface Node permits LeafNode, Inner {}
-
-  /**
-   * An inner node: its children in order, and for each child but the first the lowest key that it
-   * may contain. Unused array elements refer to the node itself, so they keep no garbage alive.
-   */
-  private static final class Inner implements Node {
-    private Node[] children = new Node[MAX_CHILDREN + 1];
-    private byte[][] lowest = new byte[MAX_CHILDREN + 1][];
-    private int count;
-
-    /** The number of records below this node. */
-    private long records;
-
-    void countRecords() {
-      records = 0;
-      for (int i = 0; i < count; i++) {
-        records += recordsOf(children[i]);
-      }
-    }
-
-    /** Returns the only child that may contain the key. */
-    int childOf(byte[] key) {
-      int low = 1;
-      int high = count - 1;
-      while (low <= high) {
-        int middle = (low + high) >>> 1;
-        if (Arrays.compareUnsigned(lowest[middle], key) <= 0) {
-          low = middle + 1;
-        } else {
-          high = middle - 1;
-        }
-      }
-      return high;
-    }
-
-    void insert(int at, byte[] key, Node child) {
-      System.arraycopy(children, at, children, at + 1, count - at);
-      System.arraycopy(lowest, at, lowest, at + 1, count - at);
-      children[at] = child;
-      lowest[at] = key;
-      count++;
-    }
-
-    void remove(int at) {
-      System.arraycopy(children, at + 1, children, at, count - at - 1);
-      System.arraycopy(lowest, at + 1, lowest, at, count - at - 1);
-      count--;
-      children[count] = this;
-    }
-
-    Split split(boolean lastIsNew) {
-      int first = lastIsNew ? count - 1 : count / 2;
-      Inner upper = new Inner();
-      upper.count = count - first;
-      System.arraycopy(children, first, upper.children, 0, upper.count);
-      System.arraycopy(lowest, first, upper.lowest, 0, upper.count);
-      Arrays.fill(children, first, count, this);
-      count = first;
-      countRecords();
-      upper.countRecords();
-      return new Split(Bytes.of(upper.lowest[0]), upper);
-    }
+  sealed interface Node permits LeafNode, InnerNode {
+    /** The number of records in this node, or below it. */
+    long size();
   }
 
   /** The result of a split: the new right neighbour and the lowest key that it may contain. */
-  private record Split(Bytes lowest, Node upper) {}
+  record Split(Bytes lowest, Node upper) {}
 
   /** The number of records. */
   long size() {
@@ -118,8 +56,8 @@ final class BPlusTree {
   /** The only leaf that may contain the key. */
   private LeafNode leafOf(byte[] key) {
     Node node = root;
-    while (node instanceof Inner inner) {
-      node = inner.children[inner.childOf(key)];
+    while (node instanceof InnerNode inner) {
+      node = inner.child(inner.childOf(key));
     }
     return (LeafNode) node;
   }
@@ -130,20 +68,16 @@ final class BPlusTree {
     return record < 0 ? Optional.empty() : Optional.of(Bytes.of(leaf.value(record)));
   }
 
-  private static long recordsOf(Node node) {
-    return node instanceof Inner inner ? inner.records : ((LeafNode) node).count();
-  }
-
   /** The key with this number in their order; the first one has the number 0. */
   Bytes keyAt(long number) {
     Node node = root;
     long left = number;
-    while (node instanceof Inner inner) {
+    while (node instanceof InnerNode inner) {
       int child = 0;
-      while (left >= recordsOf(inner.children[child])) {
-        left -= recordsOf(inner.children[child++]);
+      while (left >= inner.child(child).size()) {
+        left -= inner.child(child++).size();
       }
-      node = inner.children[child];
+      node = inner.child(child);
     }
     return Bytes.of(((LeafNode) node).key((int) left));
   }
@@ -154,11 +88,7 @@ final class BPlusTree {
 
   private void grow(@Nullable Split split) {
     if (split != null) {
-      Inner above = new Inner();
-      above.insert(0, new byte[0], root);
-      above.insert(1, split.lowest.array(), split.upper);
-      above.countRecords();
-      root = above;
+      root = InnerNode.above(root, split);
     }
   }
 
@@ -183,10 +113,10 @@ final class BPlusTree {
   }
 
   private @Nullable Split adopt(Node node, byte[] first, LeafNode more) {
-    if (node instanceof Inner inner) {
-      inner.records += more.count();
+    if (node instanceof InnerNode inner) {
+      inner.addToSize(more.count());
       int child = inner.childOf(first);
-      return insertAfter(inner, child, adopt(inner.children[child], first, more));
+      return inner.insertAfter(child, adopt(inner.child(child), first, more));
     }
     LeafNode leaf = (LeafNode) node;
     beforeChange.accept(leaf);
@@ -200,25 +130,16 @@ final class BPlusTree {
     return new Split(Bytes.of(more.key(0)), more);
   }
 
-  private static @Nullable Split insertAfter(Inner inner, int child, @Nullable Split split) {
-    if (split == null) {
-      return null;
-    }
-    boolean isLast = child == inner.count - 1;
-    inner.insert(child + 1, split.lowest.array(), split.upper);
-    return inner.count > MAX_CHILDREN ? inner.split(isLast) : null;
-  }
-
   private @Nullable Split put(Node node, byte[] key, byte[] value) {
     if (node instanceof LeafNode leaf) {
       return put(leaf, key, value);
     }
-    Inner inner = (Inner) node;
+    InnerNode inner = (InnerNode) node;
     int child = inner.childOf(key);
     long before = size;
-    Split split = put(inner.children[child], key, value);
-    inner.records += size - before;
-    return insertAfter(inner, child, split);
+    Split split = put(inner.child(child), key, value);
+    inner.addToSize(size - before);
+    return inner.insertAfter(child, split);
   }
 
   private @Nullable Split put(LeafNode leaf, byte[] key, byte[] value) {
@@ -249,8 +170,8 @@ final class BPlusTree {
       memory = empty.memory();
       root = empty;
     }
-    while (root instanceof Inner inner && inner.count == 1) {
-      root = inner.children[0];
+    while (root instanceof InnerNode inner && inner.count() == 1) {
+      root = inner.child(0);
     }
   }
 
@@ -259,17 +180,17 @@ final class BPlusTree {
     if (node instanceof LeafNode leaf) {
       return remove(leaf, key);
     }
-    Inner inner = (Inner) node;
+    InnerNode inner = (InnerNode) node;
     int child = inner.childOf(key);
     long before = size;
-    boolean isEmpty = remove(inner.children[child], key);
-    inner.records += size - before;
+    boolean isEmpty = remove(inner.child(child), key);
+    inner.addToSize(size - before);
     if (!isEmpty) {
       return false;
     }
-    memory -= inner.children[child] instanceof LeafNode leaf ? leaf.memory() : 0;
+    memory -= inner.child(child) instanceof LeafNode leaf ? leaf.memory() : 0;
     inner.remove(child);
-    return inner.count == 0;
+    return inner.count() == 0;
   }
 
   private boolean remove(LeafNode leaf, byte[] key) {
@@ -324,10 +245,10 @@ final class BPlusTree {
       int found = leaf.find(key);
       return found > 0 || found < -1 ? leaf : null;
     }
-    Inner inner = (Inner) node;
+    InnerNode inner = (InnerNode) node;
     LeafNode before = null;
     for (int i = inner.childOf(key); i >= 0 && before == null; i--) {
-      before = leafBefore(inner.children[i], key);
+      before = leafBefore(inner.child(i), key);
     }
     return before;
   }
@@ -347,10 +268,10 @@ final class BPlusTree {
     if (node instanceof LeafNode leaf) {
       return leaf.count() > 0 && -1 - leaf.find(key) < leaf.count() ? leaf : null;
     }
-    Inner inner = (Inner) node;
+    InnerNode inner = (InnerNode) node;
     LeafNode found = null;
-    for (int i = inner.childOf(key); i < inner.count && found == null; i++) {
-      found = leafFrom(inner.children[i], key);
+    for (int i = inner.childOf(key); i < inner.count() && found == null; i++) {
+      found = leafFrom(inner.child(i), key);
     }
     return found;
   }

@@ -140,6 +140,11 @@ final class LeafNode implements BPlusTree.Node {
     return count;
   }
 
+  @Override
+  public long size() {
+    return count;
+  }
+
   int bytes() {
     return starts[count];
   }

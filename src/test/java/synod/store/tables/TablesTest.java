@@ -3,7 +3,9 @@ package synod.store.tables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -241,6 +243,39 @@ class TablesTest {
     List<Bytes> found = List.copyOf(records(tables, Bytes.of(new byte[] {0x7f, 1})).keySet());
     assertEquals(List.of(keys).subList(4, 8).stream().map(Bytes::of).toList(), found);
     holdsWhatTheMapHolds();
+  }
+
+  /** Keys that share long prefixes, that end in zeros, and that are prefixes of others. */
+  private Bytes similarKey() {
+    byte[] letters = {0, 0, 1, (byte) 0x80, (byte) 0xff};
+    ByteArrayOutputStream key = new ByteArrayOutputStream();
+    for (int run = random.nextInt(5); run > 0; run--) {
+      byte[] same = new byte[List.of(1, 1, 2, 7, 8, 9).get(random.nextInt(6))];
+      Arrays.fill(same, letters[random.nextInt(letters.length)]);
+      key.writeBytes(same);
+    }
+    return Bytes.of(key.toByteArray());
+  }
+
+  /** Each value fills a leaf, so each key stands in an inner node. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void findsSimilarKeys(long seed) {
+    random = new Random(seed);
+    for (int i = 0; i < 20_000; i++) {
+      Bytes key = similarKey();
+      Bytes next = map.ceilingKey(key);
+      if (next != null && random.nextInt(10) < (i / 5_000 % 2 == 1 ? 8 : 1)) {
+        remove(next);
+      } else {
+        put(key, Bytes.of(new byte[LeafNode.MAX_BYTES / 2]));
+      }
+      Bytes sought = similarKey();
+      assertEquals(Optional.ofNullable(map.get(sought)), tables.get(Table.DATA, sought));
+      if (i % 5_000 == 4_999) {
+        holdsWhatTheMapHolds();
+      }
+    }
   }
 
   @Test

@@ -1,0 +1,175 @@
+package synod.store.tables;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import synod.paxos.Bytes;
+import synod.store.tables.BPlusTree.Node;
+import synod.store.tables.BPlusTree.Split;
+
+/**
+ * An inner node of a {@link BPlusTree}: its children in order, and for each child but the first the
+ * lowest key that it may contain. Unused array elements refer to the node itself, so they keep no
+ * garbage alive.
+ *
+ * <p>Each of these keys is an array of its own, and reading it misses the processor's cache. So a
+ * search compares <em>heads</em>: the eight bytes behind the prefix that all these keys share, as
+ * one number. It reads a key only if its head is the one that it seeks.
+ *
+ * <pre>
+ *   lowest key   user:1042:cart   user:1077:name   user:13
+ *   prefix       user:1
+ *   head         042:cart         077:name         3, and seven zeros
+ * </pre>
+ *
+ * <p>Source: "poor man's normalized keys", Graefe and Larson, B-tree Indexes and CPU Caches (ICDE
+ * 2001).
+ */
+final class InnerNode implements Node {
+  private static final int MAX_CHILDREN = 64;
+
+  private final Node[] children = new Node[MAX_CHILDREN + 1];
+  private final byte[][] lowest = new byte[MAX_CHILDREN + 1][];
+  private final long[] heads = new long[MAX_CHILDREN + 1];
+  private byte[] prefix = new byte[0];
+  private int count;
+  private long size;
+
+  private InnerNode() {}
+
+  /** The new root, after the old one was split. */
+  static InnerNode above(Node lower, Split split) {
+    InnerNode root = new InnerNode();
+    root.children[0] = lower;
+    root.count = 1;
+    root.insert(1, split);
+    root.countRecords();
+    return root;
+  }
+
+  /** The number of children. */
+  int count() {
+    return count;
+  }
+
+  Node child(int at) {
+    return children[at];
+  }
+
+  @Override
+  public long size() {
+    return size;
+  }
+
+  void addToSize(long records) {
+    size += records;
+  }
+
+  private void countRecords() {
+    size = 0;
+    for (int i = 0; i < count; i++) {
+      size += children[i].size();
+    }
+  }
+
+  // ---------------------------------------------------------------- searching
+
+  /** Returns the only child that may contain the key. */
+  int childOf(byte[] key) {
+    int side = compareToPrefix(key);
+    if (side != 0) {
+      return side < 0 ? 0 : count - 1;
+    }
+    long head = head(key);
+    int low = 1;
+    int high = count - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      int order = Long.compareUnsigned(heads[middle], head);
+      if (order < 0 || (order == 0 && Arrays.compareUnsigned(lowest[middle], key) <= 0)) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return high;
+  }
+
+  /** 0 if the key begins with the prefix. */
+  private int compareToPrefix(byte[] key) {
+    int length = Math.min(key.length, prefix.length);
+    return Arrays.compareUnsigned(key, 0, length, prefix, 0, prefix.length);
+  }
+
+  /** Of two keys that begin with the prefix, the lower one never has the higher head. */
+  private long head(byte[] key) {
+    long head = 0;
+    for (int at = prefix.length; at < prefix.length + Long.BYTES; at++) {
+      head = head << Byte.SIZE | (at < key.length ? Byte.toUnsignedInt(key[at]) : 0);
+    }
+    return head;
+  }
+
+  /** The keys are in order, so all share what the first and the last one share. */
+  private void makeHeads() {
+    if (count > 1) {
+      int shared = Arrays.mismatch(lowest[1], lowest[count - 1]);
+      prefix = shared < 0 ? lowest[1] : Arrays.copyOf(lowest[1], shared);
+    }
+    for (int i = 1; i < count; i++) {
+      heads[i] = head(lowest[i]);
+    }
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  /** Adds the new neighbour of a child, if it was split. Returns the split of this node, if any. */
+  @Nullable Split insertAfter(int child, @Nullable Split split) {
+    if (split == null) {
+      return null;
+    }
+    boolean isLast = child == count - 1;
+    insert(child + 1, split);
+    return count > MAX_CHILDREN ? split(isLast) : null;
+  }
+
+  private void insert(int at, Split split) {
+    byte[] key = split.lowest().array();
+    move(at, at + 1);
+    children[at] = split.upper();
+    lowest[at] = key;
+    heads[at] = head(key);
+    count++;
+    boolean isOnlyKey = count == 2;
+    if (isOnlyKey || compareToPrefix(key) != 0) {
+      makeHeads();
+    }
+  }
+
+  void remove(int at) {
+    move(at + 1, at);
+    count--;
+    children[count] = this;
+  }
+
+  /** Moves this child and all later ones. */
+  private void move(int from, int to) {
+    System.arraycopy(children, from, children, to, count - from);
+    System.arraycopy(lowest, from, lowest, to, count - from);
+    System.arraycopy(heads, from, heads, to, count - from);
+  }
+
+  private Split split(boolean lastIsNew) {
+    int first = lastIsNew ? count - 1 : count / 2;
+    InnerNode upper = new InnerNode();
+    upper.count = count - first;
+    System.arraycopy(children, first, upper.children, 0, upper.count);
+    System.arraycopy(lowest, first, upper.lowest, 0, upper.count);
+    Arrays.fill(children, first, count, this);
+    count = first;
+    for (InnerNode half : new InnerNode[] {this, upper}) {
+      half.countRecords();
+      half.makeHeads();
+    }
+    return new Split(Bytes.of(upper.lowest[0]), upper);
+  }
+}
