@@ -2,6 +2,8 @@ package synod.transport;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -39,6 +41,17 @@ public final class Sockets {
 
   public static Class<? extends ServerSocketChannel> serverChannel() {
     return NATIVE ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+  }
+
+  /**
+   * Has a listening socket accept up to so many connections in a turn of the event loop. By itself,
+   * the epoll socket of Netty 4.2 accepts one: it takes the number of the new file for the size of
+   * a read, which then seems to have emptied the socket.
+   */
+  public static RecvByteBufAllocator accepting(int most) {
+    ServerChannelRecvByteBufAllocator accepts = new ServerChannelRecvByteBufAllocator();
+    accepts.maxMessagesPerRead(most);
+    return accepts.respectMaybeMoreData(false);
   }
 
   /**
