@@ -56,16 +56,17 @@ final class BenchCommand {
   }
 
   /**
-   * The time of all cores during a load, in parts from 0 to 1.
+   * The use of the cores during a load.
    *
-   * @param stolen see {@link CoreTimes}; 0 if the system does not tell
+   * @param busy the part of all cores that was in use
+   * @param stolenPercent see {@link CoreTimes}; 0 if the system does not tell
    */
-  record Use(double busy, double stolen) {
-    /** A request waits for several threads, so each of them loses what is stolen from one. */
-    private static final double STOLEN = 0.05;
+  record Use(double busy, long stolenPercent) {
+    /** A request passes several threads, and waits whenever one of them does not run. */
+    private static final int DISTURBING_PERCENT = 5;
 
     boolean isDisturbed() {
-      return stolen >= STOLEN;
+      return stolenPercent >= DISTURBING_PERCENT;
     }
   }
 
@@ -199,7 +200,7 @@ final class BenchCommand {
       system.getCpuLoad(); // the next call tells the load since this one
       Optional<CoreTimes> before = CoreTimes.now();
       Interval total = measure(plan).total();
-      Use use = new Use(Math.max(0, system.getCpuLoad()), stolenSince(before));
+      Use use = new Use(Math.max(0, system.getCpuLoad()), Math.round(100 * stolenSince(before)));
       isDisturbed |= use.isDisturbed();
       if (total.isOutage()) {
         throw new Command.Failed("no request succeeded; 'status' shows the replicas");
@@ -211,7 +212,7 @@ final class BenchCommand {
               String.format(Locale.ROOT, "%.2f", total.latency().p50()),
               String.format(Locale.ROOT, "%.2f", total.latency().p99()),
               String.valueOf(Math.round(use.busy() * 100)),
-              String.valueOf(Math.round(use.stolen() * 100)),
+              String.valueOf(use.stolenPercent()),
               machine.limit(plan.kind(), use, total.latency().p50())));
     }
     screen.print(table);

@@ -9,18 +9,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The time of all cores since the machine has started, in ticks of the kernel.
+ * The time in which the cores had work since the machine has started, in ticks of the kernel.
  *
  * <p>Source: the line "cpu" in proc_stat(5).
  *
- * @param stolen the time in which a core of this virtual machine had work, and its host ran
- *     something else
+ * @param stolen the part of it in which the host of this virtual machine ran something else
  */
-public record CoreTimes(long all, long stolen) {
+public record CoreTimes(long work, long stolen) {
   private static final Path STAT = Path.of("/proc/stat");
 
   /** Stolen time is the last of them. The later ones are parts of the first two. */
   private static final int FIELDS = 8;
+
+  private static final int IDLE = 3;
+  private static final int WAITS_FOR_DISK = 4;
 
   /** Empty if the system does not tell them. */
   public static Optional<CoreTimes> now() {
@@ -37,11 +39,12 @@ public record CoreTimes(long all, long stolen) {
     }
     long[] ticks =
         Arrays.stream(line.split(" +")).skip(1).limit(FIELDS).mapToLong(Long::parseLong).toArray();
-    return Optional.of(new CoreTimes(Arrays.stream(ticks).sum(), ticks[FIELDS - 1]));
+    long work = Arrays.stream(ticks).sum() - ticks[IDLE] - ticks[WAITS_FOR_DISK];
+    return Optional.of(new CoreTimes(work, ticks[FIELDS - 1]));
   }
 
-  /** The part of the time since then that was stolen, from 0 to 1. */
+  /** The stolen part of the time with work since then, from 0 to 1. */
   public double stolenSince(CoreTimes then) {
-    return all > then.all ? (double) Math.max(0, stolen - then.stolen) / (all - then.all) : 0;
+    return work > then.work ? (double) Math.max(0, stolen - then.stolen) / (work - then.work) : 0;
   }
 }

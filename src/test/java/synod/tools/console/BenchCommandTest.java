@@ -16,15 +16,15 @@ final class BenchCommandTest extends ConsoleFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "PUT, 0.30, 0.04, 4.0, disk", // of 4 ms, the disk takes 3
+    "PUT, 0.30, 4, 4.0, disk", // of 4 ms, the disk takes 3
     "GET, 0.30, 0, 0.4, network", // a get needs no disk
     "PUT, 0.30, 0, 9.0, processor", // most of the time is neither
     "PUT, 0.95, 0, 4.0, processor",
-    "PUT, 0.30, 0.05, 4.0, host",
-    "PUT, 0.95, 0.40, 9.0, host",
+    "PUT, 0.30, 5, 4.0, host",
+    "PUT, 0.95, 40, 9.0, host",
   })
   void namesWhatHoldsTheStoreBack(
-      Plan.Kind kind, double busy, double stolen, double medianMs, String limit) {
+      Plan.Kind kind, double busy, int stolen, double medianMs, String limit) {
     BenchCommand.Use use = new BenchCommand.Use(busy, stolen);
 
     assertEquals(limit, new BenchCommand.Machine(3, 0.1, 2).limit(kind, use, medianMs));

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class CoreTimesTest {
   @Test
-  void theTimeOfGuestsDoesNotCountTwice() {
+  void idleTimeDoesNotCountAndThatOfGuestsOnlyOnce() {
     assertEquals(
-        Optional.of(new CoreTimes(255, 128)), CoreTimes.parse("cpu  1 2 4 8 16 32 64 128 1 2"));
+        Optional.of(new CoreTimes(231, 128)), CoreTimes.parse("cpu  1 2 4 8 16 32 64 128 1 2"));
   }
 
   @ParameterizedTest
