@@ -31,9 +31,6 @@ public final class Server implements AutoCloseable {
   /** The most bytes of one read. After each read the server checks its limits. */
   private static final int MAX_READ = 32 * 1024;
 
-  /** The turns of a busy event loop are long, and after a failover many clients come at once. */
-  private static final int ACCEPTS_PER_TURN = 128;
-
   /** Unread replies fill the client's and the kernel's buffers first, then this one. */
   private static final WriteBufferWaterMark WRITE_BUFFER =
       new WriteBufferWaterMark(64 * 1024, 128 * 1024);
@@ -115,7 +112,7 @@ public final class Server implements AutoCloseable {
         .channel(Sockets.serverChannel())
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.SO_BACKLOG, 511)
-        .option(ChannelOption.RECVBUF_ALLOCATOR, Sockets.accepting(ACCEPTS_PER_TURN))
+        .option(ChannelOption.RECVBUF_ALLOCATOR, Sockets.acceptingMany())
         .childOption(ChannelOption.TCP_NODELAY, true)
         .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)

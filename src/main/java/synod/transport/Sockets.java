@@ -25,6 +25,9 @@ import java.net.SocketException;
 public final class Sockets {
   private static final boolean NATIVE = Epoll.isAvailable();
 
+  /** The turns of a busy event loop are long, and after a failover many clients come at once. */
+  private static final int ACCEPTS_PER_TURN = 128;
+
   private Sockets() {}
 
   static boolean isNative() {
@@ -44,13 +47,13 @@ public final class Sockets {
   }
 
   /**
-   * Has a listening socket accept up to so many connections in a turn of the event loop. By itself,
-   * the epoll socket of Netty 4.2 accepts one: it takes the number of the new file for the size of
-   * a read, which then seems to have emptied the socket.
+   * Has a listening socket accept many connections in a turn of the event loop. By itself, the
+   * epoll socket of Netty 4.2 accepts one: it takes the number of the new file for the size of a
+   * read, which then seems to have emptied the socket.
    */
-  public static RecvByteBufAllocator accepting(int most) {
+  public static RecvByteBufAllocator acceptingMany() {
     ServerChannelRecvByteBufAllocator accepts = new ServerChannelRecvByteBufAllocator();
-    accepts.maxMessagesPerRead(most);
+    accepts.maxMessagesPerRead(ACCEPTS_PER_TURN);
     return accepts.respectMaybeMoreData(false);
   }
 
