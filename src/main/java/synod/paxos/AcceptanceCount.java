@@ -1,9 +1,9 @@
 package synod.paxos;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Counts the acceptors of each slot at one ballot, the highest seen.
@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * </ol>
  */
 final class AcceptanceCount {
-  private final TreeMap<Long, TreeSet<ReplicaId>> acceptors = new TreeMap<>();
+  private final TreeMap<Long, Set<ReplicaId>> acceptors = new TreeMap<>();
   private final Quorums quorums;
   private final int window;
   private Ballot ballot = Ballot.NONE;
@@ -37,14 +37,14 @@ final class AcceptanceCount {
       ballot = accepted.ballot();
       acceptors.clear();
     }
-    TreeSet<ReplicaId> set = acceptors.computeIfAbsent(accepted.slot(), s -> new TreeSet<>());
+    Set<ReplicaId> set = acceptors.computeIfAbsent(accepted.slot(), s -> new LinkedHashSet<>());
     boolean before = isEnough(set);
     set.add(acceptor);
     acceptors.headMap(acceptors.lastKey() - 2L * window, true).clear();
     return !before && isEnough(set) && acceptors.containsKey(accepted.slot());
   }
 
-  /** The acceptors that have accepted the slot at the highest ballot seen. */
+  /** The acceptors that have accepted the slot at the highest ballot seen, in order of arrival. */
   List<ReplicaId> acceptors(long slot) {
     return acceptors.containsKey(slot) ? List.copyOf(acceptors.get(slot)) : List.of();
   }

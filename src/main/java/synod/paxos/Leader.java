@@ -240,7 +240,7 @@ final class Leader {
 
   /** These acceptors, a quorum, have accepted this slot at this ballot. */
   void chosen(long slot, List<ReplicaId> acceptors, Outbox out) {
-    selector.chosenBy(acceptors, now);
+    selector.chosenBy(out.self(), acceptors, now);
     reads.chosen(slot, out);
     if (!window().choose(slot)) {
       return;

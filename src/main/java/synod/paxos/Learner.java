@@ -164,7 +164,9 @@ public final class Learner implements Role<Message.ToLearner> {
       return;
     }
     List<ReplicaId> quorum = count.acceptors(accepted.slot());
-    out.emit(new Event.SlotChosen(accepted.ballot(), accepted.slot(), quorum));
+    out.emit(
+        new Event.SlotChosen(
+            accepted.ballot(), accepted.slot(), quorum.stream().sorted().toList()));
     out.sendSelf(new Message.SlotChosen(accepted.ballot(), accepted.slot(), quorum));
     if (isWithinReach(accepted.slot())) {
       hold(counted, accepted.slot(), accepted.ballot());

@@ -159,13 +159,9 @@ public sealed interface Message {
   /** The acceptor has promised no higher ballot. */
   record Confirmed(Ballot ballot, long round) implements ToProposer, AtBallot {}
 
-  /** From the own learner: these acceptors, a quorum, have accepted this slot at this ballot. */
+  /** From the own learner: a quorum has accepted this slot at this ballot, in this order. */
   record SlotChosen(Ballot ballot, long slot, List<ReplicaId> acceptors)
-      implements ToProposer, Local, AtBallot {
-    public SlotChosen(Ballot ballot, long slot) {
-      this(ballot, slot, List.of());
-    }
-  }
+      implements ToProposer, Local, AtBallot {}
 
   /**
    * From a gateway: encoded commands, to be chosen in this order. Without commands: an acceptor

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  *
  * <p>The first quorum is the leader and the replicas after it. When a quorum is too slow, there is
  * a <em>trial</em>: all acceptors are asked for a while. Those that were most often among the first
- * to answer are the next quorum.
+ * to accept are the next quorum. After a trial without a chosen slot, the quorum stays.
  *
  * <p>Source: "thrifty" operation, There Is More Consensus in Egalitarian Parliaments (SOSP 2013),
  * 6.
@@ -28,7 +28,7 @@ final class QuorumSelector {
   /** How many slots each acceptor has helped to choose in the last trial. */
   private final TreeMap<ReplicaId, Integer> helped = new TreeMap<>();
 
-  /** Of two acceptors that have helped equally often, one of these is asked last. */
+  /** Silent replicas, or the quorum that was too slow. They lose a tie in {@link #helped}. */
   private List<ReplicaId> suspects = List.of();
 
   /** Empty until it is needed. */
@@ -91,14 +91,19 @@ final class QuorumSelector {
 
   /** The quorum was too slow: begins a trial. */
   void selectAll(ReplicaId leader, long now) {
-    avoid(quorum(leader, now));
+    suspects = quorum(leader, now);
+    helped.clear();
     trialUntil = now + TRIAL * patience;
   }
 
-  /** These acceptors were the first to accept a slot. */
-  void chosenBy(List<ReplicaId> acceptors, long now) {
+  /** These acceptors have accepted a slot, in this order. A slow leader may come after all. */
+  void chosenBy(ReplicaId leader, List<ReplicaId> acceptors, long now) {
     if (now < trialUntil) {
-      acceptors.forEach(acceptor -> helped.merge(acceptor, 1, Integer::sum));
+      acceptors.stream()
+          .filter(acceptor -> !acceptor.equals(leader))
+          .limit(size - 1L)
+          .forEach(acceptor -> helped.merge(acceptor, 1, Integer::sum));
+      quorum = List.of();
     }
   }
 }

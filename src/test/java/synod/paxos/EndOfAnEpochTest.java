@@ -59,7 +59,7 @@ class EndOfAnEpochTest {
     for (int acceptor = 1; acceptor <= 2; acceptor++) {
       probe.tell(proposer, acceptor, new Message.Promise(ballot, 1, List.of(), 0, 0, 0));
     }
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 1));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 1));
     probe.all();
 
     probe.tell(proposer, 1, new Message.Change(NEXT.encode()));
@@ -68,7 +68,7 @@ class EndOfAnEpochTest {
     probe.tell(proposer, 3, new Message.Submit(Bytes.utf8("a")));
     assertEquals(List.of(), probe.all());
 
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 2));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 2));
     probe.tell(proposer, 3, new Message.Read(2));
     proposer.tick(200, probe.outbox());
     List<Message> said = probe.all().stream().<Message>map(Envelope::message).toList();

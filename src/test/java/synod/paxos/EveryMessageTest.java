@@ -47,7 +47,7 @@ class EveryMessageTest {
     Message lead = new Message.Lead(0, 0);
     Snapshot snapshot = new Snapshot(5, 1, 10);
     IncarnationHistory history = IncarnationHistory.of(new Incarnation(7, 1));
-    List<Message> leading = List.of(lead, promise(), new Message.SlotChosen(BALLOT, 1));
+    List<Message> leading = List.of(lead, promise(), Probe.slotChosen(BALLOT, 1));
     return List.of(
         new Story(List.of(), new Message.Prepare(BALLOT, 1)),
         new Story(List.of(), new Message.Accept(BALLOT, 1, batch("a"), 0)),
@@ -62,7 +62,7 @@ class EveryMessageTest {
         new Story(List.of(lead), new Message.Rejected(BALLOT, ballot(2, 2))),
         new Story(leading, new Message.Submit(Bytes.utf8("a"))),
         new Story(leading, new Message.Read(1)),
-        new Story(List.of(lead, promise()), new Message.SlotChosen(BALLOT, 1)),
+        new Story(List.of(lead, promise()), Probe.slotChosen(BALLOT, 1)),
         new Story(
             Stream.concat(leading.stream(), Stream.of(new Message.Read(1))).toList(),
             new Message.Confirmed(BALLOT, 1)),

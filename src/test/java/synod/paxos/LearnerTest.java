@@ -197,7 +197,7 @@ class LearnerTest {
     Learner leader = new Learner(machine, Clocks.standing(), five, (slot, batch) -> {});
     Ballot own = ballot(2, 1);
     probe.tell(leader, 1, new Message.Journaled(own, 1, batch("a"), 0));
-    for (int acceptor : List.of(1, 2, 2, 1, 2)) {
+    for (int acceptor : List.of(2, 1, 2, 1, 2)) {
       probe.tell(leader, acceptor, new Message.Accepted(own, 1));
     }
     assertEquals(0, machine.applied());
@@ -206,7 +206,7 @@ class LearnerTest {
     probe.tell(leader, 4, new Message.Accepted(own, 1));
 
     assertEquals(1, machine.applied());
-    List<ReplicaId> quorum = List.of(new ReplicaId(1), new ReplicaId(2), new ReplicaId(4));
+    List<ReplicaId> quorum = List.of(new ReplicaId(2), new ReplicaId(1), new ReplicaId(4));
     assertEquals(
         List.of(new Message.SlotChosen(own, 1, quorum)), probe.only(Message.SlotChosen.class));
   }

@@ -76,6 +76,11 @@ public final class Probe {
     role.receive(new Envelope<>(new ReplicaId(from), self, message), outbox);
   }
 
+  /** Replicas 1, 2 and 3 have accepted the slot. */
+  public static Message.SlotChosen slotChosen(Ballot ballot, long slot) {
+    return new Message.SlotChosen(ballot, slot, replicas(3));
+  }
+
   public static Ballot ballot(long round, int replica) {
     return new Ballot(round, new ReplicaId(replica));
   }

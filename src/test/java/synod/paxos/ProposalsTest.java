@@ -40,7 +40,7 @@ class ProposalsTest {
 
   private void chosen(long... slots) {
     for (long slot : slots) {
-      probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot));
+      probe.tell(proposer, 1, Probe.slotChosen(OURS, slot));
     }
   }
 
@@ -313,7 +313,7 @@ class ProposalsTest {
     for (int acceptor = 1; acceptor <= 2; acceptor++) {
       probe.tell(proposer, acceptor, new Message.Promise(next, 2, List.of(), 0, 1, 0));
     }
-    probe.tell(proposer, 1, new Message.SlotChosen(next, 2));
+    probe.tell(proposer, 1, Probe.slotChosen(next, 2));
     probe.all();
 
     proposer.tick(50, probe.outbox());

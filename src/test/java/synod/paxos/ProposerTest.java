@@ -39,7 +39,7 @@ class ProposerTest {
       promise(2, ballot);
     }
     if (stage == Stage.LEADING) {
-      probe.tell(proposer, 1, new Message.SlotChosen(ballot, 1));
+      probe.tell(proposer, 1, Probe.slotChosen(ballot, 1));
     }
     probe.all();
     return ballot;
@@ -231,13 +231,13 @@ class ProposerTest {
   void countsNothingChosenButItsOwnProposals() {
     Ballot ballot = given(Stage.RECOVERING);
 
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot(ballot.round(), 2), 1));
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 2));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot(ballot.round(), 2), 1));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 2));
     assertEquals(List.of(), probe.all());
 
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 1));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 1));
     assertEquals(List.of(new Message.Leading(ballot)), probe.only(Message.Leading.class));
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 1));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 1));
     assertEquals(List.of(), probe.all());
   }
 
@@ -285,7 +285,7 @@ class ProposerTest {
     assertEquals(List.of(), probe.only(Message.Accept.class));
     proposer.tick(100, probe.outbox());
     assertTrue(probe.last(Message.Accept.class).orElseThrow().batch().noOp());
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 2));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 2));
     probe.all();
     proposer.tick(190, probe.outbox());
     assertEquals(List.of(), probe.only(Message.Accept.class));
@@ -346,7 +346,7 @@ class ProposerTest {
       for (long now = heartbeat - 300; now <= heartbeat; now += 100) {
         assertEquals(0, count(tick(now), Message.StoodDown.class), "at " + now);
       }
-      probe.tell(proposer, 1, new Message.SlotChosen(ballot, slot));
+      probe.tell(proposer, 1, Probe.slotChosen(ballot, slot));
     }
 
     for (long now = 1_300; now < 2_100; now += 100) {
@@ -398,7 +398,7 @@ class ProposerTest {
   void theIndexIsTheLastSlotProposedWhenTheRoundBegan() {
     Ballot ballot = given(Stage.LEADING);
     submit("a");
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 2));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 2));
     probe.tell(proposer, 3, new Message.Read(1));
     submit("b");
     probe.all();
@@ -415,9 +415,9 @@ class ProposerTest {
     Ballot ballot = given(Stage.LEADING);
     aReadComesWhileASlotIsOpen();
     submit("b");
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 2));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 2));
     assertEquals(List.of(), probe.only(Message.ReadIndex.class));
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 3));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 3));
 
     assertEquals(List.of(new Message.ReadIndex(1, 3)), probe.only(Message.ReadIndex.class));
   }
@@ -427,7 +427,7 @@ class ProposerTest {
     Ballot ballot = given(Stage.LEADING);
     aReadComesWhileASlotIsOpen();
     submit("b");
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 3));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 3));
 
     assertEquals(List.of(new Message.ReadIndex(1, 3)), probe.only(Message.ReadIndex.class));
   }
@@ -437,7 +437,7 @@ class ProposerTest {
     Ballot ballot = given(Stage.LEADING);
     aReadComesWhileASlotIsOpen();
     assertEquals(List.of(), probe.only(Message.Confirm.class));
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 2));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 2));
 
     assertEquals(3, probe.only(Message.Confirm.class).size());
   }
@@ -449,11 +449,11 @@ class ProposerTest {
     submit("b");
     lead(ballot.round());
     Ballot next = probe.journal().ownBallot();
-    probe.tell(proposer, 1, new Message.SlotChosen(ballot, 3));
+    probe.tell(proposer, 1, Probe.slotChosen(ballot, 3));
     promise(1, next);
     promise(2, next);
     probe.all();
-    probe.tell(proposer, 1, new Message.SlotChosen(next, 1));
+    probe.tell(proposer, 1, Probe.slotChosen(next, 1));
 
     assertEquals(List.of(), probe.only(Message.ReadIndex.class));
   }

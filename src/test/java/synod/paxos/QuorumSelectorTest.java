@@ -65,7 +65,7 @@ class QuorumSelectorTest {
   }
 
   private void choose() {
-    probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot));
+    probe.tell(proposer, 1, Probe.slotChosen(OURS, slot));
     slot++;
   }
 
@@ -184,17 +184,17 @@ class QuorumSelectorTest {
   }
 
   /**
-   * The open slot is overdue. In the trial, each word is the two other acceptors that answer first
-   * for a slot. Returns the replicas that are asked for the first slot after the trial.
+   * The open slot is overdue. Each word is the order in which a slot of the trial is accepted.
+   * Returns the replicas that are asked for the first slot after the trial.
    */
   private List<Integer> askedAfterATrial(String words) {
     submit(1, "slow");
     proposer.tick(PATIENCE, probe.outbox());
-    for (String word : words.split(" ")) {
-      probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot++, ids("1" + word)));
-      submit(1, "in the trial");
+    for (String word : words.split(" ", -1)) {
+      // Opens a slot if none is open.
+      submit(1, "");
+      probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot++, ids(word)));
     }
-    choose();
     proposer.tick(PATIENCE + TRIAL, probe.outbox());
     probe.all();
     put(1, "after the trial");
@@ -203,26 +203,27 @@ class QuorumSelectorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "23, '[2, 3]'",
-    "35, '[3, 5]'",
-    "24, '[2, 4]'",
-    "23 45 45, '[4, 5]'",
-    "45 45 23, '[4, 5]'",
-    "25 35 25, '[2, 5]'",
-    "23 45, '[4, 5]'"
+    "123, '[2, 3]'",
+    "315, '[3, 5]'",
+    "241, '[2, 4]'",
+    "23451, '[2, 3]'", // the disk of the leader was slow
+    "123 145 145, '[4, 5]'",
+    "145 145 123, '[4, 5]'",
+    "125 135 125, '[2, 5]'",
+    "123 145, '[4, 5]'"
   })
-  void theAcceptorsThatAnsweredFirstInATrialAreTheNextQuorum(String first, String asked) {
-    assertEquals(asked, askedAfterATrial(first).toString());
+  void theAcceptorsThatAnsweredFirstInATrialAreTheNextQuorum(String orders, String asked) {
+    assertEquals(asked, askedAfterATrial(orders).toString());
   }
 
   @Test
   void aTrialDoesNotCountTheAnswersOfAnEarlierOne() {
     QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, PATIENCE);
     selector.selectAll(OURS.replica(), 0);
-    selector.chosenBy(ids("135"), 1);
-    selector.chosenBy(ids("135"), 2);
+    selector.chosenBy(OURS.replica(), ids("135"), 1);
+    selector.chosenBy(OURS.replica(), ids("135"), 2);
     selector.selectAll(OURS.replica(), TRIAL);
-    selector.chosenBy(ids("124"), TRIAL + 1);
+    selector.chosenBy(OURS.replica(), ids("124"), TRIAL + 1);
 
     assertEquals(ids("124"), selector.quorum(OURS.replica(), 2 * TRIAL));
   }
@@ -239,18 +240,21 @@ class QuorumSelectorTest {
     assertEquals(List.of(2, 3, 4, 5), asked());
     proposer.tick(PATIENCE + TRIAL, probe.outbox());
     put(1, "b");
-    assertEquals(List.of(4, 5), asked());
+    assertEquals(List.of(2, 3), asked());
   }
 
   @Test
-  void aSilentReplicaIsAskedAgainIfItAnswersFirstInATrial() {
+  void aSilentReplicaIsAskedAgainOnlyIfItAnswersFirstInATrial() {
+    ReplicaId leader = OURS.replica();
     QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, PATIENCE);
-    selector.avoid(List.of(new ReplicaId(3)));
+    selector.avoid(ids("24"));
 
-    selector.selectAll(OURS.replica(), 0);
-    selector.chosenBy(Probe.replicas(3), 1);
+    selector.selectAll(leader, 0);
+    assertEquals(ids("135"), selector.quorum(leader, TRIAL));
 
-    assertEquals("[1, 3, 2]", selector.quorum(OURS.replica(), TRIAL).toString());
+    selector.selectAll(leader, TRIAL);
+    selector.chosenBy(leader, ids("143"), TRIAL + 1);
+    assertEquals(ids("143"), selector.quorum(leader, 2 * TRIAL));
   }
 
   @Test

@@ -35,14 +35,14 @@ class TellSoonTest {
     for (int acceptor = 1; acceptor <= 3; acceptor++) {
       probe.tell(proposer, acceptor, new Message.Promise(OURS, 1, List.of(), 0, 0, 0));
     }
-    probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot++));
+    probe.tell(proposer, 1, Probe.slotChosen(OURS, slot++));
     probe.all();
   }
 
   /** Replica 2 has a command chosen. Returns how many messages reach replica 5, which is spared. */
   private int put() {
     probe.tell(proposer, 2, new Message.Submit(Bytes.utf8("a")));
-    probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot++));
+    probe.tell(proposer, 1, Probe.slotChosen(OURS, slot++));
     return probe.said(5).size();
   }
 

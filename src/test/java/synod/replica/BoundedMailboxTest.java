@@ -15,6 +15,7 @@ import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.Bytes;
 import synod.paxos.Message;
+import synod.paxos.Probe;
 import synod.paxos.ReplicaId;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
@@ -115,7 +116,7 @@ class BoundedMailboxTest {
 
     enqueue(new ControlMessage.Flush<Message.ToAcceptor>());
     enqueue(new ControlMessage.Tick<Message.ToAcceptor>());
-    enqueue(from(new Message.SlotChosen(BALLOT, 1)));
+    enqueue(from(Probe.slotChosen(BALLOT, 1)));
     enqueue(from(new Message.Journaled(BALLOT, 1, batch(1), 0)));
 
     assertEquals(4, queue.numberOfMessages());
