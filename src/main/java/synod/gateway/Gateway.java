@@ -42,6 +42,10 @@ import synod.store.log.Outcome;
  * <p><b>Reads.</b> If no slot arrives for a read, the gateway sends an empty command in its place
  * and answers the read once that command is applied.
  *
+ * <p><b>After its replica has left the members</b>, no leader makes itself known here. The gateway
+ * sends its last requests to the replica that should lead first, and soon gives up on them: its
+ * clients have to find the new members before this replica is switched off.
+ *
  * <ol>
  *   <li>Every command and every read gets exactly one outcome.
  *   <li>A command that was sent is never reported as not done, unless the log has ruled it out.
@@ -57,9 +61,13 @@ public final class Gateway implements Role<Message.ToGateway> {
   private static final int MAX_DOUBLINGS = 3;
   private static final int READ_BYTES = 256;
 
+  /** At a replica that is no member, a command ends after this many times the retry time. */
+  private static final int LAST_RETRIES = 2;
+
   private final Settings settings;
   private final PendingCommands commands;
   private final PendingReads reads;
+  private final MemberView view;
   private final MemberChange members;
   private final CongestionWindow window = new CongestionWindow();
   private Ballot leader = Ballot.NONE;
@@ -110,6 +118,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     this.settings = settings;
     this.commands = new PendingCommands(settings.session(), settings.sessionLimits());
     this.reads = new PendingReads(settings.session());
+    this.view = view;
     this.members = new MemberChange(view);
   }
 
@@ -200,7 +209,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     } else if (message instanceof Message.Leader changed) {
       leaderChanged(changed.ballot(), out);
     } else if (message instanceof Message.NotLeading refusal) {
-      notLeading(refusal);
+      notLeading(refusal, out);
     } else if (message instanceof Message.Busy) {
       // An immediate retry would only add to the load: wait for the next regular one.
       restartTimers(now);
@@ -243,8 +252,9 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   /** The replica that got our messages does not lead. The next tick sends them again. */
-  private void notLeading(Message.NotLeading refusal) {
+  private void notLeading(Message.NotLeading refusal, Outbox out) {
     if (refusal.promised().compareTo(leader) >= 0) {
+      leader = isMember(out) ? leader : refusal.promised();
       long due = now - settings.timing().retryMs();
       restartTimers(Math.min(Math.min(lastAnswer, lastReadIndex), due));
       retries = 0;
@@ -257,8 +267,10 @@ public final class Gateway implements Role<Message.ToGateway> {
   public void tick(long time, Outbox out) {
     now = time;
     members.tick(now, leader, out);
-    commands.giveUp(now, !leader.equals(Ballot.NONE));
-    reads.giveUp(now);
+    giveUp(isMember(out));
+    if (!isMember(out)) {
+      guessLeader(view.epoch(), out);
+    }
     lastAnswer = commands.isEmpty() ? now : lastAnswer;
     lastReadIndex = reads.isAsking() ? lastReadIndex : now;
     if (commands.isEmpty() && !reads.isAsking()) {
@@ -270,6 +282,25 @@ public final class Gateway implements Role<Message.ToGateway> {
       retries = Math.min(retries + 1, MAX_DOUBLINGS);
       sendAgain(out);
     }
+  }
+
+  private boolean isMember(Outbox out) {
+    return view.epoch().member(out.self()).isPresent();
+  }
+
+  /** Once in each epoch. A replica that does not lead corrects the guess. */
+  private void guessLeader(Epoch epoch, Outbox out) {
+    if (leader.epoch() < epoch.number()) {
+      ReplicaId first = epoch.firstLeader(leader.replica());
+      leaderChanged(new Ballot(Ballot.roundBefore(epoch.number()), first), out);
+    }
+  }
+
+  private void giveUp(boolean isMember) {
+    Settings.Timing timing = settings.timing();
+    long sooner = isMember ? 0 : Math.max(0, timing.timeoutMs() - LAST_RETRIES * timing.retryMs());
+    commands.giveUp(now + sooner, !leader.equals(Ballot.NONE));
+    reads.giveUp(now + sooner);
   }
 
   private boolean isOverdue(long since) {

@@ -159,12 +159,12 @@ public record Epoch(
   }
 
   /**
-   * Whether this replica should lead the epoch at once: it led the one before, or it is the first
-   * voter and the old leader is none any more.
+   * The replica that should lead the epoch at once: the leader of the one before, or the first
+   * voter if that leader is no voter any more.
    */
-  public boolean isLedFirstBy(ReplicaId replica, ReplicaId lastLeader) {
+  public ReplicaId firstLeader(ReplicaId lastLeader) {
     List<ReplicaId> voters = members.stream().filter(Member::votes).map(Member::id).toList();
-    return replica.equals(voters.contains(lastLeader) ? lastLeader : voters.get(0));
+    return voters.contains(lastLeader) ? lastLeader : voters.get(0);
   }
 
   /** The epoch that follows this one. */

@@ -133,7 +133,7 @@ final class Membership {
     leadsNext =
         began.latest()
             && leader.epoch() == next.number() - 1
-            && next.isLedFirstBy(self, leader.replica());
+            && next.firstLeader(leader.replica()).equals(self);
     Optional<Envelope<?>> early = gate.enter(next);
     rebuild.run();
     early.ifPresent(deliver);

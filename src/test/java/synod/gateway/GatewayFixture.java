@@ -59,11 +59,12 @@ abstract class GatewayFixture {
   final List<Outcome> outcomes = new ArrayList<>();
   final Outbox out =
       Outbox.speaking(new Outbox.Owner(SELF, new MemoryJournal(), sent::add, event -> {}));
+  final Members members = new Members();
   final Gateway gateway =
       new Gateway(
           new Gateway.Settings(
               SESSION, 200, 1_000, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
-          new Members());
+          members);
 
   @BeforeEach
   void start() {

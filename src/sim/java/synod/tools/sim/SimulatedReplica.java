@@ -268,7 +268,7 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
   private void enter(Event.EpochBegan began) {
     leadsNext =
         began.latest()
-            && leader().filter(last -> began.epoch().isLedFirstBy(self, last)).isPresent();
+            && leader().filter(last -> began.epoch().firstLeader(last).equals(self)).isPresent();
     Optional<Envelope<?>> early = gate.enter(began.epoch());
     process.ifPresent(running -> running.rebuild(() -> early.ifPresent(running::receiveEarly)));
   }
