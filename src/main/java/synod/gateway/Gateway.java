@@ -288,7 +288,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     return view.epoch().member(out.self()).isPresent();
   }
 
-  /** Once in each epoch. A replica that does not lead corrects the guess. */
+  /** Guesses once in each epoch. If the guess is wrong, {@link #notLeading} corrects it. */
   private void guessLeader(Epoch epoch, Outbox out) {
     if (leader.epoch() < epoch.number()) {
       ReplicaId first = epoch.firstLeader(leader.replica());
@@ -296,6 +296,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
   }
 
+  /** Ends the requests that have waited too long. A former member waits less long. */
   private void giveUp(boolean isMember) {
     Settings.Timing timing = settings.timing();
     long sooner = isMember ? 0 : Math.max(0, timing.timeoutMs() - LAST_RETRIES * timing.retryMs());

@@ -28,7 +28,7 @@ final class QuorumSelector {
   /** How many slots each acceptor has helped to choose in the last trial. */
   private final TreeMap<ReplicaId, Integer> helped = new TreeMap<>();
 
-  /** Silent replicas, or the quorum that was too slow. They lose a tie in {@link #helped}. */
+  /** Silent replicas, or the quorum that was too slow. Others with the same count go first. */
   private List<ReplicaId> suspects = List.of();
 
   /** Empty until it is needed. */
@@ -96,7 +96,10 @@ final class QuorumSelector {
     trialUntil = now + TRIAL * patience;
   }
 
-  /** These acceptors have accepted a slot, in this order. A slow leader may come after all. */
+  /**
+   * These acceptors have accepted a slot, in this order. They are more than a quorum if the
+   * leader's own acceptor was slow, so only the first ones count.
+   */
   void chosenBy(ReplicaId leader, List<ReplicaId> acceptors, long now) {
     if (now < trialUntil) {
       acceptors.stream()
