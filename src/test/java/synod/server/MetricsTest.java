@@ -163,7 +163,8 @@ final class MetricsTest extends ServerFixture {
     String text = Files.readString(file);
     assertTrue(text.contains("\nsynod_keys{cluster_name=\"shop\",replica_id=\"2\"} 0\n"), text);
     assertTrue(text.endsWith("\n"), text);
-    assertTrue(seen.stream().noneMatch(name -> name.endsWith(".prom")), seen::toString);
+    seen.removeIf(name -> !name.endsWith(".prom") || name.equals("synod-shop-2.prom"));
+    assertEquals(List.of(), seen, "drafts that the node exporter would read");
 
     server.close();
 
