@@ -102,12 +102,15 @@ final class LinearizableReads {
     }
   }
 
-  /** Has all acceptors confirm the ballot, whether reads wait or not. */
+  /**
+   * Has all acceptors confirm the ballot, whether reads wait or not. Members that only learn do not
+   * answer, but without the question they would suspect the leader.
+   */
   void confirm(LeaderState leader, Outbox out) {
     if (open.isEmpty()) {
       begin(leader);
     }
-    ask(settings.replicas(), leader, out);
+    ask(settings.everybody(), leader, out);
   }
 
   /** Returns how many reads the round serves. */

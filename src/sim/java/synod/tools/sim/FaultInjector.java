@@ -1,7 +1,9 @@
 package synod.tools.sim;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import synod.diagnostics.RoleName;
 import synod.paxos.Epoch;
 import synod.paxos.Level;
@@ -105,14 +107,20 @@ final class FaultInjector {
   }
 
   /** An operator wants this replica to vote on the disk that it has now. */
-  static void replaceDisk(SimulatedReplica one) {
+  private void replaceDisk(SimulatedReplica one) {
     if (one.isQuarantined()) {
       changeMembers(one, one.epoch().voters().replicas(), one.epoch().quorums());
     }
   }
 
-  static void changeMembers(SimulatedReplica at, List<ReplicaId> ids, Quorums quorums) {
-    List<Epoch.Member> members = Epoch.of(new Members(ids, quorums)).members().stream().toList();
+  void changeMembers(SimulatedReplica at, List<ReplicaId> ids, Quorums quorums) {
+    List<Epoch.Member> members = new ArrayList<>(Epoch.of(new Members(ids, quorums)).members());
+    Epoch.Address nowhere = members.get(0).address();
+    for (ReplicaId other : world.settings().all()) {
+      if (world.settings().is(Knob.LEARNERS) && !ids.contains(other)) {
+        members.add(new Epoch.Member(other, nowhere, 0, false, Optional.empty()));
+      }
+    }
     at.process()
         .ifPresent(running -> running.change(at.epoch().next(Level.MEMBERS, members, quorums)));
   }

@@ -58,6 +58,9 @@ final class LivenessCheck {
   /** Longer than the retry of a request for a snapshot. */
   private static final long SLOW_SNAPSHOT = 12_000_000;
 
+  /** Longer than a suspect timeout. */
+  private static final long IDLE = 1_500_000;
+
   private static final long RETRY = 20_000;
 
   private final World world;
@@ -91,6 +94,23 @@ final class LivenessCheck {
       clients.readLast(key);
       await(SERVED_WITHIN, clients::allIdle, () -> "no outcome of reading " + key);
     }
+    if (world.settings().is(Knob.LEARNERS)) {
+      keepsItsLeaderWhileIdle();
+    }
+  }
+
+  /** A member that suspects the leader holds back the commands of its clients. */
+  private void keepsItsLeaderWhileIdle() {
+    long[] knownSince = {world.timeline().now()};
+    await(
+        SERVED_WITHIN,
+        () -> {
+          if (world.alive().stream().anyMatch(one -> one.leader().isEmpty())) {
+            knownSince[0] = world.timeline().now();
+          }
+          return world.timeline().now() - knownSince[0] > IDLE;
+        },
+        () -> "a member of an idle cluster loses its leader again and again");
   }
 
   private void calm() {
@@ -115,7 +135,8 @@ final class LivenessCheck {
     boolean allVote = voters.stream().allMatch(SimulatedReplica::votes);
     if (replaces && !allVote && leader.isPresent()) {
       Epoch epoch = leader.get().epoch();
-      FaultInjector.changeMembers(leader.get(), epoch.voters().replicas(), epoch.quorums());
+      new FaultInjector(world)
+          .changeMembers(leader.get(), epoch.voters().replicas(), epoch.quorums());
     }
     return noOldCopyVotes.getAsBoolean() && allVote && !world.isChanging();
   }
@@ -124,12 +145,12 @@ final class LivenessCheck {
   private void loseReplicas() {
     List<SimulatedReplica> voters = world.voters();
     world.alive().stream()
-        .filter(one -> !voters.contains(one))
+        .filter(one -> world.epoch().member(one.self()).isEmpty())
         .forEach(one -> one.kill("it is no member"));
     int all = voters.size();
     int needed = world.needed();
     int alive = needed + random.nextInt(all - needed + 1);
-    while (world.alive().size() > alive) {
+    while (voters.stream().filter(SimulatedReplica::isUp).count() > alive) {
       voters.get(random.nextInt(all)).kill("lost for good");
     }
   }

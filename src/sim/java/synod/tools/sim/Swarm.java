@@ -103,6 +103,7 @@ final class Swarm {
         ? settings
             .with(Knob.SPARES, 2)
             .with(Knob.ERASED, own.nextInt(2))
+            .with(Knob.LEARNERS, own.nextInt(3) == 0 ? 1 : 0)
             .with(Knob.ORDEAL, 0)
             .with(Knob.RESTORE, 0)
         : settings;

@@ -27,6 +27,9 @@ public final class WorldSettings {
   private static final int LEADER_TIMEOUT = 1_000;
   private static final int FETCH = 500;
 
+  /** Longer than any suspect timeout, as that of a server is. */
+  private static final int RARE_HEARTBEAT = 2_000;
+
   private final long seed;
   private final Map<Knob, Long> knobs = new EnumMap<>(Knob.class);
 
@@ -163,7 +166,7 @@ public final class WorldSettings {
         epoch.quorums(),
         ProposerSettings.Group.of(epoch),
         new ProposerSettings.Timing(
-            keepAlive << (isOneInFour(0) ? 2 : 0),
+            is(Knob.LEARNERS) ? RARE_HEARTBEAT : keepAlive << (isOneInFour(0) ? 2 : 0),
             keepAlive,
             RETRANSMIT,
             LEADER_TIMEOUT,
