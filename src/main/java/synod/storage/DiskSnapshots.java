@@ -100,10 +100,11 @@ final class DiskSnapshots implements Snapshots {
   /**
    * The state of which snapshots are made.
    *
-   * @param onSnapshot receives the slot of each snapshot that has become durable
+   * @param onBegin is called when a snapshot of the present state begins, or a received one is
+   *     sound. Its result receives the slot of that snapshot once it is durable
    * @param warn receives the reason if a new snapshot was damaged
    */
-  record Source(Supplier<Tables> state, LongConsumer onSnapshot, Consumer<String> warn) {}
+  record Source(Supplier<Tables> state, Supplier<LongConsumer> onBegin, Consumer<String> warn) {}
 
   /** Continues with the snapshots in the data directory. */
   DiskSnapshots(Path data, BackgroundThread background, FailureLatch latch, Source source) {
@@ -149,6 +150,11 @@ final class DiskSnapshots implements Snapshots {
     return find(snapshot).isPresent();
   }
 
+  /** Whether {@link #make()} would do nothing, since it has begun a snapshot already. */
+  boolean isMaking() {
+    return making.get();
+  }
+
   @Override
   public void make() {
     if (!making.getAndSet(true)) {
@@ -179,9 +185,10 @@ final class DiskSnapshots implements Snapshots {
   }
 
   private void write(BiConsumer<Path, StateSummary> done, Consumer<String> refused) {
+    LongConsumer onDurable = source.onBegin().get();
     try (SnapshotWriter writer = new SnapshotWriter(source.state().get())) {
       Optional<SnapshotFile> made = SnapshotFile.write(writer, directory, background::isClosed);
-      made.ifPresent(this::add);
+      made.ifPresent(file -> add(file, onDurable));
       made.ifPresent(file -> done.accept(file.path(), writer.summary()));
     } catch (MalformedException e) {
       if (background.isClosed()) {
@@ -200,11 +207,11 @@ final class DiskSnapshots implements Snapshots {
     }
   }
 
-  private void add(SnapshotFile made) {
+  private void add(SnapshotFile made, LongConsumer onDurable) {
     kept.removeIf(one -> one.name().equals(made.name()));
     // Of two snapshots of one slot, last() returns the first in the list.
     kept.add(0, new Kept(made));
-    source.onSnapshot().accept(made.name().slot());
+    onDurable.accept(made.name().slot());
     List<Kept> old = new ArrayList<>(kept);
     last().ifPresent(old::remove);
     old.removeIf(Kept::isBeingRead);
@@ -299,7 +306,9 @@ final class DiskSnapshots implements Snapshots {
   private void checkIfComplete(IncomingSnapshot now) {
     if (now.stage() == Stage.CHECKING) {
       background.run(
-          () -> now.check(background::isClosed).ifPresent(file -> add(adopt(file, now))));
+          () ->
+              now.check(background::isClosed)
+                  .ifPresent(file -> add(adopt(file, now), source.onBegin().get())));
     }
   }
 

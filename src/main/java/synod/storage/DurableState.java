@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import synod.paxos.Snapshot;
 import synod.paxos.StoreException;
 import synod.storage.DurableFiles.From;
@@ -45,7 +46,7 @@ final class DurableState implements KvStateMachine.Storage {
   private volatile Tables tables;
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
 
-  /** The same, but it also counts on if no snapshot could be made. */
+  /** The log that the newest snapshot lacks. It also counts on if no snapshot could be made. */
   private final AtomicLong truncatableBytes = new AtomicLong();
 
   private final AtomicLong operationsSinceSnapshot = new AtomicLong();
@@ -61,10 +62,7 @@ final class DurableState implements KvStateMachine.Storage {
     this.background = background;
     this.snapshots =
         new DiskSnapshots(
-            data,
-            background,
-            latch,
-            new DiskSnapshots.Source(this::tables, this::onSnapshot, warn));
+            data, background, latch, new DiskSnapshots.Source(this::tables, this::onBegin, warn));
   }
 
   /**
@@ -134,7 +132,8 @@ final class DurableState implements KvStateMachine.Storage {
     var growth =
         new SnapshotSchedule.Growth(
             bytesSinceSnapshot.addAndGet(bytes), operationsSinceSnapshot.get());
-    if (schedule.isDue(snapshots.newest().map(Snapshot::bytes).orElse(0L), growth)) {
+    long state = snapshots.newest().map(Snapshot::bytes).orElse(0L);
+    if (!snapshots.isMaking() && schedule.isDue(state, growth)) {
       bytesSinceSnapshot.set(0);
       operationsSinceSnapshot.set(0);
       snapshots.make();
@@ -149,6 +148,7 @@ final class DurableState implements KvStateMachine.Storage {
   void makeRoom() {
     long covered = snapshots.newest().map(Snapshot::slot).orElse(0L);
     log.ifPresent(attached -> attached.truncate(Math.min(covered, attached.applied())));
+    log.ifPresent(Log::releaseSegments);
     if (truncatableBytes.get() > SnapshotSchedule.MIN_LOG_BYTES) {
       snapshots.make();
     }
@@ -174,8 +174,14 @@ final class DurableState implements KvStateMachine.Storage {
     return truncatableBytes.get() + snapshots.newest().map(Snapshot::bytes).orElse(0L);
   }
 
-  private void onSnapshot(long slot) {
-    truncatableBytes.set(0);
+  /** The log grows while a snapshot is written, and the snapshot lacks that part. */
+  private LongConsumer onBegin() {
+    long covered = truncatableBytes.get();
+    return slot -> onSnapshot(slot, covered);
+  }
+
+  private void onSnapshot(long slot, long coveredBytes) {
+    truncatableBytes.addAndGet(-coveredBytes);
     DurableFiles.delete(recount);
     log.ifPresent(attached -> attached.onSnapshot(slot));
   }

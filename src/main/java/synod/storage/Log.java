@@ -211,7 +211,7 @@ final class Log implements Journal, AutoCloseable {
     LogState now;
     synchronized (this) {
       syncRequested = false;
-      state = state.withOldest(segments.oldestNeeded(Math.min(snapshotSlot, state.truncated())));
+      state = state.withOldest(oldestNeeded());
       if (unsynced.isEmpty() && state.equals(stateOnDisk)) {
         return;
       }
@@ -231,6 +231,22 @@ final class Log implements Journal, AutoCloseable {
     context.bounds().synced(now.position(groups));
     segments.releaseBefore(now.oldest());
     context.onWritten().accept(bytes);
+  }
+
+  private synchronized long oldestNeeded() {
+    return segments.oldestNeeded(Math.min(snapshotSlot, state.truncated()));
+  }
+
+  /**
+   * Syncs if that releases a segment. An idle replica outside the quorum may not sync for hours by
+   * itself.
+   */
+  void releaseSegments() {
+    synchronized (disk) {
+      if (oldestNeeded() > stateOnDisk.oldest()) {
+        sync();
+      }
+    }
   }
 
   /** How far the log has come on disk. */

@@ -1,0 +1,103 @@
+package synod.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import synod.paxos.Snapshot;
+
+/** How much log a snapshot covers, and when that log leaves the disk. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class DurableStateTest {
+  private static final int SEGMENT_BYTES = 4096;
+
+  private Path path;
+  private DataDirectory data;
+  private DurableState state;
+
+  @BeforeEach
+  void open(@TempDir Path temporary) {
+    path = temporary.resolve("data");
+    var options = new DataDirectory.Options(true, 0, why -> fail(why));
+    data = DataDirectory.open(path, Directories.OWNER, options, SEGMENT_BYTES);
+    state = (DurableState) data.state();
+    Directories.fill(data, 10);
+  }
+
+  @AfterEach
+  void close() {
+    data.close();
+  }
+
+  /** The snapshot waits for the lock of the tables meanwhile. */
+  private void logGrowsDuringASnapshot(long bytes) {
+    CompletableFuture<Thread> maker = new CompletableFuture<>();
+    state.runInBackground(() -> maker.complete(Thread.currentThread()));
+    state.await();
+    synchronized (state.tables()) {
+      state.snapshots().make();
+      while (!isIn(maker.join(), "SnapshotWriter")) {
+        Thread.yield();
+      }
+      state.onLogGrowth(bytes);
+    }
+    state.await();
+  }
+
+  private static boolean isIn(Thread thread, String name) {
+    StackTraceElement[] stack = thread.getStackTrace();
+    return stack.length > 0 && stack[0].getClassName().endsWith(name);
+  }
+
+  private Snapshot newest() {
+    return state.snapshots().newest().orElseThrow();
+  }
+
+  @Test
+  void aStopMakesASnapshotOfTheLogThatGrewDuringTheLastOne() {
+    logGrowsDuringASnapshot(5 << 20);
+    Directories.fill(data, 11);
+
+    data.shortenNextStart();
+
+    assertEquals(11, newest().slot());
+    assertEquals(newest().bytes(), data.reclaimable());
+  }
+
+  @Test
+  void aSnapshotThatBecomesDueDuringAnotherOneFollowsIt() {
+    logGrowsDuringASnapshot(SnapshotSchedule.MIN_LOG_BYTES + 1);
+
+    Directories.fill(data, 11);
+    data.journal().sync();
+    state.await();
+
+    assertEquals(11, newest().slot());
+  }
+
+  /** A replica outside the quorum syncs only now and then, and not at all in an idle cluster. */
+  @Test
+  void makingRoomReleasesSegmentsWithoutAFurtherSlot() {
+    while (segments() < 6) {
+      Directories.fill(data, data.machine().applied() + 10);
+      data.journal().sync();
+    }
+    state.snapshots().make();
+    state.await();
+
+    data.makeRoom();
+
+    assertTrue(segments() <= 2, "the last one and a spare one, not " + segments());
+  }
+
+  private int segments() {
+    return DurableFiles.list(path.resolve("log")).size();
+  }
+}
