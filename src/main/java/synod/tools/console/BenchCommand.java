@@ -109,8 +109,9 @@ final class BenchCommand {
     }
     Plan warmUp = new Plan(Plan.Kind.MIX, MANY, 2 * seconds, VALUE_BYTES);
     LoadCommand.Keys keys = new LoadCommand.Keys(client, warmUp);
+    Machine machine = measureMachine();
+    screen.print("puts the keys " + Plan.KEY_PREFIX + "*, and removes them if it runs to its end");
     try {
-      Machine machine = measureMachine();
       keys.put();
       warmUp(warmUp);
       measureStore(machine, seconds);
@@ -120,6 +121,8 @@ final class BenchCommand {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Command.Failed("interrupted; the keys " + Plan.KEY_PREFIX + "* remain");
+    } catch (Command.Failed e) {
+      throw new Command.Failed(e.getMessage() + "; the keys " + Plan.KEY_PREFIX + "* remain");
     }
     keys.remove();
   }
@@ -135,9 +138,11 @@ final class BenchCommand {
     }
   }
 
-  private static boolean isHere(Address replica) {
+  static boolean isHere(Address replica) {
     try {
-      return NetworkInterface.getByInetAddress(InetAddress.getByName(replica.host())) != null;
+      // Linux answers at all of 127.0.0.0/8, and its interface has only 127.0.0.1.
+      InetAddress address = InetAddress.getByName(replica.host());
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     } catch (IOException e) {
       return false;
     }

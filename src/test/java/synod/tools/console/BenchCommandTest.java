@@ -53,6 +53,22 @@ final class BenchCommandTest extends ConsoleFixture {
   }
 
   @Test
+  void namesItsKeysIfTheStoreRefusesThem() throws IOException {
+    try (FakeReplica replica =
+        new FakeReplica(words -> words.get(0).equals("MSET") ? "-OOM full\r\n" : answer(words))) {
+      assertFalse(commands(replica.address(1)).run("bench 1"));
+
+      assertTrue(output().contains("OOM full; the keys synod:load:* remain"), this::output);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, true", "127.0.1.1, true", "192.0.2.1, false"})
+  void knowsTheAddressesOfThisMachine(String host, boolean isHere) {
+    assertEquals(isHere, BenchCommand.isHere(new Address(1, host, 7001)));
+  }
+
+  @Test
   void refusesWhatIsNoTime() {
     assertFalse(commands(new Address(1, "127.0.0.1", 1)).run("bench soon"));
     assertTrue(output().contains("seconds: a whole number from 1 to 3600"), this::output);
