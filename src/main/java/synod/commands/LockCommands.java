@@ -20,18 +20,20 @@ final class LockCommands {
   static final List<RedisCommand> ALL =
       Category.STRING.of(
           adds(
-              "synod lock",
-              6,
-              Keys.SECOND,
-              "key owner PX ms: takes a lock. Answers its fencing token, or else the present owner"
-                  + " and the ms that are left",
-              LockCommands::lock),
+                  "synod lock",
+                  6,
+                  Keys.SECOND,
+                  "key owner PX ms: takes a lock. Answers its fencing token, or else the present owner"
+                      + " and the ms that are left",
+                  LockCommands::lock)
+              .claims(LockCommands::claim),
           removes(
-              "synod renew",
-              6,
-              Keys.SECOND,
-              "key owner PX ms: prolongs a lock. Answers its fencing token, or nil if it is lost",
-              LockCommands::renew),
+                  "synod renew",
+                  6,
+                  Keys.SECOND,
+                  "key owner PX ms: prolongs a lock. Answers its fencing token, or nil if it is lost",
+                  LockCommands::renew)
+              .claims(LockCommands::claim),
           removes(
               "synod unlock",
               4,
@@ -46,6 +48,10 @@ final class LockCommands {
               LockCommands::token));
 
   private LockCommands() {}
+
+  private static Optional<LockClaim> claim(Words words, Reply reply) {
+    return LockClaim.at(2, words, reply instanceof Reply.Int);
+  }
 
   /** An owner that asks again gets the same token, so it can repeat a request without an answer. */
   private static Reply lock(Words words, Database database) {

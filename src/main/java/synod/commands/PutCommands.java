@@ -25,8 +25,10 @@ final class PutCommands {
                   "[NX|XX|IFEQ value|IFNE value] [GET] [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]: sets a"
                       + " key to a value",
                   PutCommands::set)
-              .accesses(PutCommands::accessOfSet),
+              .accesses(PutCommands::accessOfSet)
+              .claims(PutCommands::claimOfSet),
           adds("setnx", 3, Keys.FIRST, "Sets a key that does not exist", PutCommands::setNew)
+              .claims((words, reply) -> LockClaim.at(1, words, reply.equals(new Reply.Int(1))))
               .fast()
               .onlyWrites()
               .notifies("set"),
@@ -89,6 +91,14 @@ final class PutCommands {
                 .map(word -> word.size() < 5 ? word.utf8().toUpperCase(Locale.ROOT) : "")
                 .anyMatch(List.of("GET", "IFEQ", "IFNE")::contains);
     return reads ? EnumSet.allOf(Access.class) : EnumSet.of(Access.WRITE);
+  }
+
+  private static Optional<LockClaim> claimOfSet(Words words, Reply reply) {
+    boolean isIfNew = false;
+    for (int i = 3; i < words.size(); i++) {
+      isIfNew |= words.is(i, "NX");
+    }
+    return LockClaim.at(1, words, isIfNew && !reply.equals(Reply.NIL));
   }
 
   private static Reply setNew(Words words, Database database) {

@@ -66,7 +66,17 @@ public record RedisCommand(Usage usage, int level, Function function) {
 
   /** A few words can make it do much. */
   RedisCommand mayTakeLong() {
-    return with(usage.takingLong());
+    return with(usage.with(Trait.MAY_TAKE_LONG));
+  }
+
+  /** {@link Trait#RUNS_SCRIPT}. */
+  RedisCommand runsScript() {
+    return with(usage.with(Trait.RUNS_SCRIPT));
+  }
+
+  /** Clients take or renew locks with it. */
+  RedisCommand claims(LockClaim.Finder lock) {
+    return with(usage.claiming(lock));
   }
 
   /** A log below this level does not know it. */

@@ -7,6 +7,7 @@ import static synod.commands.RedisCommand.removes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import synod.paxos.Bytes;
 
 /**
@@ -28,6 +29,8 @@ final class ScriptCommands {
                   Keys.COUNTED,
                   "script numkeys [key...] [argument...]: runs a script",
                   ScriptCommands::eval)
+              .runsScript()
+              .claims(ScriptCommands::claim)
               .mayTakeLong(),
           removes(
                   "evalsha",
@@ -35,19 +38,23 @@ final class ScriptCommands {
                   Keys.COUNTED,
                   "hash numkeys [key...] [argument...]: runs a script that was run or loaded before",
                   (words, database) -> runKnown(words, database, false))
+              .runsScript()
+              .claims(ScriptCommands::claim)
               .mayTakeLong(),
           reads(
-              "eval_ro",
-              -3,
-              Keys.COUNTED,
-              "script numkeys [key...] [argument...]: runs a script that only reads",
-              (words, database) -> run(words.get(1), words, database, new Mode(true, database))),
+                  "eval_ro",
+                  -3,
+                  Keys.COUNTED,
+                  "script numkeys [key...] [argument...]: runs a script that only reads",
+                  (words, database) -> run(words.get(1), words, database, new Mode(true, database)))
+              .runsScript(),
           reads(
-              "evalsha_ro",
-              -3,
-              Keys.COUNTED,
-              "hash numkeys [key...] [argument...]: runs a known script that only reads",
-              (words, database) -> runKnown(words, database, true)),
+                  "evalsha_ro",
+                  -3,
+                  Keys.COUNTED,
+                  "hash numkeys [key...] [argument...]: runs a known script that only reads",
+                  (words, database) -> runKnown(words, database, true))
+              .runsScript(),
           adds(
               "script load",
               3,
@@ -70,7 +77,18 @@ final class ScriptCommands {
 
   private ScriptCommands() {}
 
-  /** Whether a script may not call this command. */
+  /** The lock of a script is its first key, and any of its arguments may be the owner. */
+  private static Optional<LockClaim> claim(Words words, Reply reply) {
+    List<Bytes> keys = Keys.COUNTED.of(words);
+    return keys.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new LockClaim(keys.get(0), words.from(3 + keys.size())));
+  }
+
+  /**
+   * Whether a script may not call this command. It includes unknown names that begin in the same
+   * way: the error is a part of the state, so it cannot change without a new level of the log.
+   */
   static boolean isAboutScripts(Words words) {
     return words.name().startsWith("eval") || words.name().startsWith("script");
   }

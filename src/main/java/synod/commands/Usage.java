@@ -2,6 +2,7 @@ package synod.commands;
 
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import synod.paxos.Bytes;
 
@@ -11,7 +12,7 @@ import synod.paxos.Bytes;
  * @param name in lower case; a subcommand begins with its parent: {@code synod lock}
  * @param arity the number of words, including the name; negative for a minimum
  * @param event the name of its changes in keyspace notifications
- * @param mayTakeLong whether it is a write that can do much with a few words
+ * @param claim empty if it takes no lock
  */
 public record Usage(
     String name,
@@ -21,7 +22,8 @@ public record Usage(
     String summary,
     String event,
     Rights rights,
-    boolean mayTakeLong) {
+    Set<Trait> traits,
+    Optional<LockClaim.Finder> claim) {
   /** What a command does to the store. */
   public enum Kind {
     READ("readonly"),
@@ -79,7 +81,8 @@ public record Usage(
             EnumSet.noneOf(Category.class),
             kind.isWrite() ? Access.READS_AND_WRITES : Access.READS,
             Channels.NONE),
-        false);
+        EnumSet.noneOf(Trait.class),
+        Optional.empty());
   }
 
   /** Adds the command to categories, and to those that follow from them. */
@@ -88,7 +91,7 @@ public record Usage(
     all.addAll(rights.categories());
     all.remove(Category.SLOW);
     all.addAll(Arrays.asList(categories));
-    return with(new Rights(Category.complete(all, kind), rights.keys(), rights.channels()));
+    return withRights(new Rights(Category.complete(all, kind), rights.keys(), rights.channels()));
   }
 
   public boolean isIn(Category category) {
@@ -96,29 +99,39 @@ public record Usage(
   }
 
   public Usage accesses(Access.OfKeys access) {
-    return with(new Rights(rights.categories(), access, rights.channels()));
+    return withRights(new Rights(rights.categories(), access, rights.channels()));
   }
 
   /** A command for channels, and in {@link Category#PUBSUB}. */
   public Usage on(Channels channels) {
-    return with(new Rights(rights.categories(), rights.keys(), channels)).in(Category.PUBSUB);
+    return withRights(new Rights(rights.categories(), rights.keys(), channels)).in(Category.PUBSUB);
   }
 
-  private Usage with(Rights others) {
-    return new Usage(name, arity, kind, keys, summary, event, others, mayTakeLong);
+  private Usage withRights(Rights others) {
+    return new Usage(name, arity, kind, keys, summary, event, others, traits, claim);
   }
 
   Usage withEvent(String other) {
-    return new Usage(name, arity, kind, keys, summary, other, rights, mayTakeLong);
+    return new Usage(name, arity, kind, keys, summary, other, rights, traits, claim);
   }
 
   /** The same command under another name. */
   public Usage named(String other) {
-    return new Usage(other, arity, kind, keys, summary, event, rights, mayTakeLong);
+    return new Usage(other, arity, kind, keys, summary, event, rights, traits, claim);
   }
 
-  Usage takingLong() {
-    return new Usage(name, arity, kind, keys, summary, event, rights, true);
+  public Usage with(Trait... more) {
+    Set<Trait> all = EnumSet.copyOf(traits);
+    all.addAll(Arrays.asList(more));
+    return new Usage(name, arity, kind, keys, summary, event, rights, all, claim);
+  }
+
+  public boolean has(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  Usage claiming(LockClaim.Finder lock) {
+    return new Usage(name, arity, kind, keys, summary, event, rights, traits, Optional.of(lock));
   }
 
   // ---------------------------------------------------------------- requests

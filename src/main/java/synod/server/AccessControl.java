@@ -2,11 +2,11 @@ package synod.server;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import synod.acl.Denial;
 import synod.acl.User;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 
@@ -22,9 +22,6 @@ final class AccessControl {
           + " no password. Set one: 'requirepass' of 'door' in conf/synod.conf, or ACL SETUSER"
           + " default >PASSWORD on the server's machine. To do without, set 'insecure = true' in"
           + " conf/synod.conf";
-
-  /** These work without a user. */
-  private static final Set<String> FOR_ALL = Set.of("auth", "hello", "quit", "reset");
 
   /** A health check: see {@link #isReadinessQuestion}. */
   private static final List<String> READINESS = List.of("SYNOD", "READY", "VOTER");
@@ -70,7 +67,7 @@ final class AccessControl {
     if (client.mayOnlyAskReadiness()) {
       return Optional.of(Reply.error(TlsDetector.NO_TLS));
     }
-    if (FOR_ALL.contains(spec.usage().name())) {
+    if (spec.usage().has(Trait.NEEDS_NO_LOGIN)) {
       return Optional.empty();
     }
     Optional<User> user = client.user();

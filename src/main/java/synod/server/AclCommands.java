@@ -11,6 +11,7 @@ import synod.acl.User;
 import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 import synod.replica.Replica;
@@ -75,7 +76,7 @@ final class AclCommands {
                 CommandSpec.local(
                         "dryrun", -4, "user command...: whether it may run it", this::dryRun)
                     .in(Category.ADMIN)));
-    return List.of(acl.spec("Users and their rights"));
+    return List.of(acl.spec("Users and their rights").with(Trait.HAS_SECRETS));
   }
 
   // ---------------------------------------------------------------- changes

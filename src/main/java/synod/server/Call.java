@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.CommandError;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage.Kind;
 import synod.commands.Words;
 import synod.paxos.Bytes;
@@ -96,9 +97,9 @@ final class Call {
     return kind;
   }
 
-  /** See {@link LongCommands}. */
-  boolean mayTakeLong() {
-    return spec.isPresent() && spec.get().usage().mayTakeLong();
+  /** Whether the command is known, and has the trait. */
+  boolean has(Trait trait) {
+    return spec.isPresent() && spec.get().usage().has(trait);
   }
 
   Client client() {

@@ -10,6 +10,7 @@ import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 import synod.server.Client.Replies;
@@ -49,7 +50,7 @@ final class ClientCommands {
                 ofAll("list", -2, "[TYPE type] [ID id...]: connections", this::list),
                 ofAll("kill", -3, "address, or filters: closes connections", this::kill),
                 ofAll("pause", -3, "ms [WRITE|ALL]: the clients of this replica wait", this::pause),
-                ofAll("unpause", 2, "Ends a pause", this::unpause),
+                ofAll("unpause", 2, "Ends a pause", this::unpause).with(Trait.PASSES_PAUSE),
                 ofAll(
                     "unblock",
                     -3,

@@ -3,6 +3,7 @@ package synod.server;
 import java.util.List;
 import java.util.Optional;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.paxos.Bytes;
 
@@ -59,7 +60,7 @@ final class CommandExecutor {
     if (refusal.isPresent()) {
       call.client().transaction().fail();
       call.reject(DoCommand.refusal(call, refusal.get()));
-    } else if (call.client().transaction().isOpen() && TransactionCommands.isQueued(call)) {
+    } else if (call.client().transaction().isOpen() && !call.has(Trait.NOT_QUEUED)) {
       call.answer(transactions.queue(call));
     } else {
       call.spec().orElseThrow().handler().accept(call);

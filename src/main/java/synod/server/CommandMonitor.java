@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import synod.commands.Trait;
 import synod.diagnostics.LatencySpikes;
 import synod.diagnostics.Subscription;
 import synod.paxos.Bytes;
@@ -16,9 +17,6 @@ import synod.paxos.Bytes;
  * MONITOR}. Without such clients and slow commands it takes no lock. Thread-safe.
  */
 final class CommandMonitor {
-  /** The length of the longest name of a command with a password. */
-  private static final int MAX_REDACTED = "config".length();
-
   /** The length of the slow log. */
   static final int MAX_SLOW = 128;
 
@@ -60,21 +58,16 @@ final class CommandMonitor {
    */
   private static String line(long ms, Call call) {
     String words =
-        shown(call.words()).stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
+        shown(call).stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
     String time = String.format(Locale.ROOT, "%d.%03d000", ms / 1000, ms % 1000);
     return time + " [0 " + call.client().address() + "] " + words;
   }
 
   /** The beginning of a command, without passwords. */
-  private static List<Bytes> shown(List<Bytes> words) {
-    String name =
-        words.get(0).size() <= MAX_REDACTED ? words.get(0).utf8().toLowerCase(Locale.ROOT) : "";
-    int open =
-        switch (name) {
-          case "auth", "hello" -> 1;
-          case "acl", "config" -> 2;
-          default -> words.size();
-        };
+  private static List<Bytes> shown(Call call) {
+    List<Bytes> words = call.words();
+    int name = call.spec().flatMap(CommandSpec::subcommands).isPresent() ? 2 : 1;
+    int open = call.has(Trait.HAS_SECRETS) ? name : words.size();
     List<Bytes> shown = CommandTable.truncate(words.subList(0, Math.min(open, words.size())));
     if (open < words.size()) {
       shown.add(Bytes.utf8("(redacted)"));
@@ -121,7 +114,7 @@ final class CommandMonitor {
   private synchronized void addSlow(Call call, long micros) {
     long now = System.currentTimeMillis();
     long arrived = TimeUnit.MILLISECONDS.toSeconds(now - TimeUnit.MICROSECONDS.toMillis(micros));
-    List<Bytes> words = shown(call.words());
+    List<Bytes> words = shown(call);
     slow.addFirst(new SlowCommand(nextId++, arrived, micros, words, call.client()));
     if (slow.size() > MAX_SLOW) {
       slow.removeLast();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import synod.commands.Category;
 import synod.commands.Keys;
+import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.commands.Usage.Channels;
 import synod.commands.Usage.Kind;
@@ -37,14 +38,18 @@ record CommandSpec(
   }
 
   CommandSpec in(Category... categories) {
-    return with(usage.in(categories));
+    return withUsage(usage.in(categories));
   }
 
   CommandSpec on(Channels channels) {
-    return with(usage.on(channels));
+    return withUsage(usage.on(channels));
   }
 
-  private CommandSpec with(Usage other) {
+  CommandSpec with(Trait... traits) {
+    return withUsage(usage.with(traits));
+  }
+
+  private CommandSpec withUsage(Usage other) {
     return new CommandSpec(other, handler, subcommands, stats);
   }
 

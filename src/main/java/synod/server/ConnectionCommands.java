@@ -3,6 +3,7 @@ package synod.server;
 import java.util.List;
 import synod.commands.Category;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 
@@ -19,14 +20,17 @@ final class ConnectionCommands {
   List<CommandSpec> specs() {
     return List.of(
         CommandSpec.local("ping", -1, "Answers PONG, or its argument", ConnectionCommands::ping)
+            .with(Trait.FOR_SUBSCRIBERS)
             .in(Category.FAST, Category.CONNECTION),
         CommandSpec.local("echo", 2, "Answers its argument", ConnectionCommands::echo)
             .in(Category.FAST, Category.CONNECTION),
         CommandSpec.local("select", 2, "There is one database: 0", ConnectionCommands::select)
             .in(Category.FAST, Category.CONNECTION),
         CommandSpec.local("reset", 1, "Resets the connection", this::reset)
+            .with(Trait.NEEDS_NO_LOGIN, Trait.NOT_QUEUED, Trait.FOR_SUBSCRIBERS)
             .in(Category.FAST, Category.CONNECTION),
         CommandSpec.local("quit", -1, "Closes the connection", ConnectionCommands::quit)
+            .with(Trait.NEEDS_NO_LOGIN, Trait.NOT_QUEUED, Trait.FOR_SUBSCRIBERS)
             .in(Category.FAST, Category.CONNECTION));
   }
 

@@ -1,6 +1,7 @@
 package synod.server;
 
 import synod.commands.Category;
+import synod.commands.Trait;
 import synod.commands.Usage.Kind;
 
 /** The requests of one connection that have started and are not answered. */
@@ -27,14 +28,12 @@ final class InFlightRequests {
     boolean room =
         bytes + call.request().bytes() <= limits.maxPipelinedBytes()
             && words + weight(call) <= MAX_WORDS;
-    boolean hasTurn = !call.mayTakeLong() || call.client().longCommands().hasRoom();
+    boolean hasTurn = !call.has(Trait.MAY_TAKE_LONG) || call.client().longCommands().hasRoom();
     return (room || words == 0) && mayOverlap(call) && hasTurn;
   }
 
   private static int weight(Call call) {
-    boolean isScript =
-        call.spec().filter(spec -> spec.usage().name().startsWith("eval")).isPresent();
-    return isScript ? Math.max(call.size(), WORDS_OF_SCRIPT) : call.size();
+    return call.has(Trait.RUNS_SCRIPT) ? Math.max(call.size(), WORDS_OF_SCRIPT) : call.size();
   }
 
   /**
@@ -56,14 +55,14 @@ final class InFlightRequests {
 
   void add(Call call) {
     count(call, 1);
-    if (call.mayTakeLong()) {
+    if (call.has(Trait.MAY_TAKE_LONG)) {
       call.client().longCommands().begin();
     }
   }
 
   void remove(Call call) {
     count(call, -1);
-    if (call.mayTakeLong()) {
+    if (call.has(Trait.MAY_TAKE_LONG)) {
       call.client().longCommands().end();
     }
   }

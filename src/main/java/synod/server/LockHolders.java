@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
-import synod.commands.Keys;
+import synod.commands.LockClaim;
 import synod.commands.Reply;
 import synod.commands.Words;
 import synod.paxos.Bytes;
@@ -47,9 +47,6 @@ final class LockHolders {
    */
   record Holder(long id, String label, Bytes owner, long atMs) {}
 
-  /** What a command says about a lock. {@code owners}: the words that may be the owner's name. */
-  private record Claim(Bytes key, List<Bytes> owners) {}
-
   LockHolders(Replica replica) {
     this.replica = replica;
   }
@@ -60,45 +57,18 @@ final class LockHolders {
     if (call.written().isEmpty() || reply instanceof Reply.Failure) {
       return;
     }
-    claim(call.spec().orElseThrow().usage().name(), new Words(call.words()), reply)
-        .filter(claim -> claim.key().size() <= MAX_BYTES)
-        .ifPresent(claim -> remember(claim, call.client()));
+    Optional<LockClaim.Finder> claims =
+        call.spec().orElseThrow().resolve(call.words()).usage().claim();
+    if (claims.isPresent()) {
+      claims
+          .get()
+          .find(new Words(call.words()), reply)
+          .filter(claim -> claim.key().size() <= MAX_BYTES)
+          .ifPresent(claim -> remember(claim, call.client()));
+    }
   }
 
-  private static Optional<Claim> claim(String command, Words words, Reply reply) {
-    int size = words.size();
-    return switch (command) {
-      case "set" ->
-          size > 3 && !reply.equals(Reply.NIL) && hasNx(words)
-              ? Optional.of(new Claim(words.get(1), List.of(words.get(2))))
-              : Optional.empty();
-      case "setnx" ->
-          reply.equals(new Reply.Int(1))
-              ? Optional.of(new Claim(words.get(1), List.of(words.get(2))))
-              : Optional.empty();
-      case "synod" ->
-          size == 6 && (words.is(1, "lock") || words.is(1, "renew")) && reply instanceof Reply.Int
-              ? Optional.of(new Claim(words.get(2), List.of(words.get(3))))
-              : Optional.empty();
-      case "eval", "evalsha" -> {
-        List<Bytes> keys = Keys.COUNTED.of(words);
-        yield keys.isEmpty()
-            ? Optional.empty()
-            : Optional.of(new Claim(keys.get(0), words.from(3 + keys.size())));
-      }
-      default -> Optional.empty();
-    };
-  }
-
-  private static boolean hasNx(Words words) {
-    return words.from(3).stream().anyMatch(word -> word.size() == 2 && isNx(word.utf8()));
-  }
-
-  private static boolean isNx(String word) {
-    return word.equalsIgnoreCase("nx");
-  }
-
-  private void remember(Claim claim, Client client) {
+  private void remember(LockClaim claim, Client client) {
     Optional<Bytes> owner = owner(claim);
     if (owner.isPresent()) {
       Holder holder =
@@ -112,7 +82,7 @@ final class LockHolders {
   }
 
   /** The name that the lock has now, if the claim has it. Each script asks, so this reads once. */
-  private Optional<Bytes> owner(Claim claim) {
+  private Optional<Bytes> owner(LockClaim claim) {
     return replica.state().inspect(database -> owner(database.key(claim.key()), claim.owners()));
   }
 
@@ -139,6 +109,6 @@ final class LockHolders {
     synchronized (holders) {
       holder = Optional.ofNullable(holders.get(key));
     }
-    return holder.filter(one -> owner(new Claim(key, List.of(one.owner()))).isPresent());
+    return holder.filter(one -> owner(new LockClaim(key, List.of(one.owner()))).isPresent());
   }
 }

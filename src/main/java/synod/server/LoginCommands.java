@@ -7,6 +7,7 @@ import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 
@@ -34,12 +35,14 @@ final class LoginCommands {
   List<CommandSpec> specs() {
     return List.of(
         CommandSpec.exclusive("auth", -2, "[user] password: logs in", this::auth)
+            .with(Trait.NEEDS_NO_LOGIN, Trait.PASSES_PAUSE, Trait.HAS_SECRETS)
             .in(Category.FAST, Category.CONNECTION),
         CommandSpec.exclusive(
                 "hello",
                 -1,
                 "[version [AUTH user password] [SETNAME name]]: chooses RESP2 or RESP3, and logs in",
                 this::hello)
+            .with(Trait.NEEDS_NO_LOGIN, Trait.PASSES_PAUSE, Trait.HAS_SECRETS)
             .in(Category.FAST, Category.CONNECTION));
   }
 

@@ -1,6 +1,7 @@
 package synod.server;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import synod.commands.Trait;
 
 /**
  * How many writes that may take long one client can have in progress. All that are in progress can
@@ -20,7 +21,7 @@ final class LongCommands {
 
   /** The answer of a call has come that took long. Any thread may call it. */
   static void tookLong(Call call) {
-    if (call.mayTakeLong() && call.commandId().isEmpty()) {
+    if (call.has(Trait.MAY_TAKE_LONG) && call.commandId().isEmpty()) {
       call.client().longCommands().longAnswers.incrementAndGet();
     }
   }

@@ -16,6 +16,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import synod.commands.Category;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.diagnostics.Durations;
 import synod.diagnostics.RoleName;
@@ -313,7 +314,7 @@ final class Metrics {
   }
 
   private static String kind(Usage usage) {
-    boolean isWrite = usage.kind().isWrite() || usage.name().equals("exec");
+    boolean isWrite = usage.kind().isWrite() || usage.has(Trait.RUNS_QUEUED);
     return isWrite ? "write" : usage.kind() == Usage.Kind.READ ? "read" : LOCAL;
   }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import synod.commands.CommandError;
+import synod.commands.Trait;
 import synod.commands.Usage.Kind;
 
 /**
@@ -45,15 +46,13 @@ final class Pause implements Hold {
   @Override
   public boolean admits(Call call) {
     return call.answered()
-        || call.spec().filter(spec -> endsPauses(spec.fullName(call.words()), call)).isPresent()
+        || call.spec().filter(spec -> passes(spec, call)).isPresent()
         || period.filter(now -> now.holds(call)).isEmpty();
   }
 
-  private static boolean endsPauses(String name, Call call) {
-    return switch (name) {
-      case "auth", "hello", "client|unpause" -> true;
-      default -> name.startsWith("synod|") && call.kind() == Kind.LOCAL;
-    };
+  private static boolean passes(CommandSpec spec, Call call) {
+    return spec.resolve(call.words()).usage().has(Trait.PASSES_PAUSE)
+        || (call.kind() == Kind.LOCAL && spec.fullName(call.words()).startsWith("synod|"));
   }
 
   /** Names the pause in the status of this replica; empty if there is none. */

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Glob;
 import synod.commands.Keys;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.commands.Usage.Channels;
 import synod.commands.Usage.Kind;
@@ -22,18 +22,6 @@ import synod.store.log.Command;
  * once all earlier requests of its connection are answered, so its first message follows its reply.
  */
 final class PubSubCommands {
-  /** In RESP2 a reply could be taken for a message, so a subscriber may only use these. */
-  private static final Set<String> FOR_SUBSCRIBERS =
-      Set.of(
-          "subscribe",
-          "psubscribe",
-          "unsubscribe",
-          "punsubscribe",
-          "synod",
-          "ping",
-          "reset",
-          "quit");
-
   private static final String WATCH_USAGE = "SYNOD WATCH [PREFIX] key [FROM version]";
 
   private final PubSub pubSub;
@@ -96,12 +84,7 @@ final class PubSubCommands {
 
   /** The error for a command that a subscriber cannot use in RESP2. */
   static Optional<Reply> refusal(Call call) {
-    boolean isAllowed =
-        call.client().protocol() == 3
-            || call.spec()
-                .filter(spec -> FOR_SUBSCRIBERS.contains(spec.usage().name()))
-                .isPresent();
-    return isAllowed
+    return call.client().protocol() == 3 || call.has(Trait.FOR_SUBSCRIBERS)
         ? Optional.empty()
         : Optional.of(
             Reply.error(
@@ -116,7 +99,8 @@ final class PubSubCommands {
   private static CommandSpec subscription(
       String name, int arity, String summary, boolean isPattern, boolean begins) {
     return CommandSpec.exclusive(
-        name, arity, summary, call -> subscription(call, name, isPattern, begins));
+            name, arity, summary, call -> subscription(call, name, isPattern, begins))
+        .with(Trait.FOR_SUBSCRIBERS);
   }
 
   /** Answers once for each channel. */

@@ -14,6 +14,7 @@ import synod.commands.CommandError;
 import synod.commands.Glob;
 import synod.commands.Keys;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.commands.Usage.Kind;
 import synod.commands.Words;
@@ -71,7 +72,7 @@ final class ServerCommands {
   List<CommandSpec> specs() {
     return List.of(
         CommandSpec.local("info", -1, "The state of the server", this::info).in(Category.DANGEROUS),
-        config.spec("Settings, read-only"),
+        config.spec("Settings, read-only").with(Trait.HAS_SECRETS),
         new CommandSpec(
             new Usage("command", -1, Kind.LOCAL, Keys.NONE, "The commands of this server")
                 .in(Category.CONNECTION),

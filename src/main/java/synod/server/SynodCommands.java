@@ -12,6 +12,7 @@ import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Keys;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.commands.Usage.Kind;
 import synod.commands.Words;
@@ -69,7 +70,7 @@ final class SynodCommands {
   }
 
   List<CommandSpec> specs() {
-    return List.of(subcommands.spec("About this replica"));
+    return List.of(subcommands.spec("About this replica").with(Trait.FOR_SUBSCRIBERS));
   }
 
   private List<CommandSpec> readers() {

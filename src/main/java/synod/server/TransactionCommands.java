@@ -2,13 +2,13 @@ package synod.server;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import synod.commands.Access;
 import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Keys;
 import synod.commands.RedisCommands;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.commands.Usage.Kind;
 import synod.commands.Words;
@@ -28,10 +28,6 @@ import synod.store.log.Command;
 final class TransactionCommands {
   private static final Reply QUEUED = new Reply.Simple("QUEUED");
 
-  /** These run at once, also behind {@code MULTI}. */
-  private static final Set<String> NOT_QUEUED =
-      Set.of("multi", "exec", "discard", "watch", "reset", "quit");
-
   private final Replica replica;
   private final StoreAccess store;
   private final MemoryBudget memory;
@@ -48,13 +44,16 @@ final class TransactionCommands {
   List<CommandSpec> specs() {
     return List.of(
         CommandSpec.exclusive("multi", 1, "Begins a transaction", TransactionCommands::multi)
+            .with(Trait.NOT_QUEUED)
             .in(Category.FAST, Category.TRANSACTION),
         new CommandSpec(
             new Usage("exec", 1, Kind.EXCLUSIVE, Keys.NONE, "Runs the queued commands, atomically")
+                .with(Trait.NOT_QUEUED, Trait.RUNS_QUEUED)
                 .in(Category.TRANSACTION),
             this::exec),
         CommandSpec.exclusive(
                 "discard", 1, "Ends a transaction without a change", TransactionCommands::discard)
+            .with(Trait.NOT_QUEUED)
             .in(Category.FAST, Category.TRANSACTION),
         new CommandSpec(
             new Usage(
@@ -63,16 +62,12 @@ final class TransactionCommands {
                     Kind.EXCLUSIVE,
                     Keys.ALL,
                     "EXEC answers nil and does nothing if one of these keys has changed by then")
+                .with(Trait.NOT_QUEUED)
                 .accesses(Access.TELLS_NO_VALUE)
                 .in(Category.FAST, Category.TRANSACTION),
             this::watch),
         CommandSpec.exclusive("unwatch", 1, "Forgets all watched keys", call -> unwatch(call))
             .in(Category.FAST, Category.TRANSACTION));
-  }
-
-  /** Whether a command waits behind {@code MULTI}. */
-  static boolean isQueued(Call call) {
-    return call.spec().filter(spec -> NOT_QUEUED.contains(spec.usage().name())).isEmpty();
   }
 
   /** Adds a command to the open transaction, and returns its reply. */

@@ -1,0 +1,21 @@
+package synod.commands;
+
+/** What sets a few commands apart from all others. Each names its traits in its line of a table. */
+public enum Trait {
+  /** A write that can do much with a few words. */
+  MAY_TAKE_LONG,
+  /** Its reply may be much larger than its words suggest. */
+  RUNS_SCRIPT,
+  /** It writes what other commands have queued, whatever its own kind is. */
+  RUNS_QUEUED,
+  /** It runs at once, also behind {@code MULTI}. */
+  NOT_QUEUED,
+  /** It works without a user. */
+  NEEDS_NO_LOGIN,
+  /** A subscriber may use it in RESP2, where other replies could be taken for messages. */
+  FOR_SUBSCRIBERS,
+  /** It starts during {@code CLIENT PAUSE}, since a client needs it to end the pause. */
+  PASSES_PAUSE,
+  /** Its arguments may hold a password, so {@code MONITOR} and the slow log omit them. */
+  HAS_SECRETS
+}
