@@ -84,10 +84,12 @@ public final class EventText {
 
   /** Without a higher ballot it reached no quorum, and a person should look at that. */
   private static Sentence stoodDown(Event.StoodDown e) {
-    return e.rejectedBy().equals(Ballot.NONE)
-        ? warning("stood down from ballot {ballot}: {why}").fill(e.ballot(), e.why())
-        : notice("stood down from ballot {ballot}: {why} ({higher})")
-            .fill(e.ballot(), e.why(), e.rejectedBy());
+    Sentence sentence =
+        e.rejectedBy().equals(Ballot.NONE)
+            ? warning("stood down from ballot {ballot}: {why}").fill(e.ballot(), ReasonText.of(e))
+            : notice("stood down from ballot {ballot}: {why} ({higher})")
+                .fill(e.ballot(), ReasonText.of(e), e.rejectedBy());
+    return sentence.with("reason", e.reason());
   }
 
   // ---------------------------------------------------------------- acceptor
@@ -219,22 +221,35 @@ public final class EventText {
               Event.PeersAsked.class,
               verbose("the ring does not close: asks all, round {round}"),
               e -> List.of(Ballot.numberOf(e.round()))),
-          row(
-              Event.Elected.class,
-              notice("round {round} names replica {winner}: {why}"),
-              e -> List.of(Ballot.numberOf(e.round()), e.winner(), e.why())),
-          row(
-              Event.ElectionAborted.class,
-              notice("round {round} ends without a winner: {why}"),
-              e -> List.of(Ballot.numberOf(e.round()), e.why())),
-          row(
-              Event.TakeoverEnded.class,
-              e ->
-                  e.why().isEmpty()
-                      ? notice("leads, as it was asked to").fill()
-                      : notice("cannot take over: {why}").fill(e.why())),
+          row(Event.Elected.class, EventText::elected),
+          row(Event.ElectionAborted.class, EventText::aborted),
+          row(Event.TakeoverEnded.class, EventText::takeover),
           row(Event.ReachChanged.class, verbose("reaches {replicas}"), e -> List.of(e.reach())),
           row(Event.ClockCompared.class, e -> clock(e).with("clock", e.state())));
+
+  private static Sentence elected(Event.Elected e) {
+    return notice("round {round} names replica {winner}: {why}")
+        .fill(Ballot.numberOf(e.round()), e.winner(), ReasonText.of(e))
+        .with("reason", e.merit().reason())
+        .with("prefix", e.merit().prefix())
+        .with("suspecters", e.suspecters())
+        .with("forced", e.forced());
+  }
+
+  private static Sentence aborted(Event.ElectionAborted e) {
+    return notice("round {round} ends without a winner: {why}")
+        .fill(Ballot.numberOf(e.round()), ReasonText.of(e))
+        .with("reason", e.reason())
+        .with("suspecting", e.suspecting());
+  }
+
+  private static Sentence takeover(Event.TakeoverEnded e) {
+    Sentence sentence =
+        e.reason() == Event.TakeoverEnded.Reason.LEADS
+            ? notice("leads, as it was asked to").fill()
+            : notice("cannot take over: {why}").fill(ReasonText.of(e));
+    return sentence.with("reason", e.reason());
+  }
 
   private static Sentence leader(Ballot ballot) {
     return ballot.equals(Ballot.NONE)

@@ -79,7 +79,7 @@ public final class Events implements Consumer<Event> {
       leaderFollowers.forEach(Runnable::run);
     }
     if (event instanceof Event.TakeoverEnded ended) {
-      takeovers.values().forEach(waiting -> waiting.complete(ended.why()));
+      takeovers.values().forEach(waiting -> waiting.complete(ReasonText.of(ended)));
     }
     if (!followers.isEmpty() || !EventText.isFrequent(event)) {
       Fact.Happened happened = EventText.happened(event);
@@ -149,7 +149,7 @@ public final class Events implements Consumer<Event> {
 
   /** A minority retries its election for ever, so the log names each reason once. */
   private boolean isNew(Event.ElectionAborted event) {
-    return loggedReasons.size() < MAX_REASONS && loggedReasons.add(event.why());
+    return loggedReasons.size() < MAX_REASONS && loggedReasons.add(ReasonText.of(event));
   }
 
   /**

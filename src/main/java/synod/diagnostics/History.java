@@ -108,7 +108,7 @@ final class History {
   private static boolean isSame(FlightRecorder.HistoryEntry before, Event event, String text) {
     if (before.event() instanceof Event.ElectionAborted was
         && event instanceof Event.ElectionAborted is) {
-      return was.why().equals(is.why());
+      return ReasonText.of(was).equals(ReasonText.of(is));
     }
     return before.text().equals(text);
   }

@@ -31,7 +31,17 @@ public sealed interface Event {
   /** The leader's own no-op is chosen: this replica leads and serves. */
   record Led(Ballot ballot, long slot) implements Event {}
 
-  record StoodDown(Ballot ballot, Ballot rejectedBy, String why) implements Event {}
+  /** It no longer tries to lead. {@code rejectedBy}: a higher ballot, or {@link Ballot#NONE}. */
+  record StoodDown(Ballot ballot, Ballot rejectedBy, Reason reason) implements Event {
+    public enum Reason {
+      OUTBID,
+      OTHER_LEADER,
+      /** An acceptor that promised the ballot had an old copy of its disk. */
+      OLD_COPY,
+      NOT_VOTING,
+      NOTHING_CHOSEN
+    }
+  }
 
   /** Some acceptors have promised a higher ballot, and a quorum is still reached. */
   record Outbid(Ballot ballot, Ballot promised) implements Event {}
@@ -108,13 +118,46 @@ public sealed interface Event {
 
   record RingClosed(long round, ReplicaId initiator, List<ReplicaId> path) implements Event {}
 
-  /** {@code why}: the replicas that suspected the leader, and why this one won, in words. */
-  record Elected(long round, ReplicaId winner, String why) implements Event {}
+  /** {@code forced}: an operator has asked for the election. */
+  record Elected(
+      long round, ReplicaId winner, List<ReplicaId> suspecters, boolean forced, Merit merit)
+      implements Event {
+    /**
+     * Why this replica has won.
+     *
+     * @param prefix the last slot that it knew to be chosen
+     * @param equal the number of candidates with that prefix
+     */
+    public record Merit(Reason reason, long prefix, int equal) {}
 
-  record ElectionAborted(long round, String why) implements Event {}
+    public enum Reason {
+      ONLY_CANDIDATE,
+      LONGEST_PREFIX,
+      PRIORITY,
+      ID
+    }
+  }
 
-  /** An operator wanted this replica to lead. {@code why} it does not; empty if it does. */
-  record TakeoverEnded(String why) implements Event {}
+  /** So many of so many replicas suspect the leader. */
+  record ElectionAborted(long round, Reason reason, int suspecting, int replicas) implements Event {
+    public enum Reason {
+      FEW_SUSPECT,
+      NO_CANDIDATE
+    }
+  }
+
+  /** An operator wanted this replica to lead. {@code reach}: the replicas that answer it. */
+  record TakeoverEnded(Reason reason, List<ReplicaId> reach) implements Event {
+    public enum Reason {
+      LEADS,
+      NOT_VOTING,
+      NO_QUORUM,
+      BEHIND,
+      NOT_PROMISED,
+      NO_LEADER,
+      NOT_HANDED_OVER
+    }
+  }
 
   record ReachChanged(List<ReplicaId> reach) implements Event {}
 

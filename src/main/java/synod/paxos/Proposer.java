@@ -3,6 +3,7 @@ package synod.paxos;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntSupplier;
+import synod.paxos.Event.StoodDown.Reason;
 
 /**
  * Makes ballots, and tries to lead with them: it runs phase 1, hands over to its {@link Leader},
@@ -271,7 +272,7 @@ public final class Proposer implements Role<Message.ToProposer> {
       return;
     }
     if (rejected.promised().equals(ballot)) {
-      standDown(ballot, "the disk of an acceptor that promised it was an old copy", out);
+      standDown(ballot, Reason.OLD_COPY, out);
       return;
     }
     boolean first = rejections.rejected(acceptor, rejected.promised(), now);
@@ -291,7 +292,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     int quorum = leading ? settings.quorums().phase2() : settings.quorums().phase1();
     long retransmit = settings.timing().retransmitMs();
     if (leader.isHandingOver() || rejections.isLost(quorum)) {
-      standDown(rejections.highest(), "a higher ballot was promised", out);
+      standDown(rejections.highest(), Reason.OUTBID, out);
     } else if (held || (rejections.age(now) >= retransmit / 4 && rejections.reachesQuorum())) {
       tellElector(out);
     }
@@ -299,7 +300,7 @@ public final class Proposer implements Role<Message.ToProposer> {
       if (held) {
         rejections.end();
       } else {
-        standDown(rejections.highest(), "a higher ballot was promised", out);
+        standDown(rejections.highest(), Reason.OUTBID, out);
       }
     }
   }
@@ -314,7 +315,7 @@ public final class Proposer implements Role<Message.ToProposer> {
   private void stepDown(Message.StepDown message, Outbox out) {
     seen(message.leader());
     if (state != State.IDLE && message.leader().isAbove(ballot)) {
-      out.emit(new Event.StoodDown(ballot, message.leader(), "another replica leads"));
+      out.emit(new Event.StoodDown(ballot, message.leader(), Reason.OTHER_LEADER));
       becomeIdle();
     }
   }
@@ -322,14 +323,14 @@ public final class Proposer implements Role<Message.ToProposer> {
   private void giveUp(Outbox out) {
     if (state == State.WAITING) {
       ballot = new Ballot(wanted.map(Message.Lead::above).orElse(0L) + 1, out.self());
-      standDown(Ballot.NONE, "its disk may not answer", out);
+      standDown(Ballot.NONE, Reason.NOT_VOTING, out);
     } else {
-      standDown(Ballot.NONE, "nothing was chosen in time", out);
+      standDown(Ballot.NONE, Reason.NOTHING_CHOSEN, out);
     }
   }
 
-  private void standDown(Ballot rejectedBy, String why, Outbox out) {
-    out.emit(new Event.StoodDown(ballot, rejectedBy, why));
+  private void standDown(Ballot rejectedBy, Reason reason, Outbox out) {
+    out.emit(new Event.StoodDown(ballot, rejectedBy, reason));
     out.sendSelf(new Message.StoodDown(ballot, rejectedBy));
     becomeIdle();
   }

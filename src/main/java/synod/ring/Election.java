@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import synod.paxos.Ballot;
 import synod.paxos.Event;
+import synod.paxos.Event.ElectionAborted.Reason;
 import synod.paxos.Message.AskSuspicion;
 import synod.paxos.Message.Coordinator;
 import synod.paxos.Message.Suspicion;
@@ -214,17 +215,18 @@ final class Election {
     int suspecters = Tokens.suspecters(token.path());
     Optional<ReplicaId> winner = Tokens.winner(state.ring, token.path(), token.forced());
     if (!state.ring.isMajority(suspecters)) {
-      abort(token, suspecters + " of " + state.ring.size() + " suspect the leader", now, outbox);
+      abort(token, Reason.FEW_SUSPECT, now, outbox);
     } else if (winner.isEmpty()) {
-      abort(token, "nobody eligible reaches a quorum", now, outbox);
+      abort(token, Reason.NO_CANDIDATE, now, outbox);
     } else {
       announce(token, winner.get(), now, outbox);
     }
   }
 
   /** A replica that is cut off from a working leader follows it all the same. */
-  private void abort(Token token, String why, long now, Outbox outbox) {
-    outbox.emit(new Event.ElectionAborted(token.round(), why));
+  private void abort(Token token, Reason reason, long now, Outbox outbox) {
+    int suspecting = Tokens.suspecters(token.path());
+    outbox.emit(new Event.ElectionAborted(token.round(), reason, suspecting, state.ring.size()));
     if (state.leadership.leader().isEmpty() && isMine(token, now)) {
       state.timer.failed(now);
     }
@@ -241,7 +243,7 @@ final class Election {
   }
 
   private void announce(Token token, ReplicaId winner, long now, Outbox outbox) {
-    outbox.emit(new Event.Elected(token.round(), winner, Tokens.why(state.ring, token, winner)));
+    outbox.emit(Tokens.elected(state.ring, token, winner));
     var coordinator = new Coordinator(token.round(), token.initiator(), winner, token.path());
     outbox.sendAll(state.peers, coordinator);
     coordinator(coordinator, now, outbox);

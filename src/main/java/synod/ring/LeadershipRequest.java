@@ -2,9 +2,9 @@ package synod.ring;
 
 import java.util.Optional;
 import synod.paxos.Event;
+import synod.paxos.Event.TakeoverEnded.Reason;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
-import synod.paxos.ReplicaId;
 
 /**
  * An operator wants this replica to lead. It asks the leader to hand over as soon as it could lead
@@ -38,11 +38,11 @@ final class LeadershipRequest {
       return;
     }
     if (state.leadership.leads()) {
-      end("", outbox);
+      end(Reason.LEADS, now, outbox);
     } else if (!state.isVoting()) {
-      end("its disk may not vote", outbox);
+      end(Reason.NOT_VOTING, now, outbox);
     } else if (now >= until) {
-      end(obstacle(now).orElse("the leader did not hand over in time"), outbox);
+      end(obstacle(now).orElse(Reason.NOT_HANDED_OVER), now, outbox);
     } else if (now >= askAt && obstacle(now).isEmpty()) {
       askAt = now + ASK_MS;
       outbox.send(
@@ -58,27 +58,21 @@ final class LeadershipRequest {
   }
 
   /** A reason why it cannot lead yet, which may be over soon. */
-  private Optional<String> obstacle(long now) {
+  private Optional<Reason> obstacle(long now) {
     if (!state.ring.canLead(state.reach.at(now))) {
-      return Optional.of("it reaches no quorum, only " + ids(now));
+      return Optional.of(Reason.NO_QUORUM);
     }
     if (state.isBehind()) {
-      return Optional.of("it is behind, and catches up");
+      return Optional.of(Reason.BEHIND);
     }
     if (state.leadership.isCandidate()) {
-      return Optional.of("no quorum has promised its ballot yet");
+      return Optional.of(Reason.NOT_PROMISED);
     }
-    return state.leadership.leader().isEmpty()
-        ? Optional.of("no leader is known that could hand over")
-        : Optional.empty();
+    return state.leadership.leader().isEmpty() ? Optional.of(Reason.NO_LEADER) : Optional.empty();
   }
 
-  private String ids(long now) {
-    return String.join(", ", state.reach.at(now).stream().map(ReplicaId::toString).toList());
-  }
-
-  private void end(String why, Outbox outbox) {
+  private void end(Reason reason, long now, Outbox outbox) {
     wanted = false;
-    outbox.emit(new Event.TakeoverEnded(why));
+    outbox.emit(new Event.TakeoverEnded(reason, state.reach.at(now)));
   }
 }

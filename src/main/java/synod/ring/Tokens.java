@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import synod.paxos.Ballot;
+import synod.paxos.Event.Elected;
+import synod.paxos.Event.Elected.Merit;
+import synod.paxos.Event.Elected.Reason;
 import synod.paxos.Message.Token;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.ReplicaId;
@@ -91,30 +93,22 @@ final class Tokens {
     return path.stream().filter(e -> e.eligible() && ring.canLead(e.reach())).toList();
   }
 
-  /** The reason for the election and for its result, for an operator. */
-  static String why(Ring ring, Token token, ReplicaId winner) {
-    List<TokenEntry> able = eligible(ring, token.path());
-    String suspecters =
-        token.path().stream()
-            .filter(TokenEntry::suspects)
-            .map(entry -> entry.replica().toString())
-            .collect(Collectors.joining(" "));
-    String asked = token.forced() ? "it was asked for" : "no leader was heard by " + suspecters;
-    return asked + "; " + measure(ring, able, winner);
+  /** The result of an election, with its reasons. */
+  static Elected elected(Ring ring, Token token, ReplicaId winner) {
+    List<ReplicaId> suspecters =
+        replicas(token.path().stream().filter(TokenEntry::suspects).toList());
+    Merit merit = merit(ring, eligible(ring, token.path()), winner);
+    return new Elected(token.round(), winner, suspecters, token.forced(), merit);
   }
 
-  private static String measure(Ring ring, List<TokenEntry> able, ReplicaId winner) {
-    if (able.size() == 1) {
-      return "the only one that may lead and reaches a quorum";
-    }
+  private static Merit merit(Ring ring, List<TokenEntry> able, ReplicaId winner) {
     long longest = able.stream().mapToLong(TokenEntry::chosen).max().orElse(0);
-    List<ReplicaId> equal =
-        able.stream().filter(e -> e.chosen() == longest).map(TokenEntry::replica).toList();
+    List<ReplicaId> equal = replicas(able.stream().filter(e -> e.chosen() == longest).toList());
     if (equal.size() == 1) {
-      return "it knew the longest chosen prefix, up to slot " + longest;
+      return new Merit(
+          able.size() == 1 ? Reason.ONLY_CANDIDATE : Reason.LONGEST_PREFIX, longest, 1);
     }
     long rivals = equal.stream().filter(id -> ring.priority(id) >= ring.priority(winner)).count();
-    String by = rivals == 1 ? "the highest priority" : "the highest id that could be taken";
-    return by + " among " + equal.size() + " with the same chosen prefix, slot " + longest;
+    return new Merit(rivals == 1 ? Reason.PRIORITY : Reason.ID, longest, equal.size());
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import synod.diagnostics.FlightRecorder;
+import synod.diagnostics.ReasonText;
 import synod.diagnostics.Status;
 import synod.paxos.Batch;
 import synod.paxos.Event;
@@ -81,12 +82,12 @@ final class ExplainFields {
     explained.put("applied", replica.status().applied());
     explained.put("oldest", recorder.oldest());
     explained.put("full", recorder.isFull() ? "yes" : "no");
-    explained.life(recorder.timeline(slot));
+    explained.timeline(recorder.timeline(slot));
     replica.applied(slot).ifPresent(explained::batch);
     return explained.fields;
   }
 
-  private void life(FlightRecorder.SlotTimeline timeline) {
+  private void timeline(FlightRecorder.SlotTimeline timeline) {
     moment("proposed", timeline.proposed(), "bytes");
     timeline.adopted().ifPresent(moment -> put("adopted.from", moment.ballot()));
     moment("resent", timeline.resent(), "times");
@@ -178,7 +179,7 @@ final class ExplainFields {
     if (event instanceof Event.Elected e) {
       put("elected.round", e.round());
       put("elected.winner", e.winner());
-      put("elected.why", e.why());
+      put("elected.why", ReasonText.of(e));
     } else if (event instanceof Event.RingClosed e) {
       put("closed.round", e.round());
       put("closed.path", ids(e.path()));

@@ -30,15 +30,34 @@ class EventTextTest {
         .sorted(Comparator.comparing(Class::getSimpleName))
         .forEach(type -> events.add((Event) Samples.sample(type)));
     events.add(new Event.RoleStarted("learner", 0));
-    events.add(new Event.StoodDown(BALLOT, Ballot.NONE, "no quorum {answered} in time"));
+    events.add(new Event.RoleCrashed("learner", "no quorum {answered} in time"));
     events.add(new Event.LeaderChanged(Ballot.NONE));
     events.add(new Event.Suspected(Ballot.NONE, 5));
-    events.add(new Event.TakeoverEnded(""));
     Stream.of(DiskStatus.Kind.values())
         .forEach(kind -> events.add(new Event.Stands(new DiskStatus(kind, BALLOT, 12))));
     Stream.of(Event.ClockState.values())
         .forEach(state -> events.add(new Event.ClockCompared(state, 12_000)));
     events.add(new Event.ClockCompared(Event.ClockState.WRONG, -12_000));
+    events.addAll(withEachReason());
+    return events;
+  }
+
+  private static List<Event> withEachReason() {
+    List<ReplicaId> two = List.of(new ReplicaId(1), new ReplicaId(2));
+    List<Event> events = new ArrayList<>();
+    for (var reason : Event.StoodDown.Reason.values()) {
+      events.add(new Event.StoodDown(BALLOT, Ballot.NONE, reason));
+    }
+    for (var reason : Event.Elected.Reason.values()) {
+      var merit = new Event.Elected.Merit(reason, 12, 3);
+      events.add(new Event.Elected(7, BALLOT.replica(), two, false, merit));
+    }
+    for (var reason : Event.ElectionAborted.Reason.values()) {
+      events.add(new Event.ElectionAborted(7, reason, 2, 5));
+    }
+    for (var reason : Event.TakeoverEnded.Reason.values()) {
+      events.add(new Event.TakeoverEnded(reason, two));
+    }
     return events;
   }
 

@@ -2,6 +2,8 @@ package synod.diagnostics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.paxos.Event.ElectionAborted.Reason.FEW_SUSPECT;
+import static synod.paxos.Event.StoodDown.Reason.NOTHING_CHOSEN;
 
 import java.time.Duration;
 import java.util.List;
@@ -97,12 +99,12 @@ class FlightRecorderTest {
   @Test
   void theHistoryIsBoundedAndCountsRepeatedEvents() {
     for (int i = 0; i < History.MAX_ENTRIES + 50; i++) {
-      recorder.accept(new Event.StoodDown(new Ballot(i, ONE), Ballot.NONE, "over"));
+      recorder.accept(new Event.StoodDown(new Ballot(i, ONE), Ballot.NONE, NOTHING_CHOSEN));
     }
     assertEquals(History.MAX_ENTRIES, recorder.history(5000).size());
 
-    recorder.accept(new Event.ElectionAborted(5, "2 of 5 suspect"));
-    recorder.accept(new Event.ElectionAborted(6, "2 of 5 suspect"));
+    recorder.accept(new Event.ElectionAborted(5, FEW_SUSPECT, 2, 5));
+    recorder.accept(new Event.ElectionAborted(6, FEW_SUSPECT, 2, 5));
     assertEquals(2, recorder.history(1).get(0).times());
 
     clock.addAndGet(History.MAX_AGE_MICROS + 1);

@@ -2,6 +2,7 @@ package synod.diagnostics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.paxos.Event.StoodDown.Reason.NOTHING_CHOSEN;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ class FlightRecorderThreadsTest {
   }
 
   private static Event stoodDown(long slot) {
-    return new Event.StoodDown(ballot(slot), Ballot.NONE, "at " + slot);
+    return new Event.StoodDown(ballot(slot), Ballot.NONE, NOTHING_CHOSEN);
   }
 
   private static Ballot ballot(long slot) {

@@ -3,6 +3,7 @@ package synod.paxos;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import synod.diagnostics.ReasonText;
 
 /** Messages and events in the words of a transcript. */
 final class Words {
@@ -97,7 +98,7 @@ final class Words {
     } else if (event instanceof Event.Led e) {
       return Optional.of("leads at " + e.ballot());
     } else if (event instanceof Event.StoodDown e) {
-      return Optional.of("stands down from " + e.ballot() + ": " + e.why());
+      return Optional.of("stands down from " + e.ballot() + ": " + ReasonText.of(e));
     } else if (event instanceof Event.Outbid e) {
       return Optional.of("meets " + e.promised() + ", and reaches a quorum at " + e.ballot());
     } else if (event instanceof Event.HandsOver e) {

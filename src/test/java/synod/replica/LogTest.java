@@ -3,6 +3,7 @@ package synod.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.paxos.Event.ElectionAborted.Reason.FEW_SUSPECT;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -110,7 +111,7 @@ final class LogTest {
       now[0] += TimeUnit.SECONDS.toMicros(2);
       events.accept(new Event.Suspected(leader, 2000));
       events.accept(new Event.LeaderChanged(Ballot.NONE));
-      events.accept(new Event.ElectionAborted(8 + i, "1 of 5 suspect the leader"));
+      events.accept(new Event.ElectionAborted(8 + i, FEW_SUSPECT, 1, 5));
       events.accept(new Event.LeaderChanged(leader));
     }
     assertEquals(

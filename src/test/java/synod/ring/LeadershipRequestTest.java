@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import synod.diagnostics.ReasonText;
 import synod.paxos.Ballot;
 import synod.paxos.Event;
 import synod.paxos.Message;
@@ -28,7 +29,7 @@ class LeadershipRequestTest extends ElectorFixture {
   }
 
   private List<String> ends() {
-    return events(Event.TakeoverEnded.class).stream().map(Event.TakeoverEnded::why).toList();
+    return events(Event.TakeoverEnded.class).stream().map(ReasonText::of).toList();
   }
 
   @Test

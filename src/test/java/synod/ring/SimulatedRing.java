@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import synod.diagnostics.ReasonText;
 import synod.paxos.Ballot;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
@@ -317,7 +318,7 @@ final class SimulatedRing {
     } else if (event instanceof Event.Elected e) {
       return "names " + e.winner();
     } else if (event instanceof Event.ElectionAborted e) {
-      return "aborts: " + e.why();
+      return "aborts: " + ReasonText.of(e);
     } else if (event instanceof Event.LeaderChanged e) {
       return e.ballot().equals(Ballot.NONE)
           ? "knows of no leader"

@@ -2,6 +2,7 @@ package synod.tools.diagram;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.EventText;
 import synod.paxos.Event;
@@ -11,8 +12,8 @@ class EventMarkTest {
   /** The reasons are long, and the tooltip has them. */
   @Test
   void anElectedReplicaIsNamedWithoutTheReasons() {
-    Event elected =
-        new Event.Elected(7, new ReplicaId(5), "no leader was heard by 1 2, among others");
+    var merit = new Event.Elected.Merit(Event.Elected.Reason.ID, 12, 3);
+    Event elected = new Event.Elected(7, new ReplicaId(5), List.of(new ReplicaId(1)), false, merit);
 
     assertEquals("names replica 5", EventMark.of(EventText.happened(elected)).label());
   }
