@@ -67,8 +67,7 @@ final class OpenRequests {
    * client that may not use sessions any more does not learn what became of an earlier copy.
    */
   private static SynodException exception(Request request, Failure failure) {
-    boolean mayNotAsk =
-        failure.is("NOAUTH") || failure.is("DENIED") || failure.text().contains("'synod|do'");
+    boolean mayNotAsk = failure.is("NOAUTH") || failure.is("DENIED") || failure.is("NOPERM");
     return failure.is("ANSWERLOST")
             || failure.is("FORGOTTEN")
             || (mayNotAsk && request.isCommand && request.timesSent > 1)

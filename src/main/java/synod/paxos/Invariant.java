@@ -14,11 +14,21 @@ public final class Invariant {
   public static final class Violation extends Error {
     private static final long serialVersionUID = 1;
 
-    Violation(String message) {
+    private final String label;
+
+    private Violation(String template, String message) {
       super(message);
+      String word = template.substring(0, Math.max(0, template.indexOf(": ")));
+      this.label = word.chars().allMatch(Character::isLetterOrDigit) ? word : "";
+    }
+
+    /** The name of the invariant, such as {@code I8}; empty if it has none. */
+    public String label() {
+      return label;
     }
   }
 
+  /** A message may begin with a label, as an error of Redis begins with a code: {@code I8: ...}. */
   @FormatMethod
   public static void check(boolean holds, String message, Object... arguments) {
     if (!holds) {
@@ -43,6 +53,6 @@ public final class Invariant {
 
   @FormatMethod
   private static Violation violation(String message, Object... arguments) {
-    return new Violation(String.format(Locale.ROOT, message, arguments));
+    return new Violation(message, String.format(Locale.ROOT, message, arguments));
   }
 }

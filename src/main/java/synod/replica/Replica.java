@@ -31,6 +31,10 @@ import synod.store.tables.StateSummary;
  * they say otherwise. Callbacks run on threads of the replica and must not block.
  */
 public interface Replica {
+  /** Why a replica that only learns refuses commands and reads. The launcher looks for it. */
+  String NO_MEMBER =
+      "BUSY this replica is no member of the cluster and only learns: ask another one";
+
   ReplicaId self();
 
   // ---------------------------------------------------------------- clients

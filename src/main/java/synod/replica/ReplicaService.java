@@ -100,14 +100,10 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   // ---------------------------------------------------------------- clients
 
-  private static final Outcome NO_MEMBER =
-      new Outcome.NotDone(
-          "BUSY this replica is no member of the cluster and only learns: ask another one");
-
   @Override
   public void write(Command command, Consumer<Outcome> then) {
     if (!parts.membership().isMember()) {
-      then.accept(NO_MEMBER);
+      then.accept(new Outcome.NotDone(NO_MEMBER));
       return;
     }
     Optional<String> refusal = resources.refusal(command);
@@ -136,7 +132,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public void read(Consumer<Outcome> then) {
     if (!parts.membership().isMember()) {
-      then.accept(NO_MEMBER);
+      then.accept(new Outcome.NotDone(NO_MEMBER));
       return;
     }
     ticker.wake();

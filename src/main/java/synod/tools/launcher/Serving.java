@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import synod.replica.Replica;
 
 /**
  * Asks replicas whether the store serves through them.
@@ -20,9 +21,6 @@ record Serving(Duration limit) {
   private static final int TIMEOUT_MS = 2_000;
   private static final byte[] QUESTION = "SYNOD READY\r\n".getBytes(UTF_8);
   private static final String YES = "+OK";
-
-  /** Part of the answer of a replica that is no member. */
-  private static final String LEARNS = "only learns";
 
   /** What a replica says about itself. */
   enum Answer {
@@ -48,7 +46,7 @@ record Serving(Duration limit) {
       String line =
           new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
       if (line == null || !line.startsWith(YES)) {
-        return line != null && line.contains(LEARNS) ? Answer.LEARNS : Answer.NONE;
+        return ("-" + Replica.NO_MEMBER).equals(line) ? Answer.LEARNS : Answer.NONE;
       }
       return Answer.SERVES;
     } catch (IOException e) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import synod.paxos.Event;
+import synod.paxos.Invariant;
 
 /** Runs a {@link Script}: first its faults, and then the {@link LivenessCheck}. */
 final class Run {
@@ -77,11 +78,9 @@ final class Run {
    */
   record Failure(String name, String message, Throwable cause) {
     static Failure of(Throwable thrown) {
-      String message = String.valueOf(thrown.getMessage());
-      boolean named = message.matches("(?s)(I\\d+|wire|endless): .*");
-      String name =
-          named ? message.substring(0, message.indexOf(':')) : thrown.getClass().getSimpleName();
-      return new Failure(name, message, thrown);
+      String label = thrown instanceof Invariant.Violation violation ? violation.label() : "";
+      String name = label.isEmpty() ? thrown.getClass().getSimpleName() : label;
+      return new Failure(name, String.valueOf(thrown.getMessage()), thrown);
     }
 
     @Override

@@ -33,7 +33,8 @@ final class RunOutput {
     this.recording = new Recording(script);
     if (options.output().step()) {
       Supplier<Optional<String>> terminal = Transcript.Stepper.terminal();
-      observers.add(new Transcript(new Transcript.Stepper(out, script, terminal)));
+      Transcript.Stepper stepper = new Transcript.Stepper(out, script, terminal);
+      observers.addAll(List.of(new Transcript(stepper), stepper));
     } else if (options.output().transcript()) {
       observers.add(new Transcript(out::println));
     }

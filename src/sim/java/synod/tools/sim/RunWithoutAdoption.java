@@ -131,8 +131,8 @@ final class RunWithoutAdoption {
     Optional<Run.Failure> violation() {
       return chosen.entrySet().stream()
           .filter(slot -> slot.getValue().size() > 1)
-          .map(slot -> new AssertionError(text(slot.getKey(), slot.getValue())))
-          .map(Run.Failure::of)
+          .map(slot -> text(slot.getKey(), slot.getValue()))
+          .map(text -> new Run.Failure("I1", text, new AssertionError(text)))
           .findFirst();
     }
 

@@ -79,7 +79,7 @@ final class Transcript implements Observer {
    * {@code watch}, only the lines from there to the {@code look-away} are printed. After {@code q}
    * and Enter it no longer waits.
    */
-  static final class Stepper implements Consumer<String> {
+  static final class Stepper implements Consumer<String>, Observer {
     private final PrintStream out;
     private final Supplier<Optional<String>> input;
     private boolean prints;
@@ -109,8 +109,12 @@ final class Transcript implements Observer {
     }
 
     @Override
+    public void recordingSwitched(boolean on) {
+      prints = on;
+    }
+
+    @Override
     public void accept(String line) {
-      prints |= line.endsWith("-- watch");
       if (prints && waits) {
         out.print(line);
         out.flush();
@@ -118,7 +122,6 @@ final class Transcript implements Observer {
       } else if (prints) {
         out.println(line);
       }
-      prints &= !line.endsWith("-- look-away");
     }
   }
 }

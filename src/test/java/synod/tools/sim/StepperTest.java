@@ -14,8 +14,6 @@ import org.junit.jupiter.api.Test;
 /** {@code simulate --step} waits for Enter where {@code <} stands in the output. */
 class StepperTest {
   private static final Script PLAIN = new Script(new WorldSettings(7), List.of(), 200);
-  private static final List<String> LINES =
-      List.of("1 a", "2 -- watch", "3 b", "4 c", "5 -- look-away", "6 d");
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final PrintStream out = new PrintStream(bytes, true, UTF_8);
@@ -23,7 +21,11 @@ class StepperTest {
   private List<String> shown(Script script, String... typed) {
     Deque<String> left = new ArrayDeque<>(List.of(typed));
     Transcript.Stepper stepper = new Transcript.Stepper(out, script, () -> enter(left));
-    LINES.forEach(stepper);
+    stepper.accept("1 a");
+    stepper.recordingSwitched(true);
+    List.of("2 b", "3 c", "4 d").forEach(stepper);
+    stepper.recordingSwitched(false);
+    stepper.accept("5 e");
     return bytes.toString(UTF_8).lines().skip(1).toList();
   }
 
@@ -39,26 +41,21 @@ class StepperTest {
 
   @Test
   void waitsAfterEachLineUntilTheScriptLooksAway() {
-    assertEquals(
-        List.of("1 a <", "2 -- watch <", "3 b <", "4 c <", "5 -- look-away <"),
-        shown(PLAIN, "", "", "", "", ""));
+    assertEquals(List.of("1 a <", "2 b <", "3 c <", "4 d <"), shown(PLAIN, "", "", "", ""));
   }
 
   @Test
   void printsOnlyTheSceneIfTheScriptHasOne() {
-    assertEquals(
-        List.of("2 -- watch <", "3 b <", "4 c <", "5 -- look-away <"),
-        shown(watched(), "", "", "", ""));
+    assertEquals(List.of("2 b <", "3 c <", "4 d <"), shown(watched(), "", "", ""));
   }
 
   @Test
   void printsTheRestAfterQ() {
-    assertEquals(
-        List.of("2 -- watch <", "3 b <", "4 c", "5 -- look-away"), shown(watched(), "", "q"));
+    assertEquals(List.of("2 b <", "3 c <", "4 d"), shown(watched(), "", "q"));
   }
 
   @Test
   void printsTheRestAtTheEndOfTheInput() {
-    assertEquals(List.of("2 -- watch <", "3 b", "4 c", "5 -- look-away"), shown(watched()));
+    assertEquals(List.of("2 b <", "3 c", "4 d"), shown(watched()));
   }
 }
