@@ -2,22 +2,25 @@ package synod.ring;
 
 import synod.paxos.Invariant;
 
-/** All durations of the election, in ms. {@link #DEFAULTS} suit five processes on two cores. */
+/** All durations of the election, in ms. */
 public record ElectorSettings(Detection detection, Lap lap, Backoff backoff) {
 
+  /**
+   * The times of the simulator and of tests. A server takes only the backoff from here, and the
+   * others from {@code conf/synod.conf}.
+   */
   public static final ElectorSettings DEFAULTS =
       new ElectorSettings(new Detection(100, 500, 150), new Lap(100, 500), new Backoff(250, 2_000));
 
   /**
    * How a dead leader is detected.
    *
-   * @param keepAliveMs an idle leader is heard this often, by default every 100 ms. It must fit at
-   *     least three times into the suspect timeout, so that one lost message does no harm
-   * @param suspectMs the suspect timeout is drawn each time between this and twice this, by default
-   *     500 ms: longer than a loaded machine with two cores stalls, and still a failover of less
-   *     than a second. A replica that has not answered for this long is out of reach
-   * @param pingMs each replica pings every other this often, by default every 150 ms, so that three
-   *     pings fit into {@code suspectMs}
+   * @param keepAliveMs an idle leader is heard this often. It must fit at least three times into
+   *     the suspect timeout, so that one lost message does no harm
+   * @param suspectMs the suspect timeout is drawn each time between this and twice this. It should
+   *     be longer than a loaded machine stalls. A replica that has not answered for this long is
+   *     out of reach
+   * @param pingMs each replica pings every other this often
    */
   public record Detection(long keepAliveMs, long suspectMs, long pingMs) {
     public Detection {
