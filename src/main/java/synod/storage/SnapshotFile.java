@@ -1,7 +1,9 @@
 package synod.storage;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -26,6 +28,9 @@ import synod.store.tables.Tables;
 record SnapshotFile(Path path, Snapshot name) {
   /** A sync of the log may have to wait until so many bytes of a snapshot are written. */
   private static final int BYTES_PER_SYNC = 4 << 20;
+
+  /** A block has some KiB, and a system call for each would cost more than making it. */
+  private static final int BYTES_PER_WRITE = 128 << 10;
 
   private static final String DRAFT = "making.tmp";
   private static final Pattern NAME = Pattern.compile("[0-8]?\\d{1,18}-[0-9a-f]{16}");
@@ -77,18 +82,20 @@ record SnapshotFile(Path path, Snapshot name) {
     DurableFiles.delete(draft);
     try (FileChannel to =
         FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      OutputStream buffer = new BufferedOutputStream(Channels.newOutputStream(to), BYTES_PER_WRITE);
       int unsynced = 0;
       for (Optional<Bytes> piece = from.next(); piece.isPresent(); piece = from.next()) {
         if (cancelled.get()) {
           return Optional.empty();
         }
-        DurableFiles.writeAll(to, ByteBuffer.wrap(piece.get().array()));
+        buffer.write(piece.get().array());
         unsynced += piece.get().size();
         if (unsynced > BYTES_PER_SYNC) {
           to.force(false);
           unsynced = 0;
         }
       }
+      buffer.flush();
       to.force(true);
     } catch (IOException e) {
       throw DurableFiles.failure("write", draft, e);

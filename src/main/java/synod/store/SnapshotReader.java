@@ -68,7 +68,7 @@ public final class SnapshotReader {
     if (available < SnapshotWriter.BLOCK_HEADER) {
       return 0;
     }
-    ByteReader header = ByteReader.of(part(all, from, SnapshotWriter.BLOCK_HEADER));
+    ByteReader header = ByteReader.of(all, from, from + SnapshotWriter.BLOCK_HEADER);
     int length = header.readInt();
     if (header.readInt() != ~length || length < 0 || length > MAX_BLOCK) {
       throw new MalformedException("damaged block length after byte " + (read - available));
@@ -77,13 +77,16 @@ public final class SnapshotReader {
     if (available - SnapshotWriter.BLOCK_HEADER < bodyLength) {
       return 0;
     }
-    Bytes body = part(all, from + SnapshotWriter.BLOCK_HEADER, bodyLength);
-    if ((int) SnapshotWriter.checksum(body) != header.readInt()) {
+    int start = from + SnapshotWriter.BLOCK_HEADER;
+    long checksum = SnapshotWriter.checksum(all, start, bodyLength);
+    if ((int) checksum != header.readInt()) {
       throw new MalformedException("damaged block after byte " + (read - available));
     }
+    ByteReader body = ByteReader.of(all, start, start + bodyLength);
     if (length == 0) {
       readEnd(body);
     } else {
+      id = SnapshotWriter.nextId(id, checksum);
       readBlock(body);
     }
     return SnapshotWriter.BLOCK_HEADER + bodyLength;
@@ -91,31 +94,24 @@ public final class SnapshotReader {
 
   private int readTitle(byte[] all) {
     int length = SnapshotWriter.TITLE.size();
-    if (!part(all, 0, length).equals(SnapshotWriter.TITLE)) {
+    if (!Bytes.of(Arrays.copyOf(all, length)).equals(SnapshotWriter.TITLE)) {
       throw new MalformedException("not a snapshot, or one of another version");
     }
     titleRead = true;
     return length;
   }
 
-  private void readBlock(Bytes body) {
-    id = SnapshotWriter.nextId(id, SnapshotWriter.checksum(body));
-    ByteReader from = ByteReader.of(body);
+  private void readBlock(ByteReader from) {
     Tables.Table table = Tables.Table.of(from.readByte());
     records.accept(new Tables.Records(table, from.readRest()));
   }
 
-  private void readEnd(Bytes body) {
+  private void readEnd(ByteReader from) {
     ended = true;
-    ByteReader from = ByteReader.of(body);
     slot = from.readLong();
     if (from.readLong() != id) {
       throw new MalformedException("the snapshot has missing blocks");
     }
-  }
-
-  private static Bytes part(byte[] all, int from, int length) {
-    return Bytes.of(Arrays.copyOfRange(all, from, from + length));
   }
 
   /** Returns whether the whole snapshot has been read. */

@@ -65,26 +65,30 @@ public final class SnapshotWriter implements AutoCloseable {
 
   private Bytes block(Tables.Records records) {
     int length = records.packed().size();
-    ByteWriter body = new ByteWriter(1 + length).putByte(records.table().code());
-    Bytes checked = body.raw(records.packed()).done();
-    id = nextId(id, checksum(checked));
-    return withHeader(length, checked);
+    byte[] block = new byte[BLOCK_HEADER + 1 + length];
+    new ByteWriter(block, BLOCK_HEADER).putByte(records.table().code()).raw(records.packed());
+    id = nextId(id, putHeader(length, block));
+    return Bytes.of(block);
   }
 
   private Bytes end() {
-    ByteWriter body = new ByteWriter(2 * Long.BYTES);
-    return withHeader(0, body.putLong(summary.applied()).putLong(id).done());
+    byte[] block = new byte[BLOCK_HEADER + 2 * Long.BYTES];
+    new ByteWriter(block, BLOCK_HEADER).putLong(summary.applied()).putLong(id);
+    putHeader(0, block);
+    return Bytes.of(block);
   }
 
-  private static Bytes withHeader(int length, Bytes body) {
-    ByteWriter to = new ByteWriter(BLOCK_HEADER + body.size());
-    return to.putInt(length).putInt(~length).putInt((int) checksum(body)).raw(body).done();
+  /** Returns the checksum of the bytes behind the header. */
+  private static long putHeader(int length, byte[] block) {
+    long checksum = checksum(block, BLOCK_HEADER, block.length - BLOCK_HEADER);
+    new ByteWriter(block, 0).putInt(length).putInt(~length).putInt((int) checksum);
+    return checksum;
   }
 
   /** Returns a checksum that is never negative. */
-  static long checksum(Bytes bytes) {
+  static long checksum(byte[] bytes, int from, int length) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.array());
+    crc.update(bytes, from, length);
     return crc.getValue();
   }
 

@@ -272,7 +272,9 @@ final class StagedKey implements Database.Key {
     }
     changes.set(Table.DATA, name, record);
     expiry.stage(name, expiresAt(recordBefore), expiresAt(record), changes);
-    return digest(record) - digest(recordBefore);
+    return record.isPresent() && recordBefore.isPresent()
+        ? StoredValue.digestChange(name, recordBefore.get(), record.get())
+        : digest(record) - digest(recordBefore);
   }
 
   private static long expiresAt(Optional<Bytes> record) {

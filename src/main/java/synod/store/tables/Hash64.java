@@ -25,10 +25,30 @@ public final class Hash64 {
 
   /** Mixes in the length and the bytes. With the length, "ab", "c" differs from "a", "bc". */
   public static long mix(long hash, Bytes bytes) {
-    byte[] array = bytes.array();
+    return mixFrom(0, mix(hash, bytes.size()), bytes.array());
+  }
+
+  /**
+   * Equals {@code mix(hash, plus) - mix(hash, minus)}. Each step of a hash waits for the one
+   * before, so a processor computes two of them side by side in the time of one.
+   */
+  static long difference(long hash, Bytes plus, Bytes minus) {
+    byte[] first = plus.array();
+    byte[] second = minus.array();
+    int common = Math.min(first.length, second.length) & -Long.BYTES;
+    long ofFirst = mix(hash, first.length);
+    long ofSecond = mix(hash, second.length);
+    for (int i = 0; i < common; i += Long.BYTES) {
+      ofFirst = mix(ofFirst, (long) LONGS.get(first, i));
+      ofSecond = mix(ofSecond, (long) LONGS.get(second, i));
+    }
+    return mixFrom(common, ofFirst, first) - mixFrom(common, ofSecond, second);
+  }
+
+  private static long mixFrom(int start, long hash, byte[] array) {
     int words = array.length & -Long.BYTES;
-    long mixed = mix(hash, array.length);
-    for (int i = 0; i < words; i += Long.BYTES) {
+    long mixed = hash;
+    for (int i = start; i < words; i += Long.BYTES) {
       mixed = mix(mixed, (long) LONGS.get(array, i));
     }
     long rest = 0;

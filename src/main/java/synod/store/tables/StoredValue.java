@@ -188,4 +188,9 @@ public final class StoredValue {
   public static long digest(Bytes key, Bytes record) {
     return Hash64.mix(Hash64.mix(0, key), record);
   }
+
+  /** What the digest of the state gains if a key gets another record. */
+  public static long digestChange(Bytes key, Bytes before, Bytes after) {
+    return Hash64.difference(Hash64.mix(0, key), after, before);
+  }
 }

@@ -64,6 +64,27 @@ class Hash64Test {
     }
   }
 
+  @Test
+  void twoHashesSideBySideAreThoseOfEachAlone() {
+    Random random = new Random(3);
+    for (int first = 0; first <= 33; first++) {
+      for (int second = 0; second <= 33; second++) {
+        Bytes plus = randomBytes(first, random);
+        Bytes minus = randomBytes(second, random);
+        long hash = random.nextLong();
+
+        assertEquals(
+            Hash64.mix(hash, plus) - Hash64.mix(hash, minus), Hash64.difference(hash, plus, minus));
+      }
+    }
+  }
+
+  private static Bytes randomBytes(int length, Random random) {
+    byte[] bytes = new byte[length];
+    random.nextBytes(bytes);
+    return Bytes.of(bytes);
+  }
+
   private static long two(String first, String second) {
     return Hash64.mix(Hash64.mix(0, Bytes.utf8(first)), Bytes.utf8(second));
   }
