@@ -57,8 +57,8 @@
     <soak.seconds>30</soak.seconds>
     <!-- EveryStepIT spoils each so many-th step of a run; -Psoak all. -->
     <steps.each>20</steps.each>
-    <!-- How long FuzzIT attacks each target; -Dfuzz.seconds=600 ten minutes. -->
-    <fuzz.seconds>60</fuzz.seconds>
+    <!-- How long FuzzIT attacks each target: -Dfuzz.seconds=600. 0: with a fixed number of inputs. -->
+    <fuzz.seconds>0</fuzz.seconds>
 
     <!-- The last ones that run on a JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>

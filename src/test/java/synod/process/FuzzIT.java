@@ -24,12 +24,13 @@ import synod.testing.Stranger;
 
 /**
  * Jazzer looks for inputs that a port or a script does not survive, guided by the code that they
- * reach. {@code -Dfuzz.seconds=600} makes it look for ten minutes in place of one. An input that it
- * finds belongs into {@code src/test/resources/fuzz}, where FuzzInputsTest tries it again.
+ * reach. It tries {@link FuzzTarget#runs} inputs with a fixed seed. With {@code -Dfuzz.seconds=600}
+ * it looks for ten minutes, with a fresh seed. An input that it finds belongs into {@code
+ * src/test/resources/fuzz}, where FuzzInputsTest tries it again.
  */
 @Tag("full")
 class FuzzIT {
-  private static final int SECONDS = Integer.getInteger("fuzz.seconds", 60);
+  private static final int SECONDS = Integer.getInteger("fuzz.seconds", 0);
   private static final int HANG_SECONDS = 60;
   private static final int MOST_MIB = 1500;
   private static final int REPLICAS = 3;
@@ -56,6 +57,13 @@ class FuzzIT {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx512m",
+            // By default the optimizing compiler takes more time than the fuzzer. Hashes of
+            // passwords need it.
+            "-XX:Tier4InvocationThreshold=500000",
+            "-XX:Tier4MinInvocationThreshold=200000",
+            "-XX:Tier4CompileThreshold=1000000",
+            "-XX:Tier4BackEdgeThreshold=2000000",
+            "-XX:+UseSerialGC",
             "-cp",
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
             "com.code_intelligence.jazzer.Jazzer",
@@ -66,7 +74,8 @@ class FuzzIT {
             "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.ServerSideRequestForgery",
             "--reproducer_path=" + directory,
             "-artifact_prefix=" + directory + "/" + target + "-",
-            "-max_total_time=" + SECONDS,
+            SECONDS > 0 ? "-max_total_time=" + SECONDS : "-runs=" + target.runs(),
+            "-seed=" + (SECONDS > 0 ? 0 : 1),
             "-timeout=" + HANG_SECONDS,
             "-rss_limit_mb=" + MOST_MIB,
             inputs.toString())

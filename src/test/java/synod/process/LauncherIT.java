@@ -227,7 +227,7 @@ class LauncherIT {
       "PATH", copy.resolve("tools").toString(),
       "LC_ALL", "fa_IR",
       "JAVA_TOOL_OPTIONS", "-Duser.language=fa -Duser.country=IR",
-      "SYNOD_JAVA_OPTS", "-XX:+UseG1GC -Xmx80m",
+      "SYNOD_JAVA_OPTS", "-XX:+UseG1GC -Xmx80m -XX:TieredStopAtLevel=1",
       "SYNOD_NO_ARCHIVE", "1"
     };
     try {
@@ -275,7 +275,7 @@ class LauncherIT {
   void theJarKnowsTheSameCommands() throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> jar = List.of(java, "-jar", copy.resolve("target/synod.jar").toString());
-    String[] environment = {"SYNOD_NO_ARCHIVE", "1"};
+    String[] environment = {"SYNOD_NO_ARCHIVE", "1", "SYNOD_JAVA_OPTS", "-XX:TieredStopAtLevel=1"};
     try {
       execute(0, with(jar, "start", "1"), "", environment);
       assertEquals("ok\n", execute(0, with(jar, "exec", "put a 1"), "", environment));

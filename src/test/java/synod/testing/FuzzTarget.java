@@ -16,20 +16,22 @@ import java.util.stream.Stream;
  * {@code seeds()}. Inputs that were found once are in {@code src/test/resources/fuzz}.
  */
 public enum FuzzTarget {
-  REQUESTS("synod.server.RequestFuzz", 2),
-  SCRIPTS("synod.lua.ScriptFuzz", 2),
-  GREETINGS("synod.transport.GreetingFuzz", 1),
-  MESSAGES("synod.transport.MessageFuzz", 1);
+  REQUESTS("synod.server.RequestFuzz", 2, 10_000),
+  SCRIPTS("synod.lua.ScriptFuzz", 2, 200_000),
+  GREETINGS("synod.transport.GreetingFuzz", 1, 50_000),
+  MESSAGES("synod.transport.MessageFuzz", 1, 20_000);
 
   private static final Path FOUND =
       Path.of(System.getProperty("synod.home", "."), "src", "test", "resources", "fuzz");
 
   private final String className;
   private final int port;
+  private final int runs;
 
-  FuzzTarget(String className, int port) {
+  FuzzTarget(String className, int port, int runs) {
     this.className = className;
     this.port = port;
+    this.runs = runs;
   }
 
   public String className() {
@@ -39,6 +41,11 @@ public enum FuzzTarget {
   /** Which port of a replica takes such input: 1 for replicas, 2 for clients. */
   public int port() {
     return port;
+  }
+
+  /** How many inputs each build lets the fuzzer try. */
+  public int runs() {
+    return runs;
   }
 
   /** The seeds, and the inputs that were found once. */
