@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import synod.paxos.Ballot;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
@@ -49,6 +50,7 @@ public final class FlightRecorder implements Consumer<Event>, Events.DiskListene
   private final long slowMicros;
 
   private volatile long syncBegan;
+  private volatile Supplier<Duration> backgroundWait = () -> Duration.ZERO;
   private volatile long syncTook;
   private volatile long startedAt = -1;
 
@@ -190,12 +192,16 @@ public final class FlightRecorder implements Consumer<Event>, Events.DiskListene
     return applied.isFull();
   }
 
-  /**
-   * How long the acceptor has been waiting for its disk, in microseconds; 0 if it does not wait.
-   */
+  /** {@code waits}: how long a sync has been running that no role waits for. */
+  public void watchDisk(Supplier<Duration> waits) {
+    backgroundWait = waits;
+  }
+
+  /** How long the log has been waiting for its disk, in microseconds; 0 if it does not wait. */
   public long waitsForDisk() {
     long began = syncBegan;
-    return began == 0 ? 0 : Math.max(0, now() - began);
+    long inBackground = TimeUnit.MICROSECONDS.convert(backgroundWait.get());
+    return Math.max(began == 0 ? 0 : now() - began, inBackground);
   }
 
   /** The slow syncs of all roles. */

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 
 /**
@@ -35,7 +36,7 @@ public final class Outages {
 
   private final Map<ReplicaId, Outage> peers = new TreeMap<>();
   private final Outage disk;
-  private int quorum;
+  private Members voters;
   private final long timeoutMs;
   private final Listener listener;
   private long checkedAt;
@@ -51,13 +52,13 @@ public final class Outages {
 
   /**
    * @param others the other replicas
-   * @param quorum the size of a phase-2 quorum, including this replica
+   * @param voters with this replica, if it votes
    * @param timeout the suspect timeout
    * @param now in ms; never falls
    */
   public Outages(
-      List<ReplicaId> others, int quorum, Duration timeout, long now, Listener listener) {
-    this.quorum = quorum;
+      List<ReplicaId> others, Members voters, Duration timeout, long now, Listener listener) {
+    this.voters = voters;
     this.timeoutMs = timeout.toMillis();
     this.listener = listener;
     this.checkedAt = now;
@@ -67,8 +68,8 @@ public final class Outages {
   }
 
   /** The members have changed. A newcomer has as much time to answer as after a start. */
-  public void follow(List<ReplicaId> others, int phase2, long now) {
-    quorum = phase2;
+  public void follow(List<ReplicaId> others, Members newVoters, long now) {
+    voters = newVoters;
     peers.keySet().retainAll(others);
     others.forEach(peer -> peers.putIfAbsent(peer, new Outage(now + STARTUP * timeoutMs)));
   }
@@ -130,9 +131,14 @@ public final class Outages {
   }
 
   private String effect() {
-    long all = 1L + peers.size();
-    long left = all - peers.values().stream().filter(outage -> outage.reported).count();
-    return left < quorum
+    long all = voters.replicas().size();
+    long left =
+        all
+            - peers.entrySet().stream()
+                .filter(
+                    peer -> peer.getValue().reported && voters.replicas().contains(peer.getKey()))
+                .count();
+    return left < voters.quorums().phase2()
         ? ": only " + left + " of " + all + " in reach, which is no quorum: nothing is chosen here"
         : "";
   }

@@ -3,6 +3,7 @@ package synod.replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -173,6 +174,16 @@ final class DiskThread implements ReplicaParts.Disk {
   @Override
   public void makeRoom() {
     directory.makeRoom();
+  }
+
+  @Override
+  public void syncLearned() {
+    directory.syncLearned();
+  }
+
+  @Override
+  public Duration waitsForDisk() {
+    return directory.waitsForDisk();
   }
 
   @Override

@@ -31,7 +31,7 @@ import synod.store.tables.StateSummary;
  * they say otherwise. Callbacks run on threads of the replica and must not block.
  */
 public interface Replica {
-  /** Why a replica that only learns refuses commands and reads. The launcher looks for it. */
+  /** Why a replica that is no member refuses requests. Launchers of any version compare it. */
   String NO_MEMBER =
       "BUSY this replica is no member of the cluster and only learns: ask another one";
 

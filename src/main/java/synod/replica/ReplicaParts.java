@@ -1,5 +1,6 @@
 package synod.replica;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -81,6 +82,14 @@ record ReplicaParts(
 
     /** Releases space if possible. Called again and again while space is short. */
     default void makeRoom() {}
+
+    /** Starts to sync the slots that the replica has only learned. */
+    default void syncLearned() {}
+
+    /** How long such a sync has been running; zero if there is none. */
+    default Duration waitsForDisk() {
+      return Duration.ZERO;
+    }
 
     /** Makes snapshots and backups; empty if nothing is on a disk. */
     default Optional<Backups> backups() {

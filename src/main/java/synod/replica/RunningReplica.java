@@ -48,6 +48,9 @@ public final class RunningReplica implements AutoCloseable {
   /** So long former members are told about the change. */
   private static final long FAREWELL_MS = 3_000;
 
+  /** A replica outside the quorum has its slots on disk after this time. */
+  private static final long LEARNED_SYNC_MS = 1_000;
+
   /** Clients hear of a key that has expired within a second. */
   private static final long EXPIRY_CHECK_MS = 400;
 
@@ -73,6 +76,7 @@ public final class RunningReplica implements AutoCloseable {
 
   private long resourcesCheckedAt;
   private long expiryCheckedAt;
+  private long learnedSyncedAt;
 
   private long joinAt = millis() + JOIN_AFTER_START_MS;
   private boolean joinedCluster;
@@ -87,6 +91,7 @@ public final class RunningReplica implements AutoCloseable {
             settings.members().replicas(),
             microsSince1970(),
             settings.server().slowlogSlowerThan());
+    recorder.watchDisk(parts.storage().disk()::waitsForDisk);
     Events events = new Events(board, recorder);
     TraceRecorder trace = new TraceRecorder(parts.self(), parts.storage().incarnation());
     MessageRouter router =
@@ -109,7 +114,7 @@ public final class RunningReplica implements AutoCloseable {
     this.roles =
         lifecycle.started().orTimeout(START_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     network.connect();
-    this.outages = outages(settings, parts.self());
+    this.outages = outages(parts);
     this.ticker =
         new IdleTicker(
             IdleTicker.Timer.of(loop),
@@ -177,11 +182,11 @@ public final class RunningReplica implements AutoCloseable {
         .toList();
   }
 
-  private static Outages outages(Settings settings, ReplicaId self) {
+  private static Outages outages(ReplicaParts parts) {
     return new Outages(
-        settings.members().replicas().stream().filter(id -> !id.equals(self)).toList(),
-        settings.quorums().phase2(),
-        settings.liveness().suspect(),
+        parts.membership().others(),
+        parts.membership().epoch().voters(),
+        parts.settings().liveness().suspect(),
         millis(),
         RunningReplica::logOutage);
   }
@@ -205,6 +210,10 @@ public final class RunningReplica implements AutoCloseable {
       resourcesCheckedAt = now;
       health.checkResources();
     }
+    if (now - learnedSyncedAt > LEARNED_SYNC_MS) {
+      learnedSyncedAt = now;
+      parts.storage().disk().syncLearned();
+    }
     if (now - expiryCheckedAt > EXPIRY_CHECK_MS) {
       expiryCheckedAt = now;
       if (service.needsCleanup()) {
@@ -213,7 +222,7 @@ public final class RunningReplica implements AutoCloseable {
     }
     if (!followed.equals(parts.membership().epoch())) {
       followed = parts.membership().epoch();
-      outages.follow(parts.membership().others(), followed.quorums().phase2(), now);
+      outages.follow(parts.membership().others(), followed.voters(), now);
       enteredAt = now;
     }
     if (enteredAt > 0 && now - enteredAt > FAREWELL_MS) {

@@ -3,6 +3,7 @@ package synod.storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -231,6 +232,19 @@ public final class DataDirectory implements AutoCloseable {
   /** Releases space that the log takes, if a snapshot makes that possible. */
   public void makeRoom() {
     state.makeRoom();
+  }
+
+  /**
+   * Starts a sync if the log has slots that this replica has learned and not accepted. Its acceptor
+   * does not sync for these. Returns at once.
+   */
+  public void syncLearned() {
+    log.syncLearned();
+  }
+
+  /** How long such a sync has been running; zero if there is none. */
+  public Duration waitsForDisk() {
+    return log.waitsForDisk();
   }
 
   /** Messages for the operator about losses, damage and lack of space that the start has found. */

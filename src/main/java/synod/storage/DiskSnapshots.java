@@ -100,11 +100,11 @@ final class DiskSnapshots implements Snapshots {
   /**
    * The state of which snapshots are made.
    *
-   * @param onBegin is called when a snapshot of the present state begins, or a received one is
+   * @param markLog is called when a snapshot of the present state begins, or a received one is
    *     sound. Its result receives the slot of that snapshot once it is durable
    * @param warn receives the reason if a new snapshot was damaged
    */
-  record Source(Supplier<Tables> state, Supplier<LongConsumer> onBegin, Consumer<String> warn) {}
+  record Source(Supplier<Tables> state, Supplier<LongConsumer> markLog, Consumer<String> warn) {}
 
   /** Continues with the snapshots in the data directory. */
   DiskSnapshots(Path data, BackgroundThread background, FailureLatch latch, Source source) {
@@ -185,7 +185,7 @@ final class DiskSnapshots implements Snapshots {
   }
 
   private void write(BiConsumer<Path, StateSummary> done, Consumer<String> refused) {
-    LongConsumer onDurable = source.onBegin().get();
+    LongConsumer onDurable = source.markLog().get();
     try (SnapshotWriter writer = new SnapshotWriter(source.state().get())) {
       Optional<SnapshotFile> made = SnapshotFile.write(writer, directory, background::isClosed);
       made.ifPresent(file -> add(file, onDurable));
@@ -308,7 +308,7 @@ final class DiskSnapshots implements Snapshots {
       background.run(
           () ->
               now.check(background::isClosed)
-                  .ifPresent(file -> add(adopt(file, now), source.onBegin().get())));
+                  .ifPresent(file -> add(adopt(file, now), source.markLog().get())));
     }
   }
 

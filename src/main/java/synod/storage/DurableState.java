@@ -62,7 +62,7 @@ final class DurableState implements KvStateMachine.Storage {
     this.background = background;
     this.snapshots =
         new DiskSnapshots(
-            data, background, latch, new DiskSnapshots.Source(this::tables, this::onBegin, warn));
+            data, background, latch, new DiskSnapshots.Source(this::tables, this::markLog, warn));
   }
 
   /**
@@ -175,7 +175,7 @@ final class DurableState implements KvStateMachine.Storage {
   }
 
   /** The log grows while a snapshot is written, and the snapshot lacks that part. */
-  private LongConsumer onBegin() {
+  private LongConsumer markLog() {
     long covered = truncatableBytes.get();
     return slot -> onSnapshot(slot, covered);
   }

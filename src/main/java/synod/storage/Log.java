@@ -1,10 +1,12 @@
 package synod.storage;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import synod.paxos.Acceptance;
@@ -52,6 +54,13 @@ final class Log implements Journal, AutoCloseable {
   private long groups;
   private long snapshotSlot;
   private boolean syncRequested;
+  private boolean hasUnsyncedLearned;
+
+  /** The slot of the last change of the members that this process has written. */
+  private long endOfEpoch;
+
+  /** When the running background sync began, by {@link System#nanoTime}. */
+  private volatile OptionalLong backgroundSyncBegan = OptionalLong.empty();
 
   /**
    * What a log needs beside its files.
@@ -109,15 +118,17 @@ final class Log implements Journal, AutoCloseable {
     context.latch().check();
     accepted.put(acceptance.slot(), unsynced.accept(acceptance));
     state = state.accept(acceptance.slot());
+    endOfEpoch = acceptance.batch().endsEpoch() ? acceptance.slot() : endOfEpoch;
   }
 
   @Override
   public synchronized void learn(long slot, Batch batch) {
     context.latch().check();
     learned.put(slot, unsynced.learn(slot, batch));
-    if (unsynced.size() > BACKGROUND_SYNC && !syncRequested) {
-      syncRequested = true;
-      context.background().run(this::sync);
+    hasUnsyncedLearned = true;
+    endOfEpoch = batch.endsEpoch() ? slot : endOfEpoch;
+    if (unsynced.size() > BACKGROUND_SYNC) {
+      syncInBackground();
     }
   }
 
@@ -127,6 +138,10 @@ final class Log implements Journal, AutoCloseable {
     Invariant.check(slot == state.applied() + 1, "%s is applied after %s", slot, state.applied());
     Invariant.check(location(slot).isPresent(), "%s is applied, and not in the log", slot);
     state = state.apply(slot);
+    if (slot == endOfEpoch) {
+      // The next start must know the members, also at a replica whose acceptor never syncs.
+      syncInBackground();
+    }
   }
 
   private Optional<BatchLocation> location(long slot) {
@@ -206,11 +221,40 @@ final class Log implements Journal, AutoCloseable {
     }
   }
 
+  /** Starts a sync if learned batches wait for one. Returns at once. */
+  synchronized void syncLearned() {
+    if (hasUnsyncedLearned) {
+      syncInBackground();
+    }
+  }
+
+  private synchronized void syncInBackground() {
+    if (!syncRequested) {
+      syncRequested = true;
+      context.background().run(this::timedSync);
+    }
+  }
+
+  private void timedSync() {
+    backgroundSyncBegan = OptionalLong.of(System.nanoTime());
+    sync();
+    backgroundSyncBegan = OptionalLong.empty();
+  }
+
+  /** How long the background sync has been running; zero if there is none. */
+  Duration waitsForDisk() {
+    OptionalLong began = backgroundSyncBegan;
+    return began.isEmpty()
+        ? Duration.ZERO
+        : Duration.ofNanos(System.nanoTime() - began.getAsLong());
+  }
+
   private void writeGroup() {
     RecordGroup group;
     LogState now;
     synchronized (this) {
       syncRequested = false;
+      hasUnsyncedLearned = false;
       state = state.withOldest(oldestNeeded());
       if (unsynced.isEmpty() && state.equals(stateOnDisk)) {
         return;
@@ -237,10 +281,7 @@ final class Log implements Journal, AutoCloseable {
     return segments.oldestNeeded(Math.min(snapshotSlot, state.truncated()));
   }
 
-  /**
-   * Syncs if that releases a segment. An idle replica outside the quorum may not sync for hours by
-   * itself.
-   */
+  /** Syncs if that releases a segment. Without a leader no slot causes a sync. */
   void releaseSegments() {
     synchronized (disk) {
       if (oldestNeeded() > stateOnDisk.oldest()) {

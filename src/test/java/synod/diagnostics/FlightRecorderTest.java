@@ -97,6 +97,15 @@ class FlightRecorderTest {
   }
 
   @Test
+  void aSyncInTheBackgroundCountsAsAWaitForTheDisk() {
+    assertEquals(0, recorder.waitsForDisk());
+
+    recorder.watchDisk(() -> Duration.ofSeconds(3));
+
+    assertEquals(3_000_000, recorder.waitsForDisk());
+  }
+
+  @Test
   void theHistoryIsBoundedAndCountsRepeatedEvents() {
     for (int i = 0; i < History.MAX_ENTRIES + 50; i++) {
       recorder.accept(new Event.StoodDown(new Ballot(i, ONE), Ballot.NONE, NOTHING_CHOSEN));

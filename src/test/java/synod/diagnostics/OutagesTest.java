@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 
 /** An outage has two lines in the log: after one second, and at its end. */
@@ -21,11 +23,15 @@ class OutagesTest {
 
   private final Outages outages =
       new Outages(
-          List.of(2, 3, 4, 5).stream().map(ReplicaId::new).toList(),
-          3,
+          ids(2, 3, 4, 5),
+          Members.of(ids(1, 2, 3, 4, 5)),
           Duration.ofSeconds(1),
           now,
           (begins, text) -> log.add((begins ? "! " : "") + text));
+
+  private static List<ReplicaId> ids(int... numbers) {
+    return IntStream.of(numbers).mapToObj(ReplicaId::new).toList();
+  }
 
   private void pass(int ms) {
     for (long end = now + ms; now < end; ) {
@@ -44,6 +50,19 @@ class OutagesTest {
   private void assertLogged(String... lines) {
     assertEquals(List.of(lines), log);
     log.clear();
+  }
+
+  @Test
+  void membersThatOnlyLearnMakeNoQuorum() {
+    outages.follow(ids(2, 3, 4, 5), Members.of(ids(1, 2, 3)), now);
+    pass(20_000);
+
+    answering.removeAll(Set.of(2, 3));
+    pass(2000);
+
+    assertLogged(
+        "! replicas 2 and 3 do not answer: only 1 of 3 in reach, which is no quorum: nothing is"
+            + " chosen here");
   }
 
   @Test

@@ -11,12 +11,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import synod.paxos.Batch;
+import synod.paxos.Epoch;
+import synod.paxos.Level;
 import synod.paxos.Snapshot;
 
-/** How much log a snapshot covers, and when that log leaves the disk. */
+/** When the log reaches the disk, how much of it a snapshot covers, and when it leaves. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DurableStateTest {
   private static final int SEGMENT_BYTES = 4096;
+  private static final int MOST_COPIES = 200;
 
   private Path path;
   private DataDirectory data;
@@ -82,7 +86,6 @@ class DurableStateTest {
     assertEquals(11, newest().slot());
   }
 
-  /** A replica outside the quorum syncs only now and then, and not at all in an idle cluster. */
   @Test
   void makingRoomReleasesSegmentsWithoutAFurtherSlot() {
     while (segments() < 6) {
@@ -95,6 +98,39 @@ class DurableStateTest {
     data.makeRoom();
 
     assertTrue(segments() <= 2, "the last one and a spare one, not " + segments());
+  }
+
+  /** What the next process would have applied if this one were killed now. */
+  private long appliedAfterAKill(Path copy) {
+    try (DataDirectory next = DataDirectory.open(Directories.copy(path, copy), Directories.OWNER)) {
+      return next.machine().applied();
+    }
+  }
+
+  private void awaitOnDisk(long slot, Path copies) {
+    for (int copy = 0; appliedAfterAKill(copies.resolve("copy" + copy)) < slot; copy++) {
+      assertTrue(copy < MOST_COPIES, "slot " + slot + " does not reach the disk");
+    }
+  }
+
+  @Test
+  void learnedSlotsReachTheDiskWithoutASyncOfTheAcceptor(@TempDir Path copies) {
+    assertEquals(0, appliedAfterAKill(copies.resolve("before")));
+
+    data.syncLearned();
+
+    awaitOnDisk(10, copies);
+  }
+
+  /** Otherwise the next start would compare its settings with the members before. */
+  @Test
+  void aLearnedChangeOfTheMembersIsSyncedAtOnce(@TempDir Path copies) {
+    Epoch first = Epoch.of(Directories.OWNER.members());
+    Epoch next = first.next(Level.MEMBERS, first.members(), first.quorums());
+
+    Directories.apply(data, new Batch(Level.NEWEST, 11, 11, next.encode()));
+
+    awaitOnDisk(11, copies);
   }
 
   private int segments() {
