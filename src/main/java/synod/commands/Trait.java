@@ -1,6 +1,9 @@
 package synod.commands;
 
-/** What sets a few commands apart from all others. Each names its traits in its line of a table. */
+/**
+ * What sets a few commands apart from all others. Each names its traits in its line of a table. A
+ * subcommand has those of its parent too.
+ */
 public enum Trait {
   /** A write that can do much with a few words. */
   MAY_TAKE_LONG,
@@ -16,6 +19,10 @@ public enum Trait {
   FOR_SUBSCRIBERS,
   /** It starts during {@code CLIENT PAUSE}, since a client needs it to end the pause. */
   PASSES_PAUSE,
+  /** It needs no other replica, and so starts before this one has caught up. */
+  PASSES_CATCH_UP,
+  /** It may change the user of its connection. */
+  LOGS_IN,
   /** Its arguments may hold a password, so {@code MONITOR} and the slow log omit them. */
   HAS_SECRETS
 }

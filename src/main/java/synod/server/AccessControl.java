@@ -67,7 +67,7 @@ final class AccessControl {
     if (client.mayOnlyAskReadiness()) {
       return Optional.of(Reply.error(TlsDetector.NO_TLS));
     }
-    if (spec.usage().has(Trait.NEEDS_NO_LOGIN)) {
+    if (spec.has(Trait.NEEDS_NO_LOGIN, words)) {
       return Optional.empty();
     }
     Optional<User> user = client.user();

@@ -68,11 +68,24 @@ final class AdminCommands {
   // ---------------------------------------------------------------- elections and disks
 
   private void elect(Call call) {
+    requireVoter("starts no election");
     replica.elect();
     call.answer(Reply.OK);
   }
 
+  private void requireVoter(String otherwise) {
+    if (MemberCommands.onlyLearns(replica)) {
+      throw CommandError.of(
+          "replica "
+              + replica.self()
+              + " "
+              + otherwise
+              + ": it only learns; 'members' shows the voters");
+    }
+  }
+
   private void lead(Call call) {
+    requireVoter("does not lead");
     replica.lead(
         reason ->
             call.answer(

@@ -99,7 +99,7 @@ final class Call {
 
   /** Whether the command is known, and has the trait. */
   boolean has(Trait trait) {
-    return spec.isPresent() && spec.get().usage().has(trait);
+    return spec.isPresent() && spec.get().has(trait, words());
   }
 
   Client client() {

@@ -2,6 +2,7 @@ package synod.server;
 
 import java.util.Optional;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage.Kind;
 import synod.replica.Replica;
 import synod.store.log.Outcome;
@@ -43,12 +44,7 @@ final class CatchUp implements Hold {
   }
 
   private static boolean needsNoOther(Call call) {
-    return call.kind() == Kind.LOCAL
-        || call.is(0, "auth")
-        || call.is(0, "hello")
-        || (call.is(0, "synod")
-            && call.size() > 1
-            && (call.is(1, "stale") || call.is(1, "explain")));
+    return call.kind() == Kind.LOCAL || call.has(Trait.PASSES_CATCH_UP);
   }
 
   @Override

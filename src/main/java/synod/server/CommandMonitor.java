@@ -25,12 +25,14 @@ final class CommandMonitor {
 
   private final long slowNanos;
   private final ServerStats totals;
+  private final CommandTable commands;
   private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
   private final ArrayDeque<SlowCommand> slow = new ArrayDeque<>();
   private final LatencySpikes spikes = new LatencySpikes();
   private long nextId;
 
-  CommandMonitor(long slowNanos, ServerStats totals) {
+  CommandMonitor(long slowNanos, ServerStats totals, CommandTable commands) {
+    this.commands = commands;
     this.slowNanos = slowNanos;
     this.totals = totals;
   }
@@ -56,7 +58,7 @@ final class CommandMonitor {
    * Formats a command as Redis does: {@code 1339518083.107412 [0 127.0.0.1:60866] "keys" "*"}. The
    * words are truncated because lines wait in memory for slow readers.
    */
-  private static String line(long ms, Call call) {
+  private String line(long ms, Call call) {
     String words =
         shown(call).stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
     String time = String.format(Locale.ROOT, "%d.%03d000", ms / 1000, ms % 1000);
@@ -64,15 +66,25 @@ final class CommandMonitor {
   }
 
   /** The beginning of a command, without passwords. */
-  private static List<Bytes> shown(Call call) {
+  private List<Bytes> shown(Call call) {
     List<Bytes> words = call.words();
-    int name = call.spec().flatMap(CommandSpec::subcommands).isPresent() ? 2 : 1;
-    int open = call.has(Trait.HAS_SECRETS) ? name : words.size();
+    int open = openWords(call);
     List<Bytes> shown = CommandTable.truncate(words.subList(0, Math.min(open, words.size())));
     if (open < words.size()) {
       shown.add(Bytes.utf8("(redacted)"));
     }
     return shown;
+  }
+
+  /** So many words hold no password. A client may wrap a login in {@code SYNOD DO} by mistake. */
+  private int openWords(Call call) {
+    int at = DoCommand.nameOfCarried(call, commands).orElse(0);
+    List<Bytes> words = call.words().subList(at, call.size());
+    return commands
+        .find(words.get(0))
+        .filter(spec -> spec.has(Trait.HAS_SECRETS, words))
+        .map(spec -> at + (spec.subcommands().isPresent() ? 2 : 1))
+        .orElse(call.size());
   }
 
   private static String quoted(Bytes word) {

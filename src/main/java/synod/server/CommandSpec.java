@@ -58,6 +58,11 @@ record CommandSpec(
     return subcommands.isEmpty() ? this : subcommands.get().find(words).orElse(this);
   }
 
+  /** Whether this command has the trait, or the subcommand that the request names. */
+  boolean has(Trait trait, List<Bytes> words) {
+    return usage.has(trait) || resolve(words).usage.has(trait);
+  }
+
   /** The name of a request, with its subcommand: {@code client|list}. */
   String fullName(List<Bytes> words) {
     Optional<CommandSpec> below =

@@ -2,6 +2,8 @@ package synod.server;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.RedisCommands;
@@ -140,6 +142,13 @@ final class DoCommand {
     } catch (CommandError mistake) {
       return refusal;
     }
+  }
+
+  /** The position of the carried command's name, also if the numbers before it are wrong. */
+  static OptionalInt nameOfCarried(Call call, CommandTable commands) {
+    return IntStream.range(FIRST_ARGUMENT, isNumbered(call) ? call.size() : 0)
+        .filter(at -> commands.find(call.word(at)).isPresent())
+        .findFirst();
   }
 
   private static boolean isNumbered(Call call) {

@@ -10,6 +10,7 @@ import synod.commands.CommandError;
 import synod.commands.Keys;
 import synod.commands.RedisCommands;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.commands.Usage.Kind;
 import synod.commands.Words;
@@ -66,6 +67,7 @@ final class ExplainCommands {
                     Kind.READ,
                     Keys.NONE,
                     "SLOT n|LEADER|KEY key: its recent history")
+                .with(Trait.PASSES_CATCH_UP)
                 .in(Category.ADMIN),
             this::explain),
         CommandSpec.local(

@@ -40,6 +40,7 @@ import synod.store.log.SessionId;
  *     disk_us                                         how long it has been waiting for its disk
  *     last.Led.at last.Led.text ...                   the last event of each of many kinds
  *     elected.round elected.winner elected.why  closed.round closed.path  led.ballot
+ *     stooddown.ballot  takeover.leads
  * </pre>
  */
 final class ExplainFields {
@@ -66,7 +67,17 @@ final class ExplainFields {
           Event.Elected.class,
           Event.ElectionAborted.class,
           Event.LeaderChanged.class,
+          Event.TakeoverEnded.class,
           Event.RoleCrashed.class);
+
+  /** These tell how a leadership began. */
+  private static final List<Class<? extends Event>> LEADERSHIP =
+      List.of(
+          Event.Elected.class,
+          Event.RingClosed.class,
+          Event.Led.class,
+          Event.StoodDown.class,
+          Event.TakeoverEnded.class);
 
   private final Map<String, String> fields = new LinkedHashMap<>();
 
@@ -143,21 +154,20 @@ final class ExplainFields {
   static Map<String, String> ofLeader(Replica replica) {
     ExplainFields explained = new ExplainFields();
     FlightRecorder recorder = replica.flightRecorder();
-    explained.status(replica.status());
+    explained.status(replica, replica.status());
     if (MemberCommands.onlyLearns(replica)) {
       explained.put("acceptor", "learning");
     }
     explained.put("now", recorder.now());
     explained.put("disk_us", recorder.waitsForDisk());
     EVENTS.forEach(kind -> recorder.last(kind).ifPresent(explained::event));
-    recorder.last(Event.Elected.class).ifPresent(past -> explained.elected(past.event()));
-    recorder.last(Event.RingClosed.class).ifPresent(past -> explained.elected(past.event()));
-    recorder.last(Event.Led.class).ifPresent(past -> explained.elected(past.event()));
+    LEADERSHIP.forEach(
+        kind -> recorder.last(kind).ifPresent(past -> explained.leadership(past.event())));
     return explained.fields;
   }
 
-  private void status(Status status) {
-    fields.putAll(StatusFields.of(status));
+  private void status(Replica replica, Status status) {
+    fields.putAll(MemberCommands.statusFields(replica, status));
     status.roles().forEach(role -> put(role.name().toString(), role.state()));
     put("replicas", ids(status.ring().stream().map(Status.Peer::id).toList()));
     put(
@@ -175,7 +185,7 @@ final class ExplainFields {
     put(name + ".text", past.text());
   }
 
-  private void elected(Event event) {
+  private void leadership(Event event) {
     if (event instanceof Event.Elected e) {
       put("elected.round", e.round());
       put("elected.winner", e.winner());
@@ -185,6 +195,10 @@ final class ExplainFields {
       put("closed.path", ids(e.path()));
     } else if (event instanceof Event.Led e) {
       put("led.ballot", e.ballot());
+    } else if (event instanceof Event.StoodDown e) {
+      put("stooddown.ballot", e.ballot());
+    } else if (event instanceof Event.TakeoverEnded e) {
+      put("takeover.leads", e.reason() == Event.TakeoverEnded.Reason.LEADS ? "yes" : "no");
     }
   }
 

@@ -16,6 +16,14 @@ import synod.paxos.Bytes;
  * the rights of the new user.
  */
 final class LoginCommands {
+  private static final Trait[] OF_LOGIN = {
+    Trait.LOGS_IN,
+    Trait.NEEDS_NO_LOGIN,
+    Trait.PASSES_PAUSE,
+    Trait.PASSES_CATCH_UP,
+    Trait.HAS_SECRETS
+  };
+
   private static final Reply WRONG =
       new Reply.Failure("WRONGPASS invalid username-password pair or user is disabled.");
   private static final Reply LOG_IN_FIRST =
@@ -35,14 +43,14 @@ final class LoginCommands {
   List<CommandSpec> specs() {
     return List.of(
         CommandSpec.exclusive("auth", -2, "[user] password: logs in", this::auth)
-            .with(Trait.NEEDS_NO_LOGIN, Trait.PASSES_PAUSE, Trait.HAS_SECRETS)
+            .with(OF_LOGIN)
             .in(Category.FAST, Category.CONNECTION),
         CommandSpec.exclusive(
                 "hello",
                 -1,
                 "[version [AUTH user password] [SETNAME name]]: chooses RESP2 or RESP3, and logs in",
                 this::hello)
-            .with(Trait.NEEDS_NO_LOGIN, Trait.PASSES_PAUSE, Trait.HAS_SECRETS)
+            .with(OF_LOGIN)
             .in(Category.FAST, Category.CONNECTION));
   }
 

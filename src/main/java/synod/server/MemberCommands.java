@@ -113,6 +113,22 @@ final class MemberCommands {
     return !replica.members().voters().replicas().contains(replica.self());
   }
 
+  /** The fields of {@code SYNOD STATUS}, with the members that only learn. */
+  static Map<String, String> statusFields(Replica replica, Status status) {
+    Map<String, String> fields = StatusFields.of(status);
+    fields.put(
+        "learners",
+        replica.members().members().stream()
+            .filter(member -> !member.votes())
+            .map(member -> member.id().toString())
+            .collect(Collectors.joining(" ")));
+    if (onlyLearns(replica)) {
+      fields.computeIfPresent(
+          "role.acceptor", (name, line) -> "learning" + line.substring(line.indexOf(' ')));
+    }
+    return fields;
+  }
+
   static boolean isReached(ReplicaId id, Status status) {
     return id.equals(status.self())
         || status.ring().stream().anyMatch(peer -> peer.id().equals(id) && peer.reachable());

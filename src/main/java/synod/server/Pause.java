@@ -51,7 +51,7 @@ final class Pause implements Hold {
   }
 
   private static boolean passes(CommandSpec spec, Call call) {
-    return spec.resolve(call.words()).usage().has(Trait.PASSES_PAUSE)
+    return call.has(Trait.PASSES_PAUSE)
         || (call.kind() == Kind.LOCAL && spec.fullName(call.words()).startsWith("synod|"));
   }
 

@@ -83,7 +83,7 @@ final class ServerParts implements AutoCloseable {
 
   /** Fills the table of commands. */
   private CommandExecutor executor(Replica replica, PubSub pubSub) {
-    var monitor = new CommandMonitor(settings.monitoring().slow().toNanos(), stats);
+    var monitor = new CommandMonitor(settings.monitoring().slow().toNanos(), stats, commands);
     var costs = new Costs(replica.self(), System::nanoTime);
     replica.measureWith(costs);
     var locks = new LockHolders(replica);

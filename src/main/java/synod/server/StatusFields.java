@@ -39,6 +39,7 @@ import synod.paxos.ReplicaId;
  *   full                                        memory or disk, if it refuses to store more
  *   pauses                                      how often and how long it did not run, if so
  *   busy                                        the client that takes much of its time, if any
+ *   learners       6                            the members that do not vote
  *   refused.4      it has the replicas 1 2 3, …  one field for each replica that it refuses
  *   role.proposer  idle restarts=0              one field for each role
  *   peer.2         host=127.0.0.1 door=7002 reachable=yes member=up

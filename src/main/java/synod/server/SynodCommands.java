@@ -108,6 +108,7 @@ final class SynodCommands {
                     Kind.READ,
                     Keys.THIRD,
                     "GET key: reads this replica's state; value, slots behind, ms behind")
+                .with(Trait.PASSES_CATCH_UP)
                 .in(Category.STRING),
             this::stale));
   }
@@ -136,11 +137,8 @@ final class SynodCommands {
   }
 
   private void status(Call call) {
-    Map<String, String> fields = StatusFields.of(replica.status());
+    Map<String, String> fields = MemberCommands.statusFields(replica, replica.status());
     String paused = pause.describe();
-    if (MemberCommands.onlyLearns(replica)) {
-      fields.computeIfPresent("role.acceptor", (name, state) -> "learning restarts=0");
-    }
     fields.put("busy", paused.isEmpty() ? costs.loudest() : paused);
     call.answer(Reply.fields(fields));
   }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import synod.acl.User;
+import synod.commands.Trait;
 import synod.paxos.Bytes;
 import synod.server.TrackingOptions.Flag;
 import synod.store.log.Command;
@@ -95,7 +96,7 @@ final class Tracker {
 
   /** Starts a command of the client. */
   void start(Call call, Runnable handler) {
-    if (options.has(Flag.BCAST) && (call.is(0, "auth") || call.is(0, "hello"))) {
+    if (options.has(Flag.BCAST) && call.has(Trait.LOGS_IN)) {
       Optional<String> before = client.user().map(User::name);
       call.afterAnswer(() -> loggedIn(before));
     }

@@ -404,6 +404,8 @@ final class UsersTest extends ServerFixture {
       ask(client, "ACL SETUSER bob on >secret3 +@all");
       String error = ask(client, "ACL SETUSER bob <secret4");
       ask(client, "CONFIG SET requirepass secret5");
+      ask(client, "SYNOD DO 1 1 ACL SETUSER bob >secret6");
+      ask(client, "SYNOD DO 2 AUTH secret7");
       ask(client, "PING end");
 
       StringBuilder records = new StringBuilder(error);
