@@ -110,7 +110,10 @@ final class BenchCommand {
     Plan warmUp = new Plan(Plan.Kind.MIX, MANY, 2 * seconds, VALUE_BYTES);
     LoadCommand.Keys keys = new LoadCommand.Keys(client, warmUp);
     Machine machine = measureMachine();
-    screen.print("puts the keys " + Plan.KEY_PREFIX + "*, and removes them if it runs to its end");
+    screen.print(
+        "puts the keys "
+            + Plan.KEY_PREFIX
+            + "*; if it is interrupted, the next bench or load removes them");
     try {
       keys.put();
       warmUp(warmUp);
@@ -118,13 +121,13 @@ final class BenchCommand {
       if (here < client.replicas().size()) {
         screen.print("replicas on other machines may have slower disks and processors");
       }
+      keys.remove();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Command.Failed("interrupted; the keys " + Plan.KEY_PREFIX + "* remain");
     } catch (Command.Failed e) {
-      throw new Command.Failed(e.getMessage() + "; the keys " + Plan.KEY_PREFIX + "* remain");
+      throw new Command.Failed(e.getMessage() + "; the keys " + Plan.KEY_PREFIX + "* may remain");
     }
-    keys.remove();
   }
 
   /** For a minute or two a fresh store becomes faster, while its JVMs compile it. */

@@ -48,6 +48,10 @@ final class ClusterStatus {
     return List.copyOf(up.keySet());
   }
 
+  boolean onlyLearns(int id) {
+    return ReplicaStatus.learners(statuses).contains(id);
+  }
+
   boolean areAllDown() {
     return statuses.values().stream()
         .allMatch(status -> status.presence() == ReplicaStatus.Presence.DOWN);

@@ -20,6 +20,7 @@ final class LeaderExplanation {
   private static final long HUNG_DISK_MICROS = 500_000;
 
   private final List<Integer> replicas;
+  private final List<Integer> voters;
   private final List<ReplicaFields> answers;
   private final ReplicaStatus.Quorums quorums;
   private final ReplicaFields.Refusals refusals;
@@ -28,10 +29,20 @@ final class LeaderExplanation {
   private LeaderExplanation(List<Integer> replicas, List<ReplicaFields> answers) {
     this.replicas = replicas;
     this.answers = answers;
+    this.voters = replicas.stream().filter(id -> !onlyLearns(id, answers)).toList();
     this.quorums =
         ReplicaStatus.Quorums.of(
             answers.stream().map(answer -> answer.text("quorums")).toList(), replicas.size());
     this.refusals = new ReplicaFields.Refusals(answers);
+  }
+
+  /** For a replica that does not answer, the others tell. */
+  private static boolean onlyLearns(int id, List<ReplicaFields> answers) {
+    return answers.stream()
+        .filter(answer -> answer.id() == id)
+        .findFirst()
+        .map(own -> own.text("acceptor").equals("learning"))
+        .orElseGet(() -> answers.stream().anyMatch(other -> other.ids("learners").contains(id)));
   }
 
   /**
@@ -57,7 +68,7 @@ final class LeaderExplanation {
     return answers.stream()
         .filter(answer -> answer.text("leader").equals(String.valueOf(answer.id())))
         .filter(answer -> answer.text("proposer").equals("leading"))
-        .filter(answer -> reachedPeers(answer).size() >= quorums.serve())
+        .filter(answer -> reachedVoters(answer) >= quorums.serve())
         .max(Comparator.comparingLong(answer -> answer.round("led.ballot")));
   }
 
@@ -65,8 +76,11 @@ final class LeaderExplanation {
    * Counts only replicas that answered the console too: a leader notices a dead peer some time
    * later.
    */
-  private List<Integer> reachedPeers(ReplicaFields answer) {
-    return answer.ids("reached").stream().filter(this::hasAnswered).toList();
+  private long reachedVoters(ReplicaFields answer) {
+    return answer.ids("reached").stream()
+        .filter(this::hasAnswered)
+        .filter(voters::contains)
+        .count();
   }
 
   private boolean hasAnswered(int id) {
@@ -87,7 +101,7 @@ final class LeaderExplanation {
   private boolean tooManyRepair() {
     long repairing =
         answers.stream().filter(answer -> answer.text("acceptor").equals("repairing")).count();
-    return repairing > replicas.size() - quorums.elect();
+    return repairing > voters.size() - quorums.elect();
   }
 
   private static boolean hasHungDisk(ReplicaFields answer) {
@@ -104,10 +118,7 @@ final class LeaderExplanation {
             leader.id(),
             leader.text("led.ballot"),
             leader.time("last.led.at")));
-    lastElectionOf(leader.id())
-        .ifPresentOrElse(
-            this::addElection,
-            () -> lines.add("  why       no replica that answers remembers its election"));
+    lines.addAll(LeadershipOrigin.lines(leader, answers));
     List<Integer> followers =
         answers.stream()
             .filter(answer -> answer.text("leader").equals(String.valueOf(leader.id())))
@@ -121,29 +132,8 @@ final class LeaderExplanation {
               "  after it  nobody: %d of %d replicas answer with a disk that may vote, %d are needed"
                   + " to elect another",
               voting(),
-              replicas.size(),
+              voters.size(),
               quorums.elect()));
-    }
-  }
-
-  /** The answer of the replica that closed the last election with this winner. */
-  private Optional<ReplicaFields> lastElectionOf(int winner) {
-    return answers.stream()
-        .filter(a -> a.has("elected.winner") && a.number("elected.winner") == winner)
-        .max(Comparator.comparingLong(answer -> answer.number("elected.round")));
-  }
-
-  private void addElection(ReplicaFields closer) {
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "  elected   %s in round %s, closed by replica %d: %s",
-            closer.time("last.elected.at"),
-            closer.text("elected.round"),
-            closer.id(),
-            closer.text("elected.why")));
-    if (closer.text("closed.round").equals(closer.text("elected.round"))) {
-      lines.add("  token     it had been at replicas " + closer.text("closed.path"));
     }
   }
 
@@ -161,7 +151,7 @@ final class LeaderExplanation {
               Locale.ROOT,
               "  quorum    none: %d of %d replicas reach each other, %d are needed",
               together(),
-              replicas.size(),
+              voters.size(),
               quorums.elect()));
       return;
     }
@@ -169,7 +159,7 @@ final class LeaderExplanation {
         voting() < quorums.elect()
             ? "  quorum    none: %d of %d replicas answer with a disk that may vote, %d are needed"
             : "  quorum    %d of %d replicas could make one, %d are needed: an election follows";
-    lines.add(String.format(Locale.ROOT, format, voting(), replicas.size(), quorums.elect()));
+    lines.add(String.format(Locale.ROOT, format, voting(), voters.size(), quorums.elect()));
   }
 
   /** The most replicas that one of them could ask for a promise, itself included. */

@@ -3,6 +3,7 @@ package synod.tools.console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -48,13 +49,19 @@ final class RollingRestart {
       restart(replica);
     }
     Address last = client.find(String.valueOf(leader));
-    if (!order.isEmpty()) {
-      Address next = order.get(0);
+    Optional<Address> successor = successor(order, status);
+    if (successor.isPresent()) {
+      Address next = successor.get();
       client.callWithoutTimeout(next, "SYNOD", "LEAD");
       screen.print("replica " + next.id() + " leads in the place of replica " + leader);
     }
     restart(last);
     screen.print("ok: all " + client.replicas().size() + " replicas run anew, and vote");
+  }
+
+  /** Empty if the leader is the only voter. */
+  static Optional<Address> successor(List<Address> others, ClusterStatus status) {
+    return others.stream().filter(other -> !status.onlyLearns(other.id())).findFirst();
   }
 
   /** The launcher takes each replica from the configuration file. */

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  * @param replicas the number of all replicas, without those that only learn
  * @param needed by an election
  * @param cut the links that are cut by command, such as {@code 1-3 2-3}
- * @param down the replicas without a process
- * @param silent the replicas that run, or may run, and do not answer
+ * @param down the voters without a process
+ * @param silent the voters that run, or may run, and do not answer
  */
 public record MissingQuorum(
     int together, int replicas, int needed, String cut, List<Integer> down, List<Integer> silent) {
@@ -48,18 +48,19 @@ public record MissingQuorum(
         ReplicaStatus.Quorums.of(
                 up.stream().map(one -> one.status().field("quorums")).toList(), statuses.size())
             .elect();
-    long learners = up.stream().filter(one -> one.status().onlyLearns()).count();
+    Map<Integer, ReplicaStatus> voters = new TreeMap<>(statuses);
+    voters.keySet().removeAll(ReplicaStatus.learners(statuses));
     int together = up.stream().mapToInt(one -> votersAround(one, up)).max().orElse(0);
     return together >= needed
         ? Optional.empty()
         : Optional.of(
             new MissingQuorum(
                 together,
-                (int) (statuses.size() - learners),
+                voters.size(),
                 needed,
                 ReplicaStatus.cutLinks(cuts),
-                ids(statuses, ReplicaStatus.Presence.DOWN),
-                ids(statuses, ReplicaStatus.Presence.SILENT)));
+                ids(voters, ReplicaStatus.Presence.DOWN),
+                ids(voters, ReplicaStatus.Presence.SILENT)));
   }
 
   private static int votersAround(Up candidate, List<Up> up) {

@@ -1,10 +1,15 @@
 package synod.tools.top;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import synod.paxos.Ballot;
 
 /**
  * One answer of a replica to {@code SYNOD STATUS}, or the reason why there is none.
@@ -13,7 +18,6 @@ import java.util.TreeMap;
  * @param atNs when the answer arrived, on the clock of the caller
  */
 public record ReplicaStatus(Presence presence, Map<String, String> fields, long atNs) {
-  private static final int ROUND_BITS = 32;
 
   /** Whether the replica answered. */
   public enum Presence {
@@ -91,12 +95,30 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
     }
     String[] parts = ballot.split("[.]", -1);
     long round = Long.parseLong(parts[parts.length - 2]);
-    return parts.length == 2 ? round : (Long.parseLong(parts[0]) << ROUND_BITS) + round;
+    return parts.length == 2 ? round : Ballot.roundBefore(Integer.parseInt(parts[0])) + round;
   }
 
   /** Whether the replica is no voter: it serves clients, and counts for no quorum. */
   public boolean onlyLearns() {
     return roleState("acceptor").equals("learning");
+  }
+
+  /** The replicas that only learn. For one that does not answer, the others tell. */
+  public static Set<Integer> learners(Map<Integer, ReplicaStatus> statuses) {
+    Set<String> listed =
+        statuses.values().stream()
+            .flatMap(status -> Arrays.stream(status.field("learners").split(" ", -1)))
+            .collect(Collectors.toSet());
+    Set<Integer> learners = new TreeSet<>();
+    statuses.forEach(
+        (id, status) -> {
+          if (status.presence() == Presence.UP
+              ? status.onlyLearns()
+              : listed.contains(id.toString())) {
+            learners.add(id);
+          }
+        });
+    return learners;
   }
 
   /** The whole number at the beginning of a field; 0 if none. */

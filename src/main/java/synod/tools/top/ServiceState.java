@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -44,6 +45,15 @@ record ServiceState(String headline, String reason, boolean serves, Optional<Int
     }
 
     private Optional<MissingQuorum> missingQuorum() {
+      return MissingQuorum.of(statuses());
+    }
+
+    private List<Replica> voters() {
+      Set<Integer> learners = ReplicaStatus.learners(statuses());
+      return all.stream().filter(replica -> !learners.contains(replica.id())).toList();
+    }
+
+    private Map<Integer, ReplicaStatus> statuses() {
       Map<Integer, ReplicaStatus> statuses = new TreeMap<>();
       all.forEach(
           replica ->
@@ -52,7 +62,7 @@ record ServiceState(String headline, String reason, boolean serves, Optional<Int
                   replica.isUp()
                       ? replica.lastAnswer()
                       : ReplicaStatus.withoutAnswer(replica.presence(), 0)));
-      return MissingQuorum.of(statuses);
+      return statuses;
     }
 
     private static String separated(MissingQuorum missing) {
@@ -76,8 +86,7 @@ record ServiceState(String headline, String reason, boolean serves, Optional<Int
     private ServiceState withLeader(Replica leader) {
       int connected = (int) voting().stream().filter(voter -> areConnected(leader, voter)).count();
       Optional<Integer> id = Optional.of(leader.id());
-      long learners = up().stream().filter(one -> one.lastAnswer().onlyLearns()).count();
-      String count = connected + " of " + (all.size() - learners);
+      String count = connected + " of " + voters().size();
       int needed = quorums().serve();
       if (connected < needed) {
         return new ServiceState(
@@ -112,8 +121,8 @@ record ServiceState(String headline, String reason, boolean serves, Optional<Int
       return String.format(
           Locale.ROOT,
           "no leader: %d of %d answer, %d are needed",
-          up().size(),
-          all.size(),
+          voters().stream().filter(Replica::isUp).count(),
+          voters().size(),
           quorums().elect());
     }
 

@@ -58,7 +58,7 @@ final class BenchCommandTest extends ConsoleFixture {
         new FakeReplica(words -> words.get(0).equals("MSET") ? "-OOM full\r\n" : answer(words))) {
       assertFalse(commands(replica.address(1)).run("bench 1"));
 
-      assertTrue(output().contains("OOM full; the keys synod:load:* remain"), this::output);
+      assertTrue(output().contains("OOM full; the keys synod:load:* may remain"), this::output);
     }
   }
 

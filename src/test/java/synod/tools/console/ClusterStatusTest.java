@@ -76,6 +76,36 @@ final class ClusterStatusTest {
     }
   }
 
+  @Test
+  void aDeadLearnerIsNeitherCountedNorARemedy() throws IOException {
+    try (FakeReplica one =
+        new FakeReplica(words -> status(1, 0, "quorums", "2 2", "learners", "3"))) {
+      ClusterStatus status =
+          ClusterStatus.query(
+              List.of(one.address(1), FakeReplica.closed(2), FakeReplica.closed(3)));
+
+      assertEquals(
+          List.of(
+              "the store does not serve: 1 of 2 replicas reach each other, 2 are needed",
+              "  down: 2",
+              "  type in the console: start 2"),
+          status.serviceLines());
+    }
+  }
+
+  @Test
+  void aRollingRestartHandsOverToAVoter() throws IOException {
+    String[] learning = {"role.acceptor", "learning restarts=0"};
+    try (FakeReplica learner = new FakeReplica(words -> status(1, 3, learning));
+        FakeReplica voter = new FakeReplica(words -> status(2, 3))) {
+      List<Address> others = List.of(learner.address(1), voter.address(2));
+      ClusterStatus status = ClusterStatus.query(others);
+
+      assertEquals(Optional.of(voter.address(2)), RollingRestart.successor(others, status));
+      assertEquals(Optional.empty(), RollingRestart.successor(others.subList(0, 1), status));
+    }
+  }
+
   /** A replica that was away still names the leader of an earlier epoch. */
   @Test
   void theLeaderIsThatOfTheLatestEpoch() throws IOException {

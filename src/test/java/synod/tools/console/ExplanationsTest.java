@@ -253,6 +253,20 @@ class ExplanationsTest {
     assertTrue(passing.stream().noneMatch(line -> line.startsWith(advice)), passing::toString);
   }
 
+  @Test
+  void countsNoLearnersAsVoters() {
+    ReplicaFields one = follower(1, "1 2 3 4", "quorums", "2 2", "acceptor", "repairing");
+    ReplicaFields two = follower(2, "1 2 3 4", "acceptor", "repairing", "learners", "4 5");
+    ReplicaFields learner = follower(4, "1 2 3 4", "acceptor", "learning");
+
+    List<String> story =
+        LeaderExplanation.lines(
+            List.of(1, 2, 3, 4, 5), List.of(one, two, follower(3, "1 2 3 4"), learner));
+
+    assertTrue(story.get(1).contains("none: 1 of 3 replicas"), story::toString);
+    assertTrue(story.get(story.size() - 1).contains("restore a backup"), story::toString);
+  }
+
   /** With quorums of 4 and 2, two replicas keep their leader, but three cannot elect another. */
   @Test
   void usesTheConfiguredQuorums() {
