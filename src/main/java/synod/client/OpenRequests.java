@@ -67,7 +67,11 @@ final class OpenRequests {
    * client that may not use sessions any more does not learn what became of an earlier copy.
    */
   private static SynodException exception(Request request, Failure failure) {
-    boolean mayNotAsk = failure.is("NOAUTH") || failure.is("DENIED") || failure.is("NOPERM");
+    // As in Redis, NOPERM quotes the command. A denial of the carried one is in the log, and final.
+    boolean mayNotAsk =
+        failure.is("NOAUTH")
+            || failure.is("DENIED")
+            || (failure.is("NOPERM") && failure.text().contains("'synod|do'"));
     return failure.is("ANSWERLOST")
             || failure.is("FORGOTTEN")
             || (mayNotAsk && request.isCommand && request.timesSent > 1)
