@@ -138,7 +138,7 @@ public sealed interface Event {
     }
   }
 
-  /** So many of so many replicas suspect the leader. */
+  /** An election has no winner. {@code suspecting} of the {@code replicas} suspect the leader. */
   record ElectionAborted(long round, Reason reason, int suspecting, int replicas) implements Event {
     public enum Reason {
       FEW_SUSPECT,

@@ -20,7 +20,8 @@ public record ElectorSettings(Detection detection, Lap lap, Backoff backoff) {
    * @param suspectMs the suspect timeout is drawn each time between this and twice this. It should
    *     be longer than a loaded machine stalls. A replica that has not answered for this long is
    *     out of reach
-   * @param pingMs each replica pings every other this often
+   * @param pingMs each replica pings every other this often. It must fit at least twice into the
+   *     suspect timeout
    */
   public record Detection(long keepAliveMs, long suspectMs, long pingMs) {
     public Detection {

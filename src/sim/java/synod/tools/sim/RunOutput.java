@@ -33,8 +33,7 @@ final class RunOutput {
     this.recording = new Recording(script);
     if (options.output().step()) {
       Supplier<Optional<String>> terminal = Transcript.Stepper.terminal();
-      Transcript.Stepper stepper = new Transcript.Stepper(out, script, terminal);
-      observers.addAll(List.of(new Transcript(stepper), stepper));
+      observers.addAll(new Transcript.Stepper(out, script, terminal).observers());
     } else if (options.output().transcript()) {
       observers.add(new Transcript(out::println));
     }

@@ -108,6 +108,11 @@ final class Transcript implements Observer {
       return () -> Optional.ofNullable(console.readLine());
     }
 
+    /** What has to watch the run: the transcript, and this for the bounds of the scene. */
+    List<Observer> observers() {
+      return List.of(new Transcript(this), this);
+    }
+
     @Override
     public void recordingSwitched(boolean on) {
       prints = on;

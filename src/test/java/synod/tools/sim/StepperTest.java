@@ -50,6 +50,35 @@ class StepperTest {
   }
 
   @Test
+  void showsTheSceneOfARun() {
+    Script script =
+        Script.parse(
+            List.of(
+                "world seed=1 replicas=3 phase1=2 phase2=2",
+                "at 1 elect 1",
+                "at 2 watch",
+                "at 3 elect 2",
+                "at 4 look-away",
+                "at 5 elect 3",
+                "run 9"));
+
+    new Run(
+            script,
+            PlainHost::new,
+            new Transcript.Stepper(out, script, Optional::empty).observers())
+        .go();
+
+    assertEquals(
+        List.of("3.000 -- elect 2"),
+        bytes
+            .toString(UTF_8)
+            .lines()
+            .filter(line -> line.contains("-- elect"))
+            .map(String::strip)
+            .toList());
+  }
+
+  @Test
   void printsTheRestAfterQ() {
     assertEquals(List.of("2 b <", "3 c <", "4 d"), shown(watched(), "", "q"));
   }
