@@ -32,7 +32,7 @@ public sealed interface Event {
   record Led(Ballot ballot, long slot) implements Event {}
 
   /** It no longer tries to lead. {@code rejectedBy}: a higher ballot, or {@link Ballot#NONE}. */
-  record StoodDown(Ballot ballot, Ballot rejectedBy, Reason reason) implements Event {
+  record StoodDown(Ballot ballot, Ballot rejectedBy, StoodDown.Reason reason) implements Event {
     public enum Reason {
       OUTBID,
       OTHER_LEADER,
@@ -128,7 +128,7 @@ public sealed interface Event {
      * @param prefix the last slot that it knew to be chosen
      * @param equal the number of candidates with that prefix
      */
-    public record Merit(Reason reason, long prefix, int equal) {}
+    public record Merit(Elected.Reason reason, long prefix, int equal) {}
 
     public enum Reason {
       ONLY_CANDIDATE,
@@ -139,7 +139,8 @@ public sealed interface Event {
   }
 
   /** An election has no winner. {@code suspecting} of the {@code replicas} suspect the leader. */
-  record ElectionAborted(long round, Reason reason, int suspecting, int replicas) implements Event {
+  record ElectionAborted(long round, ElectionAborted.Reason reason, int suspecting, int replicas)
+      implements Event {
     public enum Reason {
       FEW_SUSPECT,
       NO_CANDIDATE
@@ -147,7 +148,7 @@ public sealed interface Event {
   }
 
   /** An operator wanted this replica to lead. {@code reach}: the replicas that answer it. */
-  record TakeoverEnded(Reason reason, List<ReplicaId> reach) implements Event {
+  record TakeoverEnded(TakeoverEnded.Reason reason, List<ReplicaId> reach) implements Event {
     public enum Reason {
       LEADS,
       NOT_VOTING,

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import synod.paxos.Acceptance;
@@ -44,6 +43,7 @@ final class Log implements Journal, AutoCloseable {
 
   private final Context context;
   private final Segments segments;
+  private final BackgroundSync background;
   private final Object disk = new Object();
   private final TreeMap<Long, BatchLocation> accepted;
   private final TreeMap<Long, BatchLocation> learned;
@@ -53,14 +53,10 @@ final class Log implements Journal, AutoCloseable {
   private RecordGroup spare = new RecordGroup();
   private long groups;
   private long snapshotSlot;
-  private boolean syncRequested;
   private boolean hasUnsyncedLearned;
 
   /** The slot of the last change of the members that this process has written. */
   private long endOfEpoch;
-
-  /** When the running background sync began, by {@link System#nanoTime}. */
-  private volatile OptionalLong backgroundSyncBegan = OptionalLong.empty();
 
   /**
    * What a log needs beside its files.
@@ -86,6 +82,7 @@ final class Log implements Journal, AutoCloseable {
 
   private Log(Content content, Context context) {
     this.context = context;
+    this.background = new BackgroundSync(context.background(), this::sync);
     this.segments = content.segments();
     this.accepted = content.accepted();
     this.learned = content.learned();
@@ -128,7 +125,7 @@ final class Log implements Journal, AutoCloseable {
     hasUnsyncedLearned = true;
     endOfEpoch = batch.endsEpoch() ? slot : endOfEpoch;
     if (unsynced.size() > BACKGROUND_SYNC) {
-      syncInBackground();
+      background.request();
     }
   }
 
@@ -140,7 +137,7 @@ final class Log implements Journal, AutoCloseable {
     state = state.apply(slot);
     if (slot == endOfEpoch) {
       // The next start must know the members, also at a replica whose acceptor never syncs.
-      syncInBackground();
+      background.request();
     }
   }
 
@@ -224,36 +221,19 @@ final class Log implements Journal, AutoCloseable {
   /** Starts a sync if learned batches wait for one. Returns at once. */
   synchronized void syncLearned() {
     if (hasUnsyncedLearned) {
-      syncInBackground();
+      background.request();
     }
-  }
-
-  private synchronized void syncInBackground() {
-    if (!syncRequested) {
-      syncRequested = true;
-      context.background().run(this::timedSync);
-    }
-  }
-
-  private void timedSync() {
-    backgroundSyncBegan = OptionalLong.of(System.nanoTime());
-    sync();
-    backgroundSyncBegan = OptionalLong.empty();
   }
 
   /** How long the background sync has been running; zero if there is none. */
   Duration waitsForDisk() {
-    OptionalLong began = backgroundSyncBegan;
-    return began.isEmpty()
-        ? Duration.ZERO
-        : Duration.ofNanos(System.nanoTime() - began.getAsLong());
+    return background.running();
   }
 
   private void writeGroup() {
     RecordGroup group;
     LogState now;
     synchronized (this) {
-      syncRequested = false;
       hasUnsyncedLearned = false;
       state = state.withOldest(oldestNeeded());
       if (unsynced.isEmpty() && state.equals(stateOnDisk)) {

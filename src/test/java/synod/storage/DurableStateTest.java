@@ -48,7 +48,7 @@ class DurableStateTest {
     synchronized (state.tables()) {
       state.snapshots().make();
       while (!isIn(maker.join(), "SnapshotWriter")) {
-        Thread.yield();
+        Thread.onSpinWait();
       }
       state.onLogGrowth(bytes);
     }
