@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import synod.paxos.Ballot;
 
 /**
  * One answer of a replica to {@code SYNOD STATUS}, or the reason why there is none.
@@ -18,6 +17,7 @@ import synod.paxos.Ballot;
  * @param atNs when the answer arrived, on the clock of the caller
  */
 public record ReplicaStatus(Presence presence, Map<String, String> fields, long atNs) {
+  private static final int ROUND_BITS = 32;
 
   /** Whether the replica answered. */
   public enum Presence {
@@ -95,7 +95,7 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
     }
     String[] parts = ballot.split("[.]", -1);
     long round = Long.parseLong(parts[parts.length - 2]);
-    return parts.length == 2 ? round : Ballot.roundBefore(Integer.parseInt(parts[0])) + round;
+    return parts.length == 2 ? round : (Long.parseLong(parts[0]) << ROUND_BITS) + round;
   }
 
   /** Whether the replica is no voter: it serves clients, and counts for no quorum. */
