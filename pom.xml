@@ -6,7 +6,7 @@
 
   <groupId>synod</groupId>
   <artifactId>synod</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>jar</packaging>
   <name>Synod</name>
   <description>A durable, linearizable key-value store for the JVM, replicated by Multi-Paxos.</description>
@@ -311,6 +311,22 @@
 
   <build>
     <finalName>synod</finalName>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <excludes>
+          <exclude>**/version.txt</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <!-- The program reads its version from this file. -->
+        <directory>src/main/resources</directory>
+        <includes>
+          <include>**/version.txt</include>
+        </includes>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

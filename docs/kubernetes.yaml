@@ -133,7 +133,7 @@ spec:
                   matchLabels: { app.kubernetes.io/name: synod }
       containers:
         - name: synod
-          image: synod:0.1.0
+          image: synod:0.2.0
           command: [sh, -c]
           args:
             - |

@@ -23,6 +23,7 @@ package synod.paxos;
  *   <tr><td>6</td><td>The log knows lists, streams, and DUMP and RESTORE.</td></tr>
  *   <tr><td>7</td><td>A store that is far above its limit of memory refuses new consumers, and
  *       long lists of pending entries.</td></tr>
+ *   <tr><td>8</td><td>The rules of version 0.2.</td></tr>
  * </table>
  *
  * <p>To change what a slot does: add a level here, and keep the old rule for the levels below.
@@ -58,8 +59,11 @@ public final class Level {
   /** The commands of workers cannot grow a full store without a bound. */
   public static final int BOUNDED_WORKERS = 7;
 
+  /** The limits that protect the replicas are decided where a command is applied. */
+  public static final int APPLIED_LIMITS = 8;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
-  public static final int NEWEST = BOUNDED_WORKERS;
+  public static final int NEWEST = 8;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */
   public static final int OLDEST_SPOKEN = MEMBERS;

@@ -10,13 +10,14 @@ import java.util.concurrent.TimeUnit;
 import synod.commands.RedisCommands;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
+import synod.diagnostics.Version;
 import synod.replica.Replica;
 
 /** The sections of INFO about the process, the replica and its data. */
 final class ReplicaInfo {
   static final String REDIS_VERSION = RedisCommands.VERSION;
 
-  static final String SYNOD_VERSION = "0.1.0";
+  static final String SYNOD_VERSION = Version.read();
 
   private final Replica replica;
   private final ResidentMemory residentMemory = new ResidentMemory();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import synod.paxos.Level;
 
 /**
  * The next version of Synod, as far as a test can know it: the same, but that it speaks one more
@@ -51,10 +52,12 @@ final class NextVersion {
   private static Path patched(Path level, Path directory) throws IOException {
     String next =
         replaced(
-            Files.readString(level), "NEWEST = BOUNDED_WORKERS;", "NEWEST = BOUNDED_WORKERS + 1;");
+            Files.readString(level),
+            "NEWEST = " + Level.NEWEST + ";",
+            "NEWEST = " + (Level.NEWEST + 1) + ";");
     return Files.writeString(
         directory.resolve(LEVEL),
-        replaced(next, "OLDEST_SPOKEN = MEMBERS;", "OLDEST_SPOKEN = BOUNDED_WORKERS;"));
+        replaced(next, "OLDEST_SPOKEN = MEMBERS;", "OLDEST_SPOKEN = " + Level.NEWEST + ";"));
   }
 
   private static String replaced(String text, String before, String after) {
