@@ -1,5 +1,6 @@
 package synod.commands;
 
+import java.util.Optional;
 import synod.commands.Usage.Kind;
 import synod.paxos.Level;
 
@@ -77,6 +78,16 @@ public record RedisCommand(Usage usage, int level, Function function) {
   /** Clients take or renew locks with it. */
   RedisCommand claims(LockClaim.Finder lock) {
     return with(usage.claiming(lock));
+  }
+
+  /** Its client may wait. The store keeps a copy of each element that the client gets. */
+  RedisCommand waits(Blocking.Timeout timeout) {
+    return with(usage.waiting(new Blocking(timeout, Optional.empty())));
+  }
+
+  /** Its client may wait, and gets the only copy of the elements. */
+  RedisCommand waits(Blocking.Timeout timeout, Blocking.Undo undo) {
+    return with(usage.waiting(new Blocking(timeout, Optional.of(undo))));
   }
 
   /** A log below this level does not know it. */

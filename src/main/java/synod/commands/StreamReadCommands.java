@@ -32,7 +32,7 @@ final class StreamReadCommands {
                   Keys.STREAMS,
                   "[COUNT n] [BLOCK ms] STREAMS key ... id ...: the entries behind these ids",
                   StreamReadCommands::read)
-              .in(Category.BLOCKING),
+              .waits(Blocking.Timeout.BLOCK_OPTION),
           // It adds pending entries, but a full store shrinks only if its consumers may go on.
           removes(
                   "xreadgroup",
@@ -40,7 +40,7 @@ final class StreamReadCommands {
                   Keys.STREAMS,
                   "GROUP group consumer [COUNT n] [BLOCK ms] [NOACK] STREAMS key ... >|id ...",
                   StreamReadCommands::read)
-              .in(Category.BLOCKING)
+              .waits(Blocking.Timeout.BLOCK_OPTION)
               .accesses(Access.READS)
               .mayTakeLong());
 

@@ -13,6 +13,7 @@ import synod.paxos.Bytes;
  * @param arity the number of words, including the name; negative for a minimum
  * @param event the name of its changes in keyspace notifications
  * @param claim empty if it takes no lock
+ * @param blocking empty if it never waits
  */
 public record Usage(
     String name,
@@ -23,7 +24,8 @@ public record Usage(
     String event,
     Rights rights,
     Set<Trait> traits,
-    Optional<LockClaim.Finder> claim) {
+    Optional<LockClaim.Finder> claim,
+    Optional<Blocking> blocking) {
   /** What a command does to the store. */
   public enum Kind {
     READ("readonly"),
@@ -82,6 +84,7 @@ public record Usage(
             kind.isWrite() ? Access.READS_AND_WRITES : Access.READS,
             Channels.NONE),
         EnumSet.noneOf(Trait.class),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -108,22 +111,22 @@ public record Usage(
   }
 
   private Usage withRights(Rights others) {
-    return new Usage(name, arity, kind, keys, summary, event, others, traits, claim);
+    return new Usage(name, arity, kind, keys, summary, event, others, traits, claim, blocking);
   }
 
   Usage withEvent(String other) {
-    return new Usage(name, arity, kind, keys, summary, other, rights, traits, claim);
+    return new Usage(name, arity, kind, keys, summary, other, rights, traits, claim, blocking);
   }
 
   /** The same command under another name. */
   public Usage named(String other) {
-    return new Usage(other, arity, kind, keys, summary, event, rights, traits, claim);
+    return new Usage(other, arity, kind, keys, summary, event, rights, traits, claim, blocking);
   }
 
   public Usage with(Trait... more) {
     Set<Trait> all = EnumSet.copyOf(traits);
     all.addAll(Arrays.asList(more));
-    return new Usage(name, arity, kind, keys, summary, event, rights, all, claim);
+    return new Usage(name, arity, kind, keys, summary, event, rights, all, claim, blocking);
   }
 
   public boolean has(Trait trait) {
@@ -131,7 +134,14 @@ public record Usage(
   }
 
   Usage claiming(LockClaim.Finder lock) {
-    return new Usage(name, arity, kind, keys, summary, event, rights, traits, Optional.of(lock));
+    return new Usage(
+        name, arity, kind, keys, summary, event, rights, traits, Optional.of(lock), blocking);
+  }
+
+  Usage waiting(Blocking how) {
+    return new Usage(
+            name, arity, kind, keys, summary, event, rights, traits, claim, Optional.of(how))
+        .in(Category.BLOCKING);
   }
 
   // ---------------------------------------------------------------- requests

@@ -18,6 +18,7 @@ public final class Wait {
   private final Keys keys;
   private final DataType type;
   private final Optional<StreamRead> streams;
+  private final Blocking blocking;
   private final long timeoutMs;
 
   private Wait(Usage usage, Words words, Optional<StreamRead> streams) {
@@ -25,13 +26,13 @@ public final class Wait {
     this.keys = usage.keys();
     this.type = usage.isIn(Category.LIST) ? DataType.LIST : DataType.SORTED_SET;
     this.streams = streams;
-    this.timeoutMs =
-        streams.isPresent() ? streams.get().blockMs().orElse(0) : WaitingCommands.timeoutMs(words);
+    this.blocking = usage.blocking().orElseThrow();
+    this.timeoutMs = blocking.timeout().ms(words);
   }
 
   /** Empty if the request gets its answer at once, which may be an error. */
   public static Optional<Wait> of(Usage usage, List<Bytes> request) {
-    if (!usage.isIn(Category.BLOCKING) || !usage.accepts(request.size())) {
+    if (usage.blocking().isEmpty() || !usage.accepts(request.size())) {
       return Optional.empty();
     }
     Words words = new Words(request);
@@ -58,7 +59,14 @@ public final class Wait {
 
   /** Whether the store keeps no copy of an element that the client gets. */
   public boolean removes() {
-    return streams.isEmpty() && keys != Keys.FIRST_TWO;
+    return blocking.undo().isPresent();
+  }
+
+  /** The command that puts back what this reply has removed. Empty if it has removed nothing. */
+  public Optional<List<Bytes>> undo(Reply reply) {
+    return reply instanceof Reply.Array removed
+        ? blocking.undo().map(undo -> undo.command(words, removed.items()))
+        : Optional.empty();
   }
 
   /** How many elements of a source the client is expected to take from others. */

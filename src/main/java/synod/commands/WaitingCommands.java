@@ -1,12 +1,11 @@
 package synod.commands;
 
+import static synod.commands.Blocking.Timeout.FIRST_ARGUMENT;
+import static synod.commands.Blocking.Timeout.LAST_ARGUMENT;
 import static synod.commands.RedisCommand.removes;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import synod.commands.Database.Items;
 import synod.commands.Database.Items.End;
@@ -30,6 +29,7 @@ public final class WaitingCommands {
                   Keys.ALL_BUT_LAST,
                   "key ... timeout: removes the first item of the first list that has any",
                   (words, database) -> popItem(words, End.FIRST, database))
+              .waits(LAST_ARGUMENT, PutBack.item(End.FIRST))
               .notifies("lpop"),
           removes(
                   "brpop",
@@ -37,6 +37,7 @@ public final class WaitingCommands {
                   Keys.ALL_BUT_LAST,
                   "key ... timeout: removes the last item of the first list that has any",
                   (words, database) -> popItem(words, End.LAST, database))
+              .waits(LAST_ARGUMENT, PutBack.item(End.LAST))
               .notifies("rpop"),
           removes(
                   "blmpop",
@@ -44,6 +45,7 @@ public final class WaitingCommands {
                   Keys.COUNTED,
                   "timeout numkeys key ... LEFT|RIGHT [COUNT n]: removes items",
                   WaitingCommands::popItems)
+              .waits(FIRST_ARGUMENT, PutBack.items())
               .notifies("lmpop"),
           removes(
                   "blmove",
@@ -52,6 +54,7 @@ public final class WaitingCommands {
                   "from to LEFT|RIGHT LEFT|RIGHT timeout: moves an item",
                   WaitingCommands::move)
               .accesses(Access.MOVES)
+              .waits(LAST_ARGUMENT)
               .notifies("lmove"),
           removes(
                   "brpoplpush",
@@ -60,6 +63,7 @@ public final class WaitingCommands {
                   "from to timeout: moves the last item to the front of another list",
                   WaitingCommands::moveLast)
               .accesses(Access.MOVES)
+              .waits(LAST_ARGUMENT)
               .notifies("rpoplpush"));
 
   private static final List<RedisCommand> OF_SORTED_SETS =
@@ -71,6 +75,7 @@ public final class WaitingCommands {
                   "key ... timeout: removes the member with the lowest score",
                   (words, database) -> popMember(words, false, database))
               .fast()
+              .waits(LAST_ARGUMENT, PutBack.member())
               .notifies("zpopmin"),
           removes(
                   "bzpopmax",
@@ -79,6 +84,7 @@ public final class WaitingCommands {
                   "key ... timeout: removes the member with the highest score",
                   (words, database) -> popMember(words, true, database))
               .fast()
+              .waits(LAST_ARGUMENT, PutBack.member())
               .notifies("zpopmax"),
           removes(
                   "bzmpop",
@@ -86,11 +92,12 @@ public final class WaitingCommands {
                   Keys.COUNTED,
                   "timeout numkeys key ... MIN|MAX [COUNT n]: removes members",
                   WaitingCommands::popMembers)
+              .waits(FIRST_ARGUMENT, PutBack.members())
               .notifies("zmpop"));
 
   private static final List<RedisCommand> WAITING =
       Stream.concat(OF_LISTS.stream(), OF_SORTED_SETS.stream())
-          .map(command -> command.in(Category.BLOCKING).since(Level.LISTS))
+          .map(command -> command.since(Level.LISTS))
           .toList();
 
   /** Only replicas send it. */
@@ -105,26 +112,11 @@ public final class WaitingCommands {
 
   static final List<RedisCommand> ALL = Stream.concat(WAITING.stream(), Stream.of(TAKE)).toList();
 
-  /** Redis counts ms in 64 bits. */
-  private static final double MOST_SECONDS = Long.MAX_VALUE / 1000.0;
-
-  /** A member that was added again meanwhile keeps its new score. */
-  private static final Bytes IF_NEW = Bytes.utf8("nx");
-
   private WaitingCommands() {}
 
-  /** How long a client waits at most, in ms; 0 for ever. */
-  static long timeoutMs(Words words) {
-    boolean isFirst = words.name().endsWith("mpop");
-    OptionalDouble seconds = Reals.parse(words.get(isFirst ? 1 : words.size() - 1));
-    if (seconds.isEmpty()) {
-      throw CommandError.of("timeout is not a float or out of range");
-    }
-    double wait = seconds.getAsDouble();
-    if (wait < 0 || wait >= MOST_SECONDS) {
-      throw CommandError.of(wait < 0 ? "timeout is negative" : "timeout is out of range");
-    }
-    return (long) Math.ceil(wait * 1000);
+  /** A wrong timeout is an error also where the command does not wait. */
+  private static void checkTimeout(Words words) {
+    RedisCommands.find(words).orElseThrow().usage().blocking().orElseThrow().timeout().ms(words);
   }
 
   /** Whether a command has found nothing to remove. */
@@ -135,7 +127,7 @@ public final class WaitingCommands {
   // ---------------------------------------------------------------- lists
 
   private static Reply popItem(Words words, End end, Database database) {
-    timeoutMs(words);
+    checkTimeout(words);
     for (Bytes key : Keys.ALL_BUT_LAST.of(words)) {
       Items list = database.key(key).items();
       if (list.size() > 0) {
@@ -146,26 +138,26 @@ public final class WaitingCommands {
   }
 
   private static Reply popItems(Words words, Database database) {
-    timeoutMs(words);
+    checkTimeout(words);
     return ListCommands.popOfSeveral(words, 2, database);
   }
 
   private static Reply move(Words words, Database database) {
     End from = ListCommands.end(words, 3);
     End to = ListCommands.end(words, 4);
-    timeoutMs(words);
+    checkTimeout(words);
     return ListCommands.move(words, from, to, database);
   }
 
   private static Reply moveLast(Words words, Database database) {
-    timeoutMs(words);
+    checkTimeout(words);
     return ListCommands.move(words, End.LAST, End.FIRST, database);
   }
 
   // ---------------------------------------------------------------- sorted sets
 
   private static Reply popMember(Words words, boolean highest, Database database) {
-    timeoutMs(words);
+    checkTimeout(words);
     for (Bytes key : Keys.ALL_BUT_LAST.of(words)) {
       SortedSet set = database.key(key).sortedSet();
       if (set.size() > 0) {
@@ -178,7 +170,7 @@ public final class WaitingCommands {
   }
 
   private static Reply popMembers(Words words, Database database) {
-    timeoutMs(words);
+    checkTimeout(words);
     return SortedSetCommands.popOfSeveral(words, 2, database);
   }
 
@@ -213,55 +205,5 @@ public final class WaitingCommands {
       wait.keys().forEach(key -> database.missed(words.integer(3), key));
     }
     return reply;
-  }
-
-  /**
-   * The command that puts back what another one has removed, for a client that is gone. Empty if it
-   * has removed nothing.
-   */
-  public static Optional<List<Bytes>> giveBack(Words words, Reply reply) {
-    if (!(reply instanceof Reply.Array removed)) {
-      return Optional.empty();
-    }
-    Bytes key = bytes(removed.items().get(0));
-    return switch (words.name()) {
-      case "blpop" -> Optional.of(List.of(Bytes.utf8("lpush"), key, bytes(removed.items().get(1))));
-      case "brpop" -> Optional.of(List.of(Bytes.utf8("rpush"), key, bytes(removed.items().get(1))));
-      case "blmpop" -> {
-        List<Bytes> items =
-            new ArrayList<>(
-                ((Reply.Array) removed.items().get(1))
-                    .items().stream().map(WaitingCommands::bytes).toList());
-        Collections.reverse(items);
-        boolean isFirst = words.is(3 + Keys.COUNTED.of(words).size(), "LEFT");
-        items.addAll(0, List.of(Bytes.utf8(isFirst ? "lpush" : "rpush"), key));
-        yield Optional.of(items);
-      }
-      case "bzpopmin", "bzpopmax" ->
-          Optional.of(
-              List.of(
-                  Bytes.utf8("zadd"),
-                  key,
-                  IF_NEW,
-                  score(removed.items().get(2)),
-                  bytes(removed.items().get(1))));
-      default -> {
-        List<Bytes> all = new ArrayList<>(List.of(Bytes.utf8("zadd"), key, IF_NEW));
-        for (Reply each : ((Reply.Array) removed.items().get(1)).items()) {
-          List<Reply> member = ((Reply.Array) each).items();
-          all.add(score(member.get(1)));
-          all.add(bytes(member.get(0)));
-        }
-        yield Optional.of(all);
-      }
-    };
-  }
-
-  private static Bytes bytes(Reply item) {
-    return ((Reply.Bulk) item).bytes();
-  }
-
-  private static Bytes score(Reply score) {
-    return Bytes.utf8(Reals.text(((Reply.Real) score).value()));
   }
 }

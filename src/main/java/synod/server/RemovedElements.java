@@ -7,8 +7,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.Reply;
-import synod.commands.WaitingCommands;
-import synod.commands.Words;
+import synod.commands.Wait;
 import synod.paxos.Bytes;
 import synod.replica.Replica;
 import synod.store.log.Answer;
@@ -64,7 +63,9 @@ final class RemovedElements {
 
   /** The client will not get this reply. */
   void putBack(Call call, Reply reply) {
-    WaitingCommands.giveBack(new Words(call.words()), reply).ifPresent(this::write);
+    Wait.of(call.spec().orElseThrow().usage(), call.words())
+        .flatMap(wait -> wait.undo(reply))
+        .ifPresent(this::write);
   }
 
   /** The client got an error, and its command may still remove something. */

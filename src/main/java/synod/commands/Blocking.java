@@ -1,0 +1,53 @@
+package synod.commands;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import synod.paxos.Bytes;
+
+/**
+ * What the line of a command in {@link Category#BLOCKING} says about its wait.
+ *
+ * @param undo empty if the store keeps a copy of each element that the client gets
+ */
+public record Blocking(Timeout timeout, Optional<Undo> undo) {
+  /** Redis counts ms in 64 bits. */
+  private static final double MOST_SECONDS = Long.MAX_VALUE / 1000.0;
+
+  /** Where a request has its timeout. */
+  public enum Timeout {
+    /** In seconds, directly after the name. */
+    FIRST_ARGUMENT,
+    /** In seconds. */
+    LAST_ARGUMENT,
+    /** In ms, after {@code BLOCK}. Without this option the command does not wait. */
+    BLOCK_OPTION;
+
+    /** How long the client waits at most, in ms; 0 for ever. Throws a {@link CommandError}. */
+    long ms(Words words) {
+      return switch (this) {
+        case FIRST_ARGUMENT -> ofSeconds(words.get(1));
+        case LAST_ARGUMENT -> ofSeconds(words.get(words.size() - 1));
+        case BLOCK_OPTION -> StreamRead.parse(words).blockMs().orElse(0);
+      };
+    }
+  }
+
+  /** Takes back a pop whose reply has not reached its client. */
+  public interface Undo {
+    /** Returns the command that puts the elements of the reply back where they were. */
+    List<Bytes> command(Words request, List<Reply> reply);
+  }
+
+  private static long ofSeconds(Bytes argument) {
+    OptionalDouble seconds = Reals.parse(argument);
+    if (seconds.isEmpty()) {
+      throw CommandError.of("timeout is not a float or out of range");
+    }
+    double wait = seconds.getAsDouble();
+    if (wait < 0 || wait >= MOST_SECONDS) {
+      throw CommandError.of(wait < 0 ? "timeout is negative" : "timeout is out of range");
+    }
+    return (long) Math.ceil(wait * 1000);
+  }
+}
