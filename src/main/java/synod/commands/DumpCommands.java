@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_N;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 
@@ -27,12 +28,13 @@ final class DumpCommands {
 
   static final List<RedisCommand> ALL =
       Category.KEYSPACE.of(
-          reads("dump", 2, Keys.FIRST, "A value in the format of RESTORE", DumpCommands::dump)
+          reads("dump", 2, Keys.FIRST, O_N, "A value in the format of RESTORE", DumpCommands::dump)
               .since(Level.LISTS),
           adds(
                   "restore",
                   -4,
                   Keys.FIRST,
+                  O_N,
                   "ttl value [REPLACE] [ABSTTL] [IDLETIME s] [FREQ n]: stores what DUMP has given",
                   DumpCommands::restore)
               .since(Level.LISTS)

@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
 
@@ -21,7 +22,13 @@ final class ExpiryCommands {
               "[NX|XX|GT|LT]: removes a key at a time in seconds",
               Lifetime.Option.EXAT),
           expire("pexpireat", "[NX|XX|GT|LT]: removes a key at a time in ms", Lifetime.Option.PXAT),
-          removes("persist", 2, Keys.FIRST, "Removes the expiry of a key", ExpiryCommands::persist)
+          removes(
+                  "persist",
+                  2,
+                  Keys.FIRST,
+                  O_1,
+                  "Removes the expiry of a key",
+                  ExpiryCommands::persist)
               .fast()
               .onlyWrites()
               .notifies("expire"),
@@ -29,12 +36,14 @@ final class ExpiryCommands {
                   "ttl",
                   2,
                   Keys.FIRST,
+                  O_1,
                   "The remaining seconds of a key",
                   left(ms -> (ms + 500) / 1000))
               .fast(),
-          reads("pttl", 2, Keys.FIRST, "The remaining ms of a key", left(ms -> ms)).fast(),
-          reads("expiretime", 2, Keys.FIRST, "The second when a key expires", expiry(1000)).fast(),
-          reads("pexpiretime", 2, Keys.FIRST, "The ms when a key expires", expiry(1)).fast());
+          reads("pttl", 2, Keys.FIRST, O_1, "The remaining ms of a key", left(ms -> ms)).fast(),
+          reads("expiretime", 2, Keys.FIRST, O_1, "The second when a key expires", expiry(1000))
+              .fast(),
+          reads("pexpiretime", 2, Keys.FIRST, O_1, "The ms when a key expires", expiry(1)).fast());
 
   private ExpiryCommands() {}
 
@@ -67,6 +76,7 @@ final class ExpiryCommands {
             name,
             -3,
             Keys.FIRST,
+            O_1,
             summary,
             (words, database) -> {
               Condition condition = condition(words);

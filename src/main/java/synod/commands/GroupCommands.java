@@ -1,5 +1,7 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.removes;
 
@@ -22,6 +24,7 @@ final class GroupCommands {
                   "xgroup create",
                   -5,
                   Keys.SECOND,
+                  O_1,
                   "key group id|$ [MKSTREAM] [ENTRIESREAD n]: creates a group",
                   GroupCommands::create)
               .onlyWrites()
@@ -30,6 +33,7 @@ final class GroupCommands {
                   "xgroup setid",
                   -5,
                   Keys.SECOND,
+                  O_1,
                   "key group id|$ [ENTRIESREAD n]: the group reads on behind this id",
                   GroupCommands::setId)
               .onlyWrites()
@@ -38,6 +42,7 @@ final class GroupCommands {
                   "xgroup destroy",
                   4,
                   Keys.SECOND,
+                  O_1,
                   "key group: deletes a group",
                   GroupCommands::destroy)
               .onlyWrites()
@@ -46,6 +51,7 @@ final class GroupCommands {
                   "xgroup createconsumer",
                   5,
                   Keys.SECOND,
+                  O_1,
                   "key group consumer: creates a consumer",
                   GroupCommands::createConsumer)
               .onlyWrites()
@@ -54,6 +60,7 @@ final class GroupCommands {
                   "xgroup delconsumer",
                   5,
                   Keys.SECOND,
+                  O_M,
                   "key group consumer: deletes a consumer and forgets its pending entries",
                   GroupCommands::deleteConsumer)
               .onlyWrites()

@@ -1,5 +1,8 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.Complexity.O_N;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -16,44 +19,53 @@ import synod.paxos.Bytes;
 final class HashCommands {
   static final List<RedisCommand> ALL =
       Category.HASH.of(
-          reads("hget", 3, Keys.FIRST, "The value of a field", HashCommands::get).fast(),
-          reads("hmget", -3, Keys.FIRST, "The values of fields", HashCommands::getSome).fast(),
-          reads("hgetall", 2, Keys.FIRST, "All fields and values", HashCommands::getAll),
-          reads("hkeys", 2, Keys.FIRST, "All fields", HashCommands::fields),
-          reads("hvals", 2, Keys.FIRST, "All values", HashCommands::values),
-          reads("hlen", 2, Keys.FIRST, "The number of fields", HashCommands::length)
+          reads("hget", 3, Keys.FIRST, O_1, "The value of a field", HashCommands::get).fast(),
+          reads("hmget", -3, Keys.FIRST, O_M, "The values of fields", HashCommands::getSome).fast(),
+          reads("hgetall", 2, Keys.FIRST, O_N, "All fields and values", HashCommands::getAll),
+          reads("hkeys", 2, Keys.FIRST, O_N, "All fields", HashCommands::fields),
+          reads("hvals", 2, Keys.FIRST, O_N, "All values", HashCommands::values),
+          reads("hlen", 2, Keys.FIRST, O_1, "The number of fields", HashCommands::length)
               .fast()
               .tellsNoValue(),
-          reads("hexists", 3, Keys.FIRST, "Whether a field exists", HashCommands::exists)
+          reads("hexists", 3, Keys.FIRST, O_1, "Whether a field exists", HashCommands::exists)
               .fast()
               .tellsNoValue(),
-          reads("hstrlen", 3, Keys.FIRST, "The length of a value", HashCommands::valueLength)
+          reads("hstrlen", 3, Keys.FIRST, O_1, "The length of a value", HashCommands::valueLength)
               .fast()
               .tellsNoValue(),
           reads(
               "hscan",
               -3,
               Keys.FIRST,
+              O_M,
               "key cursor [MATCH pattern] [COUNT n]: some fields and values",
               HashCommands::scan),
-          adds("hset", -4, Keys.FIRST, "Sets fields to values", HashCommands::set)
+          adds("hset", -4, Keys.FIRST, O_M, "Sets fields to values", HashCommands::set)
               .fast()
               .onlyWrites(),
-          adds("hmset", -4, Keys.FIRST, "Sets fields to values", HashCommands::setOld)
+          adds("hmset", -4, Keys.FIRST, O_M, "Sets fields to values", HashCommands::setOld)
               .fast()
               .onlyWrites(),
-          adds("hsetnx", 4, Keys.FIRST, "Sets a field that does not exist", HashCommands::setNew)
+          adds(
+                  "hsetnx",
+                  4,
+                  Keys.FIRST,
+                  O_1,
+                  "Sets a field that does not exist",
+                  HashCommands::setNew)
               .fast()
               .onlyWrites(),
-          adds("hincrby", 4, Keys.FIRST, "Adds to the number in a field", HashCommands::add).fast(),
+          adds("hincrby", 4, Keys.FIRST, O_1, "Adds to the number in a field", HashCommands::add)
+              .fast(),
           adds(
                   "hincrbyfloat",
                   4,
                   Keys.FIRST,
+                  O_1,
                   "Adds to the number in a field",
                   HashCommands::addReal)
               .fast(),
-          removes("hdel", -3, Keys.FIRST, "Removes fields", HashCommands::delete)
+          removes("hdel", -3, Keys.FIRST, O_M, "Removes fields", HashCommands::delete)
               .fast()
               .onlyWrites());
 

@@ -1,5 +1,9 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.Complexity.O_N;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -14,43 +18,45 @@ import synod.paxos.Level;
 final class KeyCommands {
   static final List<RedisCommand> ALL =
       Category.KEYSPACE.of(
-          reads("dbsize", 1, Keys.NONE, "The number of keys", KeyCommands::count).fast(),
-          reads("exists", -2, Keys.ALL, "The number of keys that exist", KeyCommands::exist)
+          reads("dbsize", 1, Keys.NONE, O_1, "The number of keys", KeyCommands::count).fast(),
+          reads("exists", -2, Keys.ALL, O_M, "The number of keys that exist", KeyCommands::exist)
               .fast()
               .tellsNoValue(),
-          reads("touch", -2, Keys.ALL, "The number of keys that exist", KeyCommands::exist)
+          reads("touch", -2, Keys.ALL, O_M, "The number of keys that exist", KeyCommands::exist)
               .fast()
               .tellsNoValue(),
-          removes("del", -2, Keys.ALL, "Removes keys, atomically", KeyCommands::delete)
+          removes("del", -2, Keys.ALL, O_M, "Removes keys, atomically", KeyCommands::delete)
               .onlyWrites(),
-          removes("unlink", -2, Keys.ALL, "Removes keys, atomically", KeyCommands::delete)
+          removes("unlink", -2, Keys.ALL, O_M, "Removes keys, atomically", KeyCommands::delete)
               .fast()
               .onlyWrites(),
-          reads("type", 2, Keys.FIRST, "The type of a value", KeyCommands::type)
+          reads("type", 2, Keys.FIRST, O_1, "The type of a value", KeyCommands::type)
               .fast()
               .tellsNoValue(),
-          reads("keys", 2, Keys.NONE, "All keys that match a pattern", KeyCommands::keys)
+          reads("keys", 2, Keys.NONE, O_N, "All keys that match a pattern", KeyCommands::keys)
               .in(Category.DANGEROUS),
           reads(
               "scan",
               -2,
               Keys.NONE,
+              O_M,
               "cursor [MATCH pattern] [COUNT n] [TYPE type]: some of the keys",
               KeyCommands::scan),
-          reads("randomkey", 1, Keys.NONE, "Any key", KeyCommands::randomKey),
-          adds("rename", 3, Keys.FIRST_TWO, "Renames a key", KeyCommands::rename)
+          reads("randomkey", 1, Keys.NONE, O_LOG_N, "Any key", KeyCommands::randomKey),
+          adds("rename", 3, Keys.FIRST_TWO, O_1, "Renames a key", KeyCommands::rename)
               .accesses(Access.MOVES),
           adds(
                   "renamenx",
                   3,
                   Keys.FIRST_TWO,
+                  O_1,
                   "Renames a key if the new name is free",
                   KeyCommands::renameIfFree)
               .fast()
               .accesses(Access.MOVES),
-          removes("flushdb", -1, Keys.NONE, "Removes all keys", KeyCommands::clear)
+          removes("flushdb", -1, Keys.NONE, O_1, "Removes all keys", KeyCommands::clear)
               .in(Category.DANGEROUS),
-          removes("flushall", -1, Keys.NONE, "Removes all keys", KeyCommands::clear)
+          removes("flushall", -1, Keys.NONE, O_1, "Removes all keys", KeyCommands::clear)
               .in(Category.DANGEROUS));
 
   private KeyCommands() {}

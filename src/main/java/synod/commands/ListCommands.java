@@ -1,5 +1,8 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -18,40 +21,44 @@ final class ListCommands {
   static final List<RedisCommand> ALL =
       Category.LIST.since(
           Level.LISTS,
-          reads("llen", 2, Keys.FIRST, "The number of items", ListCommands::length)
+          reads("llen", 2, Keys.FIRST, O_1, "The number of items", ListCommands::length)
               .fast()
               .tellsNoValue(),
-          reads("lrange", 4, Keys.FIRST, "Items from one index to another", ListCommands::range),
-          reads("lindex", 3, Keys.FIRST, "The item with an index", ListCommands::at),
-          adds("lpush", -3, Keys.FIRST, "Adds items in front", push(End.FIRST, false))
+          reads(
+              "lrange", 4, Keys.FIRST, O_M, "Items from one index to another", ListCommands::range),
+          reads("lindex", 3, Keys.FIRST, O_LOG_N, "The item with an index", ListCommands::at),
+          adds("lpush", -3, Keys.FIRST, O_M, "Adds items in front", push(End.FIRST, false))
               .fast()
               .onlyWrites(),
-          adds("rpush", -3, Keys.FIRST, "Adds items at the end", push(End.LAST, false))
+          adds("rpush", -3, Keys.FIRST, O_M, "Adds items at the end", push(End.LAST, false))
               .fast()
               .onlyWrites(),
-          adds("lpushx", -3, Keys.FIRST, "Adds to a list that exists", push(End.FIRST, true))
+          adds("lpushx", -3, Keys.FIRST, O_M, "Adds to a list that exists", push(End.FIRST, true))
               .fast()
               .onlyWrites(),
-          adds("rpushx", -3, Keys.FIRST, "Adds to a list that exists", push(End.LAST, true))
+          adds("rpushx", -3, Keys.FIRST, O_M, "Adds to a list that exists", push(End.LAST, true))
               .fast()
               .onlyWrites(),
-          removes("lpop", -2, Keys.FIRST, "[count]: removes the first items", pop(End.FIRST))
+          removes("lpop", -2, Keys.FIRST, O_M, "[count]: removes the first items", pop(End.FIRST))
               .fast(),
-          removes("rpop", -2, Keys.FIRST, "[count]: removes the last items", pop(End.LAST)).fast(),
+          removes("rpop", -2, Keys.FIRST, O_M, "[count]: removes the last items", pop(End.LAST))
+              .fast(),
           removes(
               "lmpop",
               -4,
               Keys.COUNTED_FIRST,
+              O_M,
               "numkeys key ... LEFT|RIGHT [COUNT n]: removes items of the first list that has any",
               (words, database) -> popOfSeveral(words, 1, database)),
-          adds("lset", 4, Keys.FIRST, "Replaces the item with an index", ListCommands::set)
+          adds("lset", 4, Keys.FIRST, O_LOG_N, "Replaces the item with an index", ListCommands::set)
               .onlyWrites(),
-          removes("ltrim", 4, Keys.FIRST, "Keeps a range of items", ListCommands::trim)
+          removes("ltrim", 4, Keys.FIRST, O_M, "Keeps a range of items", ListCommands::trim)
               .onlyWrites(),
           removes(
                   "lmove",
                   5,
                   Keys.FIRST_TWO,
+                  O_1,
                   "from to LEFT|RIGHT LEFT|RIGHT: moves an item",
                   (words, database) -> move(words, end(words, 3), end(words, 4), database))
               .accesses(Access.MOVES),
@@ -59,6 +66,7 @@ final class ListCommands {
                   "rpoplpush",
                   3,
                   Keys.FIRST_TWO,
+                  O_1,
                   "Moves the last item to the front of another list",
                   (words, database) -> move(words, End.LAST, End.FIRST, database))
               .accesses(Access.MOVES));

@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_N;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -24,12 +25,14 @@ final class ListSearchCommands {
               "lpos",
               -3,
               Keys.FIRST,
+              O_N,
               "key item [RANK n] [COUNT n] [MAXLEN n]: the indexes of equal items",
               ListSearchCommands::positions),
           adds(
                   "linsert",
                   5,
                   Keys.FIRST,
+                  O_N,
                   "key BEFORE|AFTER item new: adds an item beside another",
                   ListSearchCommands::insert)
               .onlyWrites(),
@@ -37,6 +40,7 @@ final class ListSearchCommands {
                   "lrem",
                   4,
                   Keys.FIRST,
+                  O_N,
                   "key count item: removes equal items, from the end if count is negative",
                   ListSearchCommands::remove)
               .onlyWrites()

@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -23,6 +24,7 @@ final class LockCommands {
                   "synod lock",
                   6,
                   Keys.SECOND,
+                  O_1,
                   "key owner PX ms: takes a lock. Answers its fencing token, or else the present owner"
                       + " and the ms that are left",
                   LockCommands::lock)
@@ -31,6 +33,7 @@ final class LockCommands {
                   "synod renew",
                   6,
                   Keys.SECOND,
+                  O_1,
                   "key owner PX ms: prolongs a lock. Answers its fencing token, or nil if it is lost",
                   LockCommands::renew)
               .claims(LockCommands::claim),
@@ -38,12 +41,14 @@ final class LockCommands {
               "synod unlock",
               4,
               Keys.SECOND,
+              O_1,
               "key owner: releases a lock. Answers 0 if another owner has it, or none",
               LockCommands::unlock),
           reads(
               "synod token",
               3,
               Keys.SECOND,
+              O_1,
               "key: the fencing token of a lock, its owner and the ms that are left",
               LockCommands::token));
 

@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
 import static synod.commands.RedisCommand.reads;
 
 import java.util.List;
@@ -20,6 +21,7 @@ final class ObjectCommands {
                   "memory usage",
                   -3,
                   Keys.SECOND,
+                  O_1,
                   "key: the memory that it takes, in bytes",
                   ofKey(key -> new Reply.Int(key.memory())))
               .in(Category.READ)
@@ -28,17 +30,25 @@ final class ObjectCommands {
                   "object encoding",
                   3,
                   Keys.SECOND,
+                  O_1,
                   "key: the encoding that Redis would choose for a large value of its type",
                   ofKey(key -> Reply.text(encoding(key))))
               .in(Category.KEYSPACE)
               .tellsNoValue(),
-          reads("object refcount", 3, Keys.SECOND, "key: always 1", ofKey(key -> new Reply.Int(1)))
+          reads(
+                  "object refcount",
+                  3,
+                  Keys.SECOND,
+                  O_1,
+                  "key: always 1",
+                  ofKey(key -> new Reply.Int(1)))
               .in(Category.KEYSPACE)
               .tellsNoValue(),
           reads(
                   "object idletime",
                   3,
                   Keys.SECOND,
+                  O_1,
                   "key: always 0, since reads leave no trace",
                   ofKey(key -> new Reply.Int(0)))
               .in(Category.KEYSPACE)
@@ -47,6 +57,7 @@ final class ObjectCommands {
                   "object freq",
                   3,
                   Keys.SECOND,
+                  O_1,
                   "Fails, as in Redis without an LFU policy",
                   ofKey(key -> NO_FREQUENCY))
               .in(Category.KEYSPACE)

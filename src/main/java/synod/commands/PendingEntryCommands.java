@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
 
@@ -22,6 +23,7 @@ final class PendingEntryCommands {
                   "xack",
                   -4,
                   Keys.FIRST,
+                  O_M,
                   "group id ...: these entries are done",
                   PendingEntryCommands::acknowledge)
               .fast()
@@ -30,12 +32,14 @@ final class PendingEntryCommands {
               "xpending",
               -3,
               Keys.FIRST,
+              O_M,
               "group [[IDLE ms] start end count [consumer]]: the pending entries",
               PendingEntryCommands::pending),
           removes(
                   "xclaim",
                   -6,
                   Keys.FIRST,
+                  O_M,
                   "group consumer idle-ms id ... [options]: takes over pending entries",
                   PendingEntryCommands::claim)
               .fast()
@@ -45,6 +49,7 @@ final class PendingEntryCommands {
                   "xautoclaim",
                   -6,
                   Keys.FIRST,
+                  O_M,
                   "group consumer idle-ms start [COUNT n] [JUSTID]: takes over idle entries",
                   PendingEntryCommands::claimIdle)
               .fast()

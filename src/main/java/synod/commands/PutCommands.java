@@ -1,5 +1,7 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 
@@ -22,37 +24,52 @@ final class PutCommands {
                   "set",
                   -3,
                   Keys.FIRST,
+                  O_1,
                   "[NX|XX|IFEQ value|IFNE value] [GET] [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]: sets a"
                       + " key to a value",
                   PutCommands::set)
               .accesses(PutCommands::accessOfSet)
               .claims(PutCommands::claimOfSet),
-          adds("setnx", 3, Keys.FIRST, "Sets a key that does not exist", PutCommands::setNew)
+          adds("setnx", 3, Keys.FIRST, O_1, "Sets a key that does not exist", PutCommands::setNew)
               .claims((words, reply) -> LockClaim.at(1, words, reply.equals(new Reply.Int(1))))
               .fast()
               .onlyWrites()
               .notifies("set"),
-          adds("getset", 3, Keys.FIRST, "Sets a key, answers its old value", PutCommands::getAndSet)
+          adds(
+                  "getset",
+                  3,
+                  Keys.FIRST,
+                  O_1,
+                  "Sets a key, answers its old value",
+                  PutCommands::getAndSet)
               .fast()
               .notifies("set"),
           setFor("setex", "Sets a key for seconds", Lifetime.Option.EX),
           setFor("psetex", "Sets a key for ms", Lifetime.Option.PX),
-          adds("mset", -3, Keys.PAIRS, "Sets keys to values, atomically", PutCommands::setAll)
+          adds("mset", -3, Keys.PAIRS, O_M, "Sets keys to values, atomically", PutCommands::setAll)
               .onlyWrites()
               .notifies("set"),
-          adds("msetnx", -3, Keys.PAIRS, "Sets keys if none of them exists", PutCommands::setAllNew)
+          adds(
+                  "msetnx",
+                  -3,
+                  Keys.PAIRS,
+                  O_M,
+                  "Sets keys if none of them exists",
+                  PutCommands::setAllNew)
               .onlyWrites()
               .notifies("set"),
           reads(
               "synod version",
               3,
               Keys.SECOND,
+              O_1,
               "key: its version and its value",
               (words, database) -> versionAndValue(database.key(words.get(2)))),
           adds(
                   "synod cas",
                   -5,
                   Keys.SECOND,
+                  O_1,
                   "key version value [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]: sets the key if it still"
                       + " has that version (0: does not exist). Answers the new version, or else"
                       + " the current version and value",
@@ -122,6 +139,7 @@ final class PutCommands {
             name,
             4,
             Keys.FIRST,
+            O_1,
             summary,
             (words, database) -> {
               Lifetime lifetime = unit.readPositive(words.get(2), name);

@@ -1,5 +1,7 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
 import static synod.commands.SortedSetCommands.sortedSet;
@@ -21,12 +23,14 @@ final class RangeCommands {
               "zrange",
               -4,
               Keys.FIRST,
+              O_M,
               "start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]: a range",
               (words, database) -> range(words, database, new Options(words, 4))),
           reads(
               "zrevrange",
               -4,
               Keys.FIRST,
+              O_M,
               "start stop [WITHSCORES]: a range of ranks, the highest scores first",
               (words, database) ->
                   range(words, database, new Options(words, 4).with(By.RANK, true))),
@@ -34,6 +38,7 @@ final class RangeCommands {
               "zrangebyscore",
               -4,
               Keys.FIRST,
+              O_M,
               "min max [WITHSCORES] [LIMIT offset count]: a range of scores",
               (words, database) ->
                   range(words, database, new Options(words, 4).with(By.SCORE, false))),
@@ -41,6 +46,7 @@ final class RangeCommands {
               "zrevrangebyscore",
               -4,
               Keys.FIRST,
+              O_M,
               "max min [WITHSCORES] [LIMIT offset count]: a range, the highest scores first",
               (words, database) ->
                   range(words, database, new Options(words, 4).with(By.SCORE, true))),
@@ -48,6 +54,7 @@ final class RangeCommands {
               "zrangebylex",
               -4,
               Keys.FIRST,
+              O_M,
               "min max [LIMIT offset count]: a range of members",
               (words, database) ->
                   range(words, database, new Options(words, 4).with(By.MEMBER, false))),
@@ -55,6 +62,7 @@ final class RangeCommands {
               "zrevrangebylex",
               -4,
               Keys.FIRST,
+              O_M,
               "max min [LIMIT offset count]: a range of members, the last first",
               (words, database) ->
                   range(words, database, new Options(words, 4).with(By.MEMBER, true))),
@@ -62,18 +70,44 @@ final class RangeCommands {
                   "zcount",
                   4,
                   Keys.FIRST,
+                  O_LOG_N,
                   "The number of members in a range of scores",
                   count(By.SCORE))
               .fast(),
-          reads("zlexcount", 4, Keys.FIRST, "The number of members in a range", count(By.MEMBER))
+          reads(
+                  "zlexcount",
+                  4,
+                  Keys.FIRST,
+                  O_LOG_N,
+                  "The number of members in a range",
+                  count(By.MEMBER))
               .fast(),
-          reads("zrank", 3, Keys.FIRST, "The rank of a member", rank(false)).fast(),
-          reads("zrevrank", 3, Keys.FIRST, "The rank of a member from the end", rank(true)).fast(),
-          removes("zremrangebyrank", 4, Keys.FIRST, "Removes a range of ranks", remove(By.RANK))
+          reads("zrank", 3, Keys.FIRST, O_LOG_N, "The rank of a member", rank(false)).fast(),
+          reads("zrevrank", 3, Keys.FIRST, O_LOG_N, "The rank of a member from the end", rank(true))
+              .fast(),
+          removes(
+                  "zremrangebyrank",
+                  4,
+                  Keys.FIRST,
+                  O_M,
+                  "Removes a range of ranks",
+                  remove(By.RANK))
               .onlyWrites(),
-          removes("zremrangebyscore", 4, Keys.FIRST, "Removes a range of scores", remove(By.SCORE))
+          removes(
+                  "zremrangebyscore",
+                  4,
+                  Keys.FIRST,
+                  O_M,
+                  "Removes a range of scores",
+                  remove(By.SCORE))
               .onlyWrites(),
-          removes("zremrangebylex", 4, Keys.FIRST, "Removes a range of members", remove(By.MEMBER))
+          removes(
+                  "zremrangebylex",
+                  4,
+                  Keys.FIRST,
+                  O_M,
+                  "Removes a range of members",
+                  remove(By.MEMBER))
               .onlyWrites());
 
   private RangeCommands() {}

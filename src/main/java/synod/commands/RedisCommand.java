@@ -9,12 +9,12 @@ import synod.paxos.Level;
  * this:
  *
  * <pre>
- *   adds("hset", -4, Keys.FIRST, "Sets fields to values", HashCommands::set).fast().onlyWrites()
+ *   adds("hset", -4, Keys.FIRST, O_M, "Sets fields to values", HashCommands::set).fast()
  * </pre>
  *
  * @param level the first {@link Level} of the log that knows the command
  */
-public record RedisCommand(Usage usage, int level, Function function) {
+public record RedisCommand(Usage usage, Complexity complexity, int level, Function function) {
 
   /** What a command does. */
   public interface Function {
@@ -22,19 +22,22 @@ public record RedisCommand(Usage usage, int level, Function function) {
     Reply run(Words words, Database database);
   }
 
-  static RedisCommand reads(String name, int arity, Keys keys, String summary, Function function) {
+  static RedisCommand reads(
+      String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
     return new RedisCommand(
-        new Usage(name, arity, Kind.READ, keys, summary), Level.FIRST, function);
+        new Usage(name, arity, Kind.READ, keys, summary), complexity, Level.FIRST, function);
   }
 
-  static RedisCommand adds(String name, int arity, Keys keys, String summary, Function function) {
-    return new RedisCommand(new Usage(name, arity, Kind.ADD, keys, summary), Level.FIRST, function);
+  static RedisCommand adds(
+      String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
+    return new RedisCommand(
+        new Usage(name, arity, Kind.ADD, keys, summary), complexity, Level.FIRST, function);
   }
 
   static RedisCommand removes(
-      String name, int arity, Keys keys, String summary, Function function) {
+      String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
     return new RedisCommand(
-        new Usage(name, arity, Kind.REMOVE, keys, summary), Level.FIRST, function);
+        new Usage(name, arity, Kind.REMOVE, keys, summary), complexity, Level.FIRST, function);
   }
 
   RedisCommand in(Category... categories) {
@@ -92,11 +95,11 @@ public record RedisCommand(Usage usage, int level, Function function) {
 
   /** A log below this level does not know it. */
   RedisCommand since(int first) {
-    return new RedisCommand(usage, first, function);
+    return new RedisCommand(usage, complexity, first, function);
   }
 
   private RedisCommand with(Usage other) {
-    return new RedisCommand(other, level, function);
+    return new RedisCommand(other, complexity, level, function);
   }
 
   /** Its changes have this name in keyspace notifications, instead of its own. */

@@ -1,5 +1,8 @@
 package synod.commands;
 
+import static synod.commands.Complexity.OF_SCRIPT;
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -27,6 +30,7 @@ final class ScriptCommands {
                   "eval",
                   -3,
                   Keys.COUNTED,
+                  OF_SCRIPT,
                   "script numkeys [key...] [argument...]: runs a script",
                   ScriptCommands::eval)
               .runsScript()
@@ -36,6 +40,7 @@ final class ScriptCommands {
                   "evalsha",
                   -3,
                   Keys.COUNTED,
+                  OF_SCRIPT,
                   "hash numkeys [key...] [argument...]: runs a script that was run or loaded before",
                   (words, database) -> runKnown(words, database, false))
               .runsScript()
@@ -45,6 +50,7 @@ final class ScriptCommands {
                   "eval_ro",
                   -3,
                   Keys.COUNTED,
+                  OF_SCRIPT,
                   "script numkeys [key...] [argument...]: runs a script that only reads",
                   (words, database) -> run(words.get(1), words, database, new Mode(true, database)))
               .runsScript(),
@@ -52,6 +58,7 @@ final class ScriptCommands {
                   "evalsha_ro",
                   -3,
                   Keys.COUNTED,
+                  OF_SCRIPT,
                   "hash numkeys [key...] [argument...]: runs a known script that only reads",
                   (words, database) -> runKnown(words, database, true))
               .runsScript(),
@@ -59,19 +66,22 @@ final class ScriptCommands {
               "script load",
               3,
               Keys.NONE,
+              OF_SCRIPT,
               "script: keeps it, and answers its hash",
               ScriptCommands::load),
           reads(
               "script exists",
               -3,
               Keys.NONE,
+              O_M,
               "hash...: 1 for each known script",
               ScriptCommands::exist),
-          removes("script flush", -2, Keys.NONE, "Forgets all scripts", ScriptCommands::flush),
+          removes("script flush", -2, Keys.NONE, O_M, "Forgets all scripts", ScriptCommands::flush),
           reads(
               "script kill",
               2,
               Keys.NONE,
+              O_1,
               "Fails: a script ends by itself, at its limits",
               (words, database) -> NOTHING_RUNS));
 

@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
 
@@ -14,25 +15,32 @@ import synod.paxos.Level;
 final class ServerCommands {
   static final List<RedisCommand> ALL =
       List.of(
-          reads("ping", -1, Keys.NONE, "Answers PONG, or its argument", ServerCommands::ping)
+          reads("ping", -1, Keys.NONE, O_1, "Answers PONG, or its argument", ServerCommands::ping)
               .in(Category.CONNECTION)
               .fast(),
-          reads("echo", 2, Keys.NONE, "Answers its argument", ServerCommands::echo)
+          reads("echo", 2, Keys.NONE, O_1, "Answers its argument", ServerCommands::echo)
               .in(Category.CONNECTION)
               .fast(),
-          reads("select", 2, Keys.NONE, "There is one database: 0", ServerCommands::select)
+          reads("select", 2, Keys.NONE, O_1, "There is one database: 0", ServerCommands::select)
               .since(Level.WORDS)
               .in(Category.CONNECTION)
               .fast(),
-          reads("unwatch", 1, Keys.NONE, "Does nothing here", (words, database) -> Reply.OK)
+          reads("unwatch", 1, Keys.NONE, O_1, "Does nothing here", (words, database) -> Reply.OK)
               .in(Category.TRANSACTION)
               .fast(),
-          reads("time", 1, Keys.NONE, "Seconds since 1970, and microseconds", ServerCommands::time)
+          reads(
+                  "time",
+                  1,
+                  Keys.NONE,
+                  O_1,
+                  "Seconds since 1970, and microseconds",
+                  ServerCommands::time)
               .fast(),
           removes(
                   "publish",
                   3,
                   Keys.NONE,
+                  O_1,
                   "channel message: sends it to all subscribers. Answers how many this replica has",
                   ServerCommands::publish)
               .publishes()

@@ -1,5 +1,9 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.Complexity.O_N;
+import static synod.commands.Complexity.O_SMALLEST;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -18,48 +22,61 @@ import synod.paxos.Bytes;
 final class SetCommands {
   static final List<RedisCommand> ALL =
       Category.SET.of(
-          reads("scard", 2, Keys.FIRST, "The number of members", SetCommands::size)
+          reads("scard", 2, Keys.FIRST, O_1, "The number of members", SetCommands::size)
               .fast()
               .tellsNoValue(),
-          reads("smembers", 2, Keys.FIRST, "All members", SetCommands::members),
-          reads("sismember", 3, Keys.FIRST, "Whether a member exists", SetCommands::contains)
+          reads("smembers", 2, Keys.FIRST, O_N, "All members", SetCommands::members),
+          reads("sismember", 3, Keys.FIRST, O_1, "Whether a member exists", SetCommands::contains)
               .fast()
               .tellsNoValue(),
-          reads("smismember", -3, Keys.FIRST, "Which members exist", SetCommands::containsEach)
+          reads("smismember", -3, Keys.FIRST, O_M, "Which members exist", SetCommands::containsEach)
               .fast(),
-          reads("srandmember", -2, Keys.FIRST, "[count]: some members", SetCommands::some),
+          reads("srandmember", -2, Keys.FIRST, O_M, "[count]: some members", SetCommands::some),
           reads(
               "sscan",
               -3,
               Keys.FIRST,
+              O_M,
               "key cursor [MATCH pattern] [COUNT n]: some members",
               SetCommands::scan),
-          reads("sunion", -2, Keys.ALL, "The members of any set", combined(Operation.UNION)),
+          reads("sunion", -2, Keys.ALL, O_N, "The members of any set", combined(Operation.UNION)),
           reads(
-              "sinter", -2, Keys.ALL, "The members of all sets", combined(Operation.INTERSECTION)),
+              "sinter",
+              -2,
+              Keys.ALL,
+              O_SMALLEST,
+              "The members of all sets",
+              combined(Operation.INTERSECTION)),
           reads(
               "sdiff",
               -2,
               Keys.ALL,
+              O_N,
               "The members of only the first",
               combined(Operation.DIFFERENCE)),
-          adds("sadd", -3, Keys.FIRST, "Adds members", SetCommands::add).fast().onlyWrites(),
-          adds("sunionstore", -3, Keys.ALL, "Keeps a union", stored(Operation.UNION))
+          adds("sadd", -3, Keys.FIRST, O_M, "Adds members", SetCommands::add).fast().onlyWrites(),
+          adds("sunionstore", -3, Keys.ALL, O_N, "Keeps a union", stored(Operation.UNION))
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong(),
-          adds("sinterstore", -3, Keys.ALL, "Keeps an intersection", stored(Operation.INTERSECTION))
+          adds(
+                  "sinterstore",
+                  -3,
+                  Keys.ALL,
+                  O_SMALLEST,
+                  "Keeps an intersection",
+                  stored(Operation.INTERSECTION))
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong(),
-          adds("sdiffstore", -3, Keys.ALL, "Keeps a difference", stored(Operation.DIFFERENCE))
+          adds("sdiffstore", -3, Keys.ALL, O_N, "Keeps a difference", stored(Operation.DIFFERENCE))
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong(),
-          adds("smove", 4, Keys.FIRST_TWO, "Moves a member", SetCommands::move)
+          adds("smove", 4, Keys.FIRST_TWO, O_1, "Moves a member", SetCommands::move)
               .fast()
               .accesses(Access.MOVES),
-          removes("srem", -3, Keys.FIRST, "Removes members", SetCommands::remove)
+          removes("srem", -3, Keys.FIRST, O_M, "Removes members", SetCommands::remove)
               .fast()
               .onlyWrites(),
-          removes("spop", -2, Keys.FIRST, "[count]: removes some members", SetCommands::pop)
+          removes("spop", -2, Keys.FIRST, O_M, "[count]: removes some members", SetCommands::pop)
               .fast());
 
   /** Even of empty members, no more fit into a reply. */

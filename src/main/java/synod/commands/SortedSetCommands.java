@@ -1,5 +1,8 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -23,34 +26,39 @@ final class SortedSetCommands {
 
   static final List<RedisCommand> ALL =
       Category.SORTEDSET.of(
-          reads("zcard", 2, Keys.FIRST, "The number of members", SortedSetCommands::size)
+          reads("zcard", 2, Keys.FIRST, O_1, "The number of members", SortedSetCommands::size)
               .fast()
               .tellsNoValue(),
-          reads("zscore", 3, Keys.FIRST, "The score of a member", SortedSetCommands::score).fast(),
-          reads("zmscore", -3, Keys.FIRST, "The scores of members", SortedSetCommands::scores)
+          reads("zscore", 3, Keys.FIRST, O_1, "The score of a member", SortedSetCommands::score)
+              .fast(),
+          reads("zmscore", -3, Keys.FIRST, O_M, "The scores of members", SortedSetCommands::scores)
               .fast(),
           reads(
               "zscan",
               -3,
               Keys.FIRST,
+              O_M,
               "key cursor [MATCH pattern] [COUNT n]: some members and scores",
               SortedSetCommands::scan),
           adds(
                   "zadd",
                   -4,
                   Keys.FIRST,
+                  O_M,
                   "[NX|XX] [GT|LT] [CH] [INCR] score member ...: adds members",
                   SortedSetCommands::add)
               .fast()
               .onlyWrites(),
-          adds("zincrby", 4, Keys.FIRST, "Adds to a score", SortedSetCommands::increment).fast(),
-          removes("zrem", -3, Keys.FIRST, "Removes members", SortedSetCommands::remove)
+          adds("zincrby", 4, Keys.FIRST, O_LOG_N, "Adds to a score", SortedSetCommands::increment)
+              .fast(),
+          removes("zrem", -3, Keys.FIRST, O_M, "Removes members", SortedSetCommands::remove)
               .fast()
               .onlyWrites(),
           removes(
                   "zpopmin",
                   -2,
                   Keys.FIRST,
+                  O_M,
                   "[count]: removes the members with the lowest scores",
                   (words, database) -> pop(words, database, false))
               .fast(),
@@ -58,6 +66,7 @@ final class SortedSetCommands {
                   "zpopmax",
                   -2,
                   Keys.FIRST,
+                  O_M,
                   "[count]: removes the members with the highest scores",
                   (words, database) -> pop(words, database, true))
               .fast(),
@@ -65,6 +74,7 @@ final class SortedSetCommands {
                   "zmpop",
                   -4,
                   Keys.COUNTED_FIRST,
+                  O_M,
                   "numkeys key ... MIN|MAX [COUNT n]: removes members of the first set that has any",
                   (words, database) -> popOfSeveral(words, 1, database))
               .since(Level.LISTS));

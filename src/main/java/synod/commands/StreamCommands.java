@@ -1,5 +1,7 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -24,32 +26,36 @@ final class StreamCommands {
                   "xadd",
                   -5,
                   Keys.FIRST,
+                  O_M,
                   "[NOMKSTREAM] [MAXLEN|MINID [~] n] *|id field value ...: adds an entry",
                   StreamCommands::add)
               .fast()
               .onlyWrites(),
-          reads("xlen", 2, Keys.FIRST, "The number of entries", StreamCommands::length)
+          reads("xlen", 2, Keys.FIRST, O_1, "The number of entries", StreamCommands::length)
               .fast()
               .tellsNoValue(),
           reads(
               "xrange",
               -4,
               Keys.FIRST,
+              O_M,
               "start end [COUNT n]: entries, the oldest first",
               (words, database) -> range(words, false, database)),
           reads(
               "xrevrange",
               -4,
               Keys.FIRST,
+              O_M,
               "end start [COUNT n]: entries, the newest first",
               (words, database) -> range(words, true, database)),
-          removes("xdel", -3, Keys.FIRST, "Removes entries", StreamCommands::delete)
+          removes("xdel", -3, Keys.FIRST, O_M, "Removes entries", StreamCommands::delete)
               .fast()
               .onlyWrites(),
           removes(
                   "xtrim",
                   -4,
                   Keys.FIRST,
+                  O_M,
                   "MAXLEN|MINID [~] n [LIMIT n]: removes the oldest entries",
                   StreamCommands::trim)
               .onlyWrites()
@@ -58,6 +64,7 @@ final class StreamCommands {
                   "xsetid",
                   -3,
                   Keys.FIRST,
+                  O_1,
                   "id [ENTRIESADDED n] [MAXDELETEDID id]: sets the last id",
                   StreamCommands::setId)
               .fast()

@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.reads;
 
 import java.util.ArrayList;
@@ -24,18 +25,21 @@ final class StreamInfoCommands {
               "xinfo stream",
               -3,
               Keys.SECOND,
+              O_M,
               "key [FULL [COUNT n]]: about a stream",
               StreamInfoCommands::stream),
           reads(
               "xinfo groups",
               3,
               Keys.SECOND,
+              O_M,
               "key: the groups of a stream",
               StreamInfoCommands::groups),
           reads(
               "xinfo consumers",
               4,
               Keys.SECOND,
+              O_M,
               "key group: the consumers of a group",
               StreamInfoCommands::consumers));
 

@@ -1,5 +1,6 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
 
@@ -30,6 +31,7 @@ final class StreamReadCommands {
                   "xread",
                   -4,
                   Keys.STREAMS,
+                  O_M,
                   "[COUNT n] [BLOCK ms] STREAMS key ... id ...: the entries behind these ids",
                   StreamReadCommands::read)
               .waits(Blocking.Timeout.BLOCK_OPTION),
@@ -38,6 +40,7 @@ final class StreamReadCommands {
                   "xreadgroup",
                   -7,
                   Keys.STREAMS,
+                  O_M,
                   "GROUP group consumer [COUNT n] [BLOCK ms] [NOACK] STREAMS key ... >|id ...",
                   StreamReadCommands::read)
               .waits(Blocking.Timeout.BLOCK_OPTION)

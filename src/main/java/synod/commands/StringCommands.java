@@ -1,5 +1,7 @@
 package synod.commands;
 
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.adds;
 import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
@@ -15,30 +17,51 @@ import synod.paxos.Bytes;
 final class StringCommands {
   static final List<RedisCommand> ALL =
       Category.STRING.of(
-          reads("get", 2, Keys.FIRST, "The value of a key", StringCommands::get).fast(),
-          reads("mget", -2, Keys.ALL, "The values of keys, read atomically", StringCommands::getAll)
+          reads("get", 2, Keys.FIRST, O_1, "The value of a key", StringCommands::get).fast(),
+          reads(
+                  "mget",
+                  -2,
+                  Keys.ALL,
+                  O_M,
+                  "The values of keys, read atomically",
+                  StringCommands::getAll)
               .fast(),
-          reads("strlen", 2, Keys.FIRST, "The length of a value", StringCommands::length)
+          reads("strlen", 2, Keys.FIRST, O_1, "The length of a value", StringCommands::length)
               .fast()
               .tellsNoValue(),
-          removes("getdel", 2, Keys.FIRST, "Removes a key, answers its value", StringCommands::take)
+          removes(
+                  "getdel",
+                  2,
+                  Keys.FIRST,
+                  O_1,
+                  "Removes a key, answers its value",
+                  StringCommands::take)
               .fast(),
-          adds("append", 3, Keys.FIRST, "Appends to a value", StringCommands::append)
+          adds("append", 3, Keys.FIRST, O_1, "Appends to a value", StringCommands::append)
               .fast()
               .onlyWrites(),
           adder("incr", 2, "Adds one to a number", words -> 1),
           adder("decr", 2, "Subtracts one from a number", words -> -1),
           adder("incrby", 3, "Adds to a number", words -> words.integer(2)),
           adder("decrby", 3, "Subtracts from a number", words -> negated(words.integer(2))),
-          reads("getrange", 4, Keys.FIRST, "start end: a part of a value", StringCommands::part),
-          reads("substr", 4, Keys.FIRST, "start end: a part of a value", StringCommands::part),
-          adds("setrange", 4, Keys.FIRST, "offset part: overwrites a part", StringCommands::setPart)
+          reads(
+              "getrange", 4, Keys.FIRST, O_1, "start end: a part of a value", StringCommands::part),
+          reads("substr", 4, Keys.FIRST, O_1, "start end: a part of a value", StringCommands::part),
+          adds(
+                  "setrange",
+                  4,
+                  Keys.FIRST,
+                  O_1,
+                  "offset part: overwrites a part",
+                  StringCommands::setPart)
               .onlyWrites(),
-          adds("incrbyfloat", 3, Keys.FIRST, "Adds to a number", StringCommands::addReal).fast(),
+          adds("incrbyfloat", 3, Keys.FIRST, O_1, "Adds to a number", StringCommands::addReal)
+              .fast(),
           removes(
                   "getex",
                   -2,
                   Keys.FIRST,
+                  O_1,
                   "[EX s|PX ms|EXAT s|PXAT ms|PERSIST]: a value, with another time to live",
                   StringCommands::getAndExpire)
               .fast(),
@@ -46,12 +69,14 @@ final class StringCommands {
               "delex",
               -2,
               Keys.FIRST,
+              O_1,
               "[IFEQ value|IFNE value]: removes a key if its value is as expected",
               StringCommands::deleteIf),
           removes(
               "delifeq",
               3,
               Keys.FIRST,
+              O_1,
               "Removes a key if it has this value",
               (words, database) -> delete(words, database, true, words.get(2))));
 
@@ -112,6 +137,7 @@ final class StringCommands {
             name,
             arity,
             Keys.FIRST,
+            O_1,
             summary,
             (words, database) -> add(key(words, database), amount.applyAsLong(words)))
         .fast()

@@ -2,6 +2,9 @@ package synod.commands;
 
 import static synod.commands.Blocking.Timeout.FIRST_ARGUMENT;
 import static synod.commands.Blocking.Timeout.LAST_ARGUMENT;
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
 import static synod.commands.RedisCommand.removes;
 
 import java.util.ArrayList;
@@ -27,6 +30,7 @@ public final class WaitingCommands {
                   "blpop",
                   -3,
                   Keys.ALL_BUT_LAST,
+                  O_M,
                   "key ... timeout: removes the first item of the first list that has any",
                   (words, database) -> popItem(words, End.FIRST, database))
               .waits(LAST_ARGUMENT, PutBack.item(End.FIRST))
@@ -35,6 +39,7 @@ public final class WaitingCommands {
                   "brpop",
                   -3,
                   Keys.ALL_BUT_LAST,
+                  O_M,
                   "key ... timeout: removes the last item of the first list that has any",
                   (words, database) -> popItem(words, End.LAST, database))
               .waits(LAST_ARGUMENT, PutBack.item(End.LAST))
@@ -43,6 +48,7 @@ public final class WaitingCommands {
                   "blmpop",
                   -5,
                   Keys.COUNTED,
+                  O_M,
                   "timeout numkeys key ... LEFT|RIGHT [COUNT n]: removes items",
                   WaitingCommands::popItems)
               .waits(FIRST_ARGUMENT, PutBack.items())
@@ -51,6 +57,7 @@ public final class WaitingCommands {
                   "blmove",
                   6,
                   Keys.FIRST_TWO,
+                  O_1,
                   "from to LEFT|RIGHT LEFT|RIGHT timeout: moves an item",
                   WaitingCommands::move)
               .accesses(Access.MOVES)
@@ -60,6 +67,7 @@ public final class WaitingCommands {
                   "brpoplpush",
                   4,
                   Keys.FIRST_TWO,
+                  O_1,
                   "from to timeout: moves the last item to the front of another list",
                   WaitingCommands::moveLast)
               .accesses(Access.MOVES)
@@ -72,6 +80,7 @@ public final class WaitingCommands {
                   "bzpopmin",
                   -3,
                   Keys.ALL_BUT_LAST,
+                  O_LOG_N,
                   "key ... timeout: removes the member with the lowest score",
                   (words, database) -> popMember(words, false, database))
               .fast()
@@ -81,6 +90,7 @@ public final class WaitingCommands {
                   "bzpopmax",
                   -3,
                   Keys.ALL_BUT_LAST,
+                  O_LOG_N,
                   "key ... timeout: removes the member with the highest score",
                   (words, database) -> popMember(words, true, database))
               .fast()
@@ -90,6 +100,7 @@ public final class WaitingCommands {
                   "bzmpop",
                   -5,
                   Keys.COUNTED,
+                  O_M,
                   "timeout numkeys key ... MIN|MAX [COUNT n]: removes members",
                   WaitingCommands::popMembers)
               .waits(FIRST_ARGUMENT, PutBack.members())
@@ -106,6 +117,7 @@ public final class WaitingCommands {
               "synod take",
               -6,
               Keys.NONE,
+              O_M,
               "until replica command...: for a client that waits",
               WaitingCommands::takeInTime)
           .since(Level.LISTS);
