@@ -22,6 +22,7 @@ final class BPlusTree {
   private long size;
   private long bytes;
   private long memory;
+  private long footprint;
 
   /** Creates an empty tree that passes each leaf to {@code beforeChange} before changing it. */
   BPlusTree(Consumer<LeafNode> beforeChange) {
@@ -51,6 +52,11 @@ final class BPlusTree {
   /** The heap memory that all leaves take, in bytes. */
   long memory() {
     return memory;
+  }
+
+  /** The sum of the {@link Footprint}s of all records. Each change must keep it exact. */
+  long footprint() {
+    return footprint;
   }
 
   /** The only leaf that may contain the key. */
@@ -107,6 +113,7 @@ final class BPlusTree {
       return false;
     }
     size += more.count();
+    footprint += more.footprint(0, more.count());
     bytes += more.bytes() - (long) LeafNode.HEADER * more.count();
     grow(adopt(root, first, more));
     return true;
@@ -147,7 +154,9 @@ final class BPlusTree {
     int before = leaf.bytes();
     memory -= leaf.memory();
     int record = leaf.find(key);
+    footprint += Footprint.of(key.length, value.length);
     if (record >= 0) {
+      footprint -= leaf.footprint(record, record + 1);
       leaf.replace(record, value);
       bytes += leaf.bytes() - before;
     } else {
@@ -199,6 +208,7 @@ final class BPlusTree {
       beforeChange.accept(leaf);
       int before = leaf.bytes();
       memory -= leaf.memory();
+      footprint -= leaf.footprint(record, record + 1);
       leaf.remove(record);
       memory += leaf.memory();
       bytes -= before - leaf.bytes() - LeafNode.HEADER;

@@ -22,7 +22,7 @@ final class LeafNode implements BPlusTree.Node {
   /** A larger leaf is split, unless it has only one record. */
   static final int MAX_BYTES = 4096;
 
-  /** A page shrinks when it is larger than twice its content and this many bytes. */
+  /** A page shrinks when it could hold its content, or a full leaf, and this many bytes more. */
   private static final int SLACK = 128;
 
   /** The least length of {@link #starts}. */
@@ -149,9 +149,19 @@ final class LeafNode implements BPlusTree.Node {
     return starts[count];
   }
 
-  /** The heap memory that the leaf takes, in bytes. */
+  /** The heap memory that the leaf takes, with the copy of its first key in the parent. */
   int memory() {
-    return LEAF_OVERHEAD + page.length + starts.length * Integer.BYTES;
+    int separator = count == 0 ? 0 : keyLength(0);
+    return LEAF_OVERHEAD + separator + page.length + starts.length * Integer.BYTES;
+  }
+
+  /** The sum of the {@link Footprint}s of the records from {@code first} to before {@code end}. */
+  long footprint(int first, int end) {
+    long sum = 0;
+    for (int record = first; record < end; record++) {
+      sum += Footprint.of(keyLength(record), starts[record + 1] - valueAt(record));
+    }
+    return sum;
   }
 
   long savedFor() {
@@ -258,7 +268,7 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Returns the present page if its size is adequate, else a new one. */
   private byte[] pageFor(int bytes) {
-    boolean wasteful = page.length > 2 * bytes + SLACK;
+    boolean wasteful = page.length > bytes + Math.min(bytes, MAX_BYTES) + SLACK;
     if (bytes <= page.length && !wasteful) {
       return page;
     }

@@ -18,6 +18,21 @@ public final class LimitExceeded extends RuntimeException {
         "ERR the command changes more than 64 MiB at once, so nothing has changed: do it in parts");
   }
 
+  /** The command needs more than the heaps of the replicas have left beside the state. */
+  static LimitExceeded ofHeap(long roomBytes) {
+    return new LimitExceeded(
+        "OOM the command needs more than the "
+            + (roomBytes >> 20)
+            + " MiB of heap that are left, so nothing has changed: do it in parts");
+  }
+
+  /** The command would take the state too far beyond its limit. */
+  public static LimitExceeded ofState() {
+    return new LimitExceeded(
+        "OOM command not allowed when used memory > 'maxmemory': it adds too much, so nothing has"
+            + " changed");
+  }
+
   /** The command came together with too many others. */
   public static LimitExceeded ofSlot() {
     return new LimitExceeded(

@@ -81,6 +81,11 @@ public final class StagedTable {
   private void change(Bytes key, Optional<Bytes> value) {
     boolean leavesNoTrace = value.isEmpty() && stored(key).isEmpty();
     Optional<Bytes> last = leavesNoTrace ? changed.remove(key) : changed.put(key, value);
+    if (last == null) {
+      undo.budget().stage(key);
+    }
+    undo.budget().hold(sizeOf(value) - (last == null ? 0 : sizeOf(last)));
+    undo.budget().grow(key.size(), last == null ? stored(key) : last, value);
     if (undo.isActive()) {
       undo.add(
           last == null ? 0 : sizeOf(last),

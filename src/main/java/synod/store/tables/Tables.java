@@ -31,6 +31,8 @@ public final class Tables {
   /** Each write asks for it, so it is counted after each change and read without the lock. */
   private volatile long memory;
 
+  private volatile long footprint;
+
   /** The tables, with the class that defines the records of each. */
   public enum Table {
     /** One record: {@link StateSummary}. */
@@ -53,7 +55,7 @@ public final class Tables {
     SCRIPTS(10),
     /** By name: {@code StoredUsers}. */
     USERS(11),
-    /** One record: {@code StoredEpoch}. */
+    /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
     MEMBERS(12);
 
     private final int code;
@@ -165,12 +167,23 @@ public final class Tables {
     return memory;
   }
 
+  /**
+   * The sum of the {@link Footprint}s of all records. Unlike {@link #memory}, it is the same for
+   * equal states. Saved answers count twice, since their sessions keep a copy.
+   */
+  public long footprint() {
+    return footprint;
+  }
+
   private void countMemory() {
     long all = 0;
+    long counted = tree(Table.SESSIONS).footprint() + tree(Table.ANSWERS).footprint();
     for (BPlusTree tree : trees.values()) {
       all += tree.memory();
+      counted += tree.footprint();
     }
     memory = all;
+    footprint = counted;
   }
 
   // ---------------------------------------------------------------- changes

@@ -12,9 +12,18 @@ public final class Undo {
   /** For old values, which stay in memory until the end of the command. */
   private static final long MAX_BYTES = 64L << 20;
 
+  /** The objects of an action. */
+  private static final int ACTION = 40;
+
+  private final SlotBudget budget = new SlotBudget();
   private final Deque<Runnable> actions = new ArrayDeque<>();
   private int depth;
   private long bytes;
+
+  /** The memory of the slot. A command that exceeds it is taken back. */
+  public SlotBudget budget() {
+    return budget;
+  }
 
   /** Whether changes have to be registered. Most commands need no undo. */
   public boolean isActive() {
@@ -32,17 +41,23 @@ public final class Undo {
     if (bytes > MAX_BYTES) {
       throw LimitExceeded.ofCommand();
     }
+    budget.check(bytes + (long) ACTION * actions.size());
   }
 
   public <T> T atomically(Supplier<T> effect) {
     int before = actions.size();
-    depth++;
+    long held = budget.held();
+    long growth = budget.growth();
+    if (depth++ == 0) {
+      budget.beginCommand();
+    }
     try {
       return effect.get();
     } catch (RuntimeException failure) {
       while (actions.size() > before) {
         actions.pop().run();
       }
+      budget.restore(held, growth);
       throw failure;
     } finally {
       depth--;

@@ -1,0 +1,123 @@
+package synod.store.tables;
+
+import java.util.Optional;
+import synod.paxos.Bytes;
+
+/**
+ * Counts the heap memory that one slot holds until its commit, and by how much the commit makes the
+ * state grow. It counts lengths only, so all replicas refuse the same command.
+ *
+ * <p>A slot holds the records that it has read or changed, its replies and messages, and what
+ * {@link Undo} keeps. The commit then copies the new records into the tables.
+ */
+public final class SlotBudget {
+  /** The objects around a record that a slot has read or changed. */
+  private static final int STAGED = 160;
+
+  /** Commands up to this size may use an eighth more, so large ones cannot crowd them out. */
+  private static final int SMALL_COMMAND = 4096;
+
+  /** {@link #watcher} hears of each further step of this size. */
+  private static final long STEP = 2L << 20;
+
+  private long room = Long.MAX_VALUE;
+  private Watcher watcher = bytes -> {};
+  private long nextReport = STEP;
+
+  /** What stays in memory although its command fails. */
+  private long loaded;
+
+  private long held;
+  private long growth;
+  private long beforeCommand;
+
+  /** Sees a slot grow. It may end the replica, and decides nothing else. */
+  public interface Watcher {
+    /** The commit of the slot will allocate so many bytes. */
+    void needs(long bytes);
+  }
+
+  /** From now on a command is refused if the slot needs more bytes. */
+  public void limitTo(long bytes) {
+    room = bytes;
+  }
+
+  public void watchWith(Watcher other) {
+    watcher = other;
+  }
+
+  /** By how many bytes the {@link Footprint} of the state has grown; negative if it has shrunk. */
+  public long growth() {
+    return growth;
+  }
+
+  /** The bytes that the slot needs in addition to the state before it. */
+  public long needed() {
+    return loaded + held + Math.max(0, growth);
+  }
+
+  /** The bytes that one command may need, if it is alone in its slot. */
+  public long room() {
+    return room;
+  }
+
+  // ---------------------------------------------------------------- counting
+
+  /** The slot has copied a record from the tables. Returns the bytes that it counts for. */
+  public long load(Bytes key, Optional<Bytes> record) {
+    long bytes = (long) STAGED + key.size() + StagedTable.sizeOf(record);
+    loaded += bytes;
+    return bytes;
+  }
+
+  public void unload(long bytes) {
+    loaded -= bytes;
+  }
+
+  /** The slot keeps so many bytes more, or fewer, until it ends. */
+  public void hold(long bytes) {
+    held += bytes;
+  }
+
+  /** A record changes for the first time in this slot. */
+  void stage(Bytes key) {
+    held += STAGED + key.size();
+  }
+
+  /** A record of a key with this length changes from one value to another. */
+  public void grow(int keyBytes, Optional<Bytes> last, Optional<Bytes> next) {
+    growth += footprint(keyBytes, next) - footprint(keyBytes, last);
+  }
+
+  private static long footprint(int keyBytes, Optional<Bytes> value) {
+    return value.isPresent() ? Footprint.of(keyBytes, value.get().size()) : 0;
+  }
+
+  // ---------------------------------------------------------------- for Undo
+
+  long held() {
+    return held;
+  }
+
+  void restore(long lastHeld, long lastGrowth) {
+    held = lastHeld;
+    growth = lastGrowth;
+  }
+
+  void beginCommand() {
+    beforeCommand = needed();
+  }
+
+  /** Throws {@link LimitExceeded} if the slot and so many bytes for undoing are too much. */
+  void check(long undoBytes) {
+    long all = needed() + undoBytes;
+    long own = all - beforeCommand;
+    if (all > room && (own > SMALL_COMMAND || all - room > room / 8)) {
+      throw own > room - room / 8 ? LimitExceeded.ofHeap(room) : LimitExceeded.ofSlot();
+    }
+    if (all >= nextReport) {
+      nextReport = all + STEP;
+      watcher.needs(Math.max(0, growth));
+    }
+  }
+}
