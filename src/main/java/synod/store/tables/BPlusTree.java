@@ -23,6 +23,7 @@ final class BPlusTree {
   private long bytes;
   private long memory;
   private long footprint;
+  private long steps;
 
   /** Creates an empty tree that passes each leaf to {@code beforeChange} before changing it. */
   BPlusTree(Consumer<LeafNode> beforeChange) {
@@ -59,6 +60,30 @@ final class BPlusTree {
     return footprint;
   }
 
+  /** The same for so many records from a key on. It copies none of them. */
+  long footprint(Bytes from, long count) {
+    long sum = 0;
+    long left = count;
+    byte[] key = from.array();
+    for (LeafNode leaf = leafFrom(key); leaf != null; leaf = leafFrom(key)) {
+      steps++;
+      int first = leaf.rank(key);
+      int end = (int) Math.min(leaf.count(), first + left);
+      sum += leaf.footprint(first, end);
+      left -= end - first;
+      if (left == 0) {
+        break;
+      }
+      key = after(leaf);
+    }
+    return sum;
+  }
+
+  /** How many searches, visits of records and changes of leaves there were. */
+  long steps() {
+    return steps;
+  }
+
   /** The only leaf that may contain the key. */
   private LeafNode leafOf(byte[] key) {
     Node node = root;
@@ -69,19 +94,34 @@ final class BPlusTree {
   }
 
   Optional<Bytes> get(Bytes key) {
+    steps++;
     LeafNode leaf = leafOf(key.array());
     int record = leaf.find(key.array());
     return record < 0 ? Optional.empty() : Optional.of(Bytes.of(leaf.value(record)));
   }
 
+  /** The number of records before a key. */
+  long rank(Bytes key) {
+    steps++;
+    Node node = root;
+    long before = 0;
+    while (node instanceof InnerNode inner) {
+      int child = inner.childOf(key.array());
+      before += inner.sizeBefore(child);
+      node = inner.child(child);
+    }
+    return before + ((LeafNode) node).rank(key.array());
+  }
+
   /** The key with this number in their order; the first one has the number 0. */
   Bytes keyAt(long number) {
+    steps++;
     Node node = root;
     long left = number;
     while (node instanceof InnerNode inner) {
       int child = 0;
-      while (left >= inner.child(child).size()) {
-        left -= inner.child(child++).size();
+      while (left >= inner.sizeOf(child)) {
+        left -= inner.sizeOf(child++);
       }
       node = inner.child(child);
     }
@@ -89,6 +129,7 @@ final class BPlusTree {
   }
 
   void put(Bytes key, Bytes value) {
+    steps++;
     grow(put(root, key.array(), value.array()));
   }
 
@@ -121,8 +162,8 @@ final class BPlusTree {
 
   private @Nullable Split adopt(Node node, byte[] first, LeafNode more) {
     if (node instanceof InnerNode inner) {
-      inner.addToSize(more.count());
       int child = inner.childOf(first);
+      inner.addToSize(child, more.count());
       return inner.insertAfter(child, adopt(inner.child(child), first, more));
     }
     LeafNode leaf = (LeafNode) node;
@@ -145,7 +186,7 @@ final class BPlusTree {
     int child = inner.childOf(key);
     long before = size;
     Split split = put(inner.child(child), key, value);
-    inner.addToSize(size - before);
+    inner.addToSize(child, size - before);
     return inner.insertAfter(child, split);
   }
 
@@ -173,8 +214,9 @@ final class BPlusTree {
     return new Split(Bytes.of(upper.key(0)), upper);
   }
 
-  void remove(Bytes key) {
-    if (remove(root, key.array())) {
+  /** Removes the records from one key to another, with both. It changes each leaf once. */
+  void remove(Bytes first, Bytes last) {
+    if (remove(root, first.array(), last.array())) {
       LeafNode empty = LeafNode.empty();
       memory = empty.memory();
       root = empty;
@@ -184,69 +226,87 @@ final class BPlusTree {
     }
   }
 
-  /** Removes the key and returns whether the node has become empty. */
-  private boolean remove(Node node, byte[] key) {
+  /** Returns whether the node has become empty. */
+  private boolean remove(Node node, byte[] first, byte[] last) {
     if (node instanceof LeafNode leaf) {
-      return remove(leaf, key);
+      return remove(leaf, first, last);
     }
     InnerNode inner = (InnerNode) node;
-    int child = inner.childOf(key);
-    long before = size;
-    boolean isEmpty = remove(inner.child(child), key);
-    inner.addToSize(size - before);
-    if (!isEmpty) {
-      return false;
+    int lowest = inner.childOf(first);
+    for (int child = inner.childOf(last); child >= lowest; child--) {
+      long before = size;
+      boolean isEmpty = remove(inner.child(child), first, last);
+      inner.addToSize(child, size - before);
+      if (isEmpty) {
+        memory -= inner.child(child) instanceof LeafNode leaf ? leaf.memory() : 0;
+        inner.remove(child);
+      }
     }
-    memory -= inner.child(child) instanceof LeafNode leaf ? leaf.memory() : 0;
-    inner.remove(child);
     return inner.count() == 0;
   }
 
-  private boolean remove(LeafNode leaf, byte[] key) {
-    int record = leaf.find(key);
-    if (record >= 0) {
+  private boolean remove(LeafNode leaf, byte[] first, byte[] last) {
+    steps++;
+    int from = leaf.rank(first);
+    int found = leaf.find(last);
+    int end = found < 0 ? -1 - found : found + 1;
+    if (from < end) {
       beforeChange.accept(leaf);
       int before = leaf.bytes();
       memory -= leaf.memory();
-      footprint -= leaf.footprint(record, record + 1);
-      leaf.remove(record);
+      footprint -= leaf.footprint(from, end);
+      leaf.remove(from, end);
       memory += leaf.memory();
-      bytes -= before - leaf.bytes() - LeafNode.HEADER;
-      size--;
+      bytes -= before - leaf.bytes() - (long) LeafNode.HEADER * (end - from);
+      size -= end - from;
     }
     return leaf.count() == 0;
   }
 
-  /** Visits the records from this key on, until the visitor returns false. */
-  void scan(Bytes from, Tables.Visitor visitor) {
+  /**
+   * Visits the records from one key to before another.
+   *
+   * @param end null for the end of the tree
+   * @return false if the visitor has ended the scan
+   */
+  boolean scan(Bytes from, @Nullable Bytes end, Tables.Visitor visitor) {
+    steps++;
     byte[] key = from.array();
-    LeafNode leaf = leafFrom(key);
-    while (leaf != null) {
-      int found = leaf.find(key);
-      for (int i = found < 0 ? -1 - found : found; i < leaf.count(); i++) {
-        if (!visitor.visit(Bytes.of(leaf.key(i)), Bytes.of(leaf.value(i)))) {
-          return;
+    for (LeafNode leaf = leafFrom(key); leaf != null; leaf = leafFrom(key)) {
+      for (int i = leaf.rank(key); i < leaf.count(); i++) {
+        if (end != null && leaf.compare(i, end.array()) >= 0) {
+          return true;
+        }
+        if (!visit(leaf, i, visitor)) {
+          return false;
         }
       }
       key = after(leaf);
-      leaf = leafFrom(key);
     }
+    return true;
   }
 
-  /** Visits the records before this key, the last one first, until the visitor returns false. */
-  void scanDown(Bytes before, Tables.Visitor visitor) {
+  /** The same for the records before a key and down to another, the last one first. */
+  boolean scanDown(Bytes before, Bytes lowest, Tables.Visitor visitor) {
+    steps++;
     byte[] key = before.array();
-    LeafNode leaf = leafBefore(root, key);
-    while (leaf != null) {
-      int found = leaf.find(key);
-      for (int i = (found < 0 ? -1 - found : found) - 1; i >= 0; i--) {
-        if (!visitor.visit(Bytes.of(leaf.key(i)), Bytes.of(leaf.value(i)))) {
-          return;
+    for (LeafNode leaf = leafBefore(root, key); leaf != null; leaf = leafBefore(root, key)) {
+      for (int i = leaf.rank(key) - 1; i >= 0; i--) {
+        if (leaf.compare(i, lowest.array()) < 0) {
+          return true;
+        }
+        if (!visit(leaf, i, visitor)) {
+          return false;
         }
       }
       key = leaf.key(0);
-      leaf = leafBefore(root, key);
     }
+    return true;
+  }
+
+  private boolean visit(LeafNode leaf, int record, Tables.Visitor visitor) {
+    steps++;
+    return visitor.visit(Bytes.of(leaf.key(record)), Bytes.of(leaf.value(record)));
   }
 
   /** Returns the last leaf that contains a lower key than this one. */
@@ -265,8 +325,12 @@ final class BPlusTree {
 
   /** The lowest key that may follow the last key of the leaf. */
   static byte[] after(LeafNode leaf) {
-    byte[] last = leaf.key(leaf.count() - 1);
-    return Arrays.copyOf(last, last.length + 1);
+    return after(Bytes.of(leaf.key(leaf.count() - 1))).array();
+  }
+
+  /** The lowest key that is higher than this one. */
+  static Bytes after(Bytes key) {
+    return Bytes.of(Arrays.copyOf(key.array(), key.size() + 1));
   }
 
   /** Returns the first leaf that contains this key or a higher one. */

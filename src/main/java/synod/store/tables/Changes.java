@@ -16,18 +16,34 @@ import synod.store.tables.Tables.Table;
  */
 public final class Changes {
   private final List<Change> changes = new ArrayList<>();
+  private final List<Cut> cuts = new ArrayList<>();
+  private long cutRecords;
   private boolean clearsKeys;
   private long sessionDigestChange;
 
   /** Sets a record, or deletes it if there is no value. */
   record Change(Table table, Bytes key, Optional<Bytes> value) {}
 
+  /** Deletes the records from one key to another, with both. Cuts precede all other changes. */
+  record Cut(Table table, Bytes first, Bytes last) {}
+
+  List<Cut> cuts() {
+    return cuts;
+  }
+
+  /** {@code count} records lie between these keys. */
+  void cut(Table table, Bytes first, Bytes last, long count) {
+    cuts.add(new Cut(table, first, last));
+    cutRecords += count;
+  }
+
   List<Change> all() {
     return changes;
   }
 
+  /** The number of changed records. */
   public int size() {
-    return changes.size();
+    return (int) Math.min(changes.size() + cutRecords, Integer.MAX_VALUE);
   }
 
   /** Deletes all keys with their elements before the changes. */

@@ -30,6 +30,10 @@ final class InnerNode implements Node {
   private final Node[] children = new Node[MAX_CHILDREN + 1];
   private final byte[][] lowest = new byte[MAX_CHILDREN + 1][];
   private final long[] heads = new long[MAX_CHILDREN + 1];
+
+  /** The number of records below each child. A rank is their sum, and reads no other child. */
+  private final long[] sizes = new long[MAX_CHILDREN + 1];
+
   private byte[] prefix = new byte[0];
   private int count;
   private long size;
@@ -60,14 +64,33 @@ final class InnerNode implements Node {
     return size;
   }
 
-  void addToSize(long records) {
-    size += records;
+  /** A child has got more records, or fewer. */
+  void addToSize(int child, long records) {
+    if (records != 0) {
+      size += records;
+      sizes[child] += records;
+    }
+  }
+
+  /** The number of records below a child. */
+  long sizeOf(int child) {
+    return sizes[child];
+  }
+
+  /** The number of records below the children before this one. */
+  long sizeBefore(int child) {
+    long sum = 0;
+    for (int i = 0; i < child; i++) {
+      sum += sizes[i];
+    }
+    return sum;
   }
 
   private void countRecords() {
     size = 0;
     for (int i = 0; i < count; i++) {
-      size += children[i].size();
+      sizes[i] = children[i].size();
+      size += sizes[i];
     }
   }
 
@@ -138,6 +161,8 @@ final class InnerNode implements Node {
     children[at] = split.upper();
     lowest[at] = key;
     heads[at] = head(key);
+    sizes[at - 1] = children[at - 1].size();
+    sizes[at] = children[at].size();
     count++;
     boolean isOnlyKey = count == 2;
     if (isOnlyKey || compareToPrefix(key) != 0) {
@@ -156,6 +181,7 @@ final class InnerNode implements Node {
     System.arraycopy(children, from, children, to, count - from);
     System.arraycopy(lowest, from, lowest, to, count - from);
     System.arraycopy(heads, from, heads, to, count - from);
+    System.arraycopy(sizes, from, sizes, to, count - from);
   }
 
   private Split split(boolean lastIsNew) {

@@ -196,7 +196,13 @@ final class LeafNode implements BPlusTree.Node {
     return -1 - low;
   }
 
-  private int compare(int record, byte[] key) {
+  /** The number of records before a key. */
+  int rank(byte[] key) {
+    int found = find(key);
+    return found < 0 ? -1 - found : found;
+  }
+
+  int compare(int record, byte[] key) {
     int from = starts[record] + HEADER;
     return Arrays.compareUnsigned(page, from, from + keyLength(record), key, 0, key.length);
   }
@@ -239,10 +245,11 @@ final class LeafNode implements BPlusTree.Node {
     System.arraycopy(value, 0, page, at + HEADER + key.length, value.length);
   }
 
-  void remove(int record) {
-    move(record + 1, starts[record] - starts[record + 1]);
-    System.arraycopy(starts, record + 1, starts, record, count - record);
-    count--;
+  /** Removes the records from one position to before another. */
+  void remove(int first, int end) {
+    move(end, starts[first] - starts[end]);
+    System.arraycopy(starts, end, starts, first, count + 1 - end);
+    count -= end - first;
     if (starts.length > MIN_STARTS && count + 2 < starts.length / 3) {
       starts = Arrays.copyOf(starts, Math.max(MIN_STARTS, 2 * (count + 2)));
     }

@@ -79,14 +79,23 @@ public final class SlotBudget {
     held += bytes;
   }
 
-  /** A record changes for the first time in this slot. */
+  /** A staged table has one more piece, which begins with this key. */
   void stage(Bytes key) {
     held += STAGED + key.size();
+  }
+
+  void unstage(Bytes key) {
+    held -= STAGED + key.size();
   }
 
   /** A record of a key with this length changes from one value to another. */
   public void grow(int keyBytes, Optional<Bytes> last, Optional<Bytes> next) {
     growth += footprint(keyBytes, next) - footprint(keyBytes, last);
+  }
+
+  /** Stored records with this {@link Footprint} are deleted. */
+  void shrink(long footprint) {
+    growth -= footprint;
   }
 
   private static long footprint(int keyBytes, Optional<Bytes> value) {

@@ -1,30 +1,29 @@
 package synod.store.tables;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import synod.paxos.Bytes;
+import synod.store.tables.Pieces.Found;
+import synod.store.tables.Pieces.Stored;
+import synod.store.tables.Pieces.Written;
 import synod.store.tables.Tables.Table;
 import synod.store.tables.Tables.Visitor;
 
 /**
  * A table as the commands of one slot see and change it. The changes stay here until {@link #stage}
- * adds them to those of the slot.
+ * adds them to those of the slot. The stored table must not change meanwhile.
+ *
+ * <p>The table is a sequence of {@link Pieces}: runs of stored records, and records that the slot
+ * has written. A deleted record is in no piece, so it costs later scans and ranks nothing.
+ *
+ * <pre>
+ *   stored    a b c d e f g h
+ *   changes   cut from a to b, put e, delete g
+ *   pieces    [c d] e' [f] [h]
+ * </pre>
  */
 public final class StagedTable {
-  private final Tables tables;
-  private final Table table;
-  private final Undo undo;
-
-  /** The stored records do not count: the commit deletes all of them first. */
-  private final boolean isCleared;
-
   /** The steps of a script that the search for a record costs, and a visit by a scan. */
   private static final int SEARCH = 25;
 
@@ -33,77 +32,32 @@ public final class StagedTable {
   /** The bytes that are copied in a step. */
   public static final int COPIED = 64;
 
+  private final Tables tables;
+  private final Table table;
+  private final Undo undo;
+  private final long storedCount;
+  private final Pieces pieces;
+
   private long visited;
   private long searches;
   private long bytes;
+  private long cut;
+  private long written;
 
-  /** The new value of each changed record, empty if it is deleted. */
-  private final NavigableMap<Bytes, Optional<Bytes>> changed = new TreeMap<>();
-
+  /**
+   * @param isCleared the stored records do not count: the commit deletes all of them first
+   */
   public StagedTable(Tables tables, Table table, Undo undo, boolean isCleared) {
     this.tables = tables;
     this.table = table;
     this.undo = undo;
-    this.isCleared = isCleared;
-  }
-
-  private Optional<Bytes> stored(Bytes key) {
-    return isCleared ? Optional.empty() : tables.get(table, key);
-  }
-
-  public Optional<Bytes> get(Bytes key) {
-    Optional<Bytes> value = changed.get(key);
-    searches++;
-    return counted(value == null ? stored(key) : value);
-  }
-
-  private Optional<Bytes> counted(Optional<Bytes> value) {
-    bytes += sizeOf(value);
-    return value;
+    this.storedCount = isCleared ? 0 : tables.size(table);
+    this.pieces = Pieces.of(new Stored(Bytes.EMPTY, null, 0, storedCount));
   }
 
   /** The size of a record in bytes; 0 if there is none. */
   public static int sizeOf(Optional<Bytes> record) {
     return record.isPresent() ? record.get().size() : 0;
-  }
-
-  public void put(Bytes key, Bytes value) {
-    bytes += value.size();
-    searches++;
-    change(key, Optional.of(value));
-  }
-
-  public void delete(Bytes key) {
-    change(key, Optional.empty());
-  }
-
-  /** A record that is only in the changes leaves no trace, so that they stay small. */
-  private void change(Bytes key, Optional<Bytes> value) {
-    boolean leavesNoTrace = value.isEmpty() && stored(key).isEmpty();
-    Optional<Bytes> last = leavesNoTrace ? changed.remove(key) : changed.put(key, value);
-    if (last == null) {
-      undo.budget().stage(key);
-    }
-    undo.budget().hold(sizeOf(value) - (last == null ? 0 : sizeOf(last)));
-    undo.budget().grow(key.size(), last == null ? stored(key) : last, value);
-    if (undo.isActive()) {
-      undo.add(
-          last == null ? 0 : sizeOf(last),
-          () -> {
-            if (last == null) {
-              changed.remove(key);
-            } else {
-              changed.put(key, last);
-            }
-          });
-    }
-  }
-
-  /** Deletes one record after the other. */
-  public void deleteAll() {
-    List<Bytes> keys = new ArrayList<>();
-    scan(Bytes.EMPTY, (key, value) -> keys.add(key));
-    keys.forEach(this::delete);
   }
 
   /** How many records all scans have visited. */
@@ -113,30 +67,97 @@ public final class StagedTable {
 
   /** What all searches, scans and changes have cost, in steps of a script. */
   public long work() {
-    return VISIT * visited + SEARCH * searches + bytes / COPIED;
+    return VISIT * visited + SEARCH * searches + bytes / COPIED + cut;
   }
+
+  /** The memory of all records that were put, in bytes. */
+  public long written() {
+    return written;
+  }
+
+  // ---------------------------------------------------------------- searches
+
+  /** The number of records. */
+  public long size() {
+    return pieces.size();
+  }
+
+  public Optional<Bytes> get(Bytes key) {
+    Optional<Bytes> value = find(key);
+    searches++;
+    bytes += sizeOf(value);
+    return value;
+  }
+
+  private Optional<Bytes> find(Bytes key) {
+    Found found = pieces.floor(key);
+    if (found == null) {
+      return Optional.empty();
+    }
+    if (found.piece() instanceof Written record) {
+      return record.key().equals(key) ? Optional.of(record.value()) : Optional.empty();
+    }
+    return ((Stored) found.piece()).endsAfter(key) ? tables.get(table, key) : Optional.empty();
+  }
+
+  /** The number of records before a key. */
+  public long rank(Bytes key) {
+    searches++;
+    Found found = pieces.floor(key);
+    if (found == null) {
+      return 0;
+    }
+    if (found.piece() instanceof Stored run && run.endsAfter(key)) {
+      return found.rank() + tables.rank(table, key) - run.first();
+    }
+    return found.rank() + (found.piece().key().equals(key) ? 0 : found.piece().count());
+  }
+
+  /** The key that has so many records before it. There must be one. */
+  public Bytes keyAt(long rank) {
+    Found found = pieces.at(rank);
+    if (found == null) {
+      throw new IndexOutOfBoundsException(rank);
+    }
+    Bytes key =
+        found.piece() instanceof Stored run
+            ? tables.keyAt(table, run.first() + rank - found.rank())
+            : found.piece().key();
+    searches++;
+    bytes += key.size();
+    return key;
+  }
+
+  // ---------------------------------------------------------------- scans
 
   /** Visits the records from this key on. The visitor must not change the table. */
   public void scan(Bytes from, Visitor visitor) {
-    Merge merge =
-        new Merge(changed.tailMap(from, true), Comparator.naturalOrder(), counted(visitor));
-    if (!isCleared) {
-      tables.scan(table, from, merge);
+    Visitor counted = counted(visitor);
+    Found floor = pieces.floor(from);
+    Found found = floor == null ? pieces.at(0) : floor;
+    while (found != null) {
+      Bytes key = found.piece().key();
+      boolean isBefore = key.compareTo(from) < 0;
+      boolean goesOn =
+          found.piece() instanceof Stored run
+              ? tables.scan(table, isBefore ? from : key, run.end(), counted)
+              : isBefore || counted.visit(key, ((Written) found.piece()).value());
+      found = goesOn ? pieces.after(found) : null;
     }
-    merge.visitRest();
   }
 
   /** Visits the records before this key, the last one first. */
   public void scanDown(Bytes before, Visitor visitor) {
-    Merge merge =
-        new Merge(
-            changed.headMap(before, false).descendingMap(),
-            Comparator.reverseOrder(),
-            counted(visitor));
-    if (!isCleared) {
-      tables.scanDown(table, before, merge);
+    Visitor counted = counted(visitor);
+    Found found = pieces.floor(before);
+    while (found != null) {
+      Bytes key = found.piece().key();
+      boolean goesOn =
+          found.piece() instanceof Stored run
+              ? tables.scanDown(table, run.endUpTo(before), key, counted)
+              : key.equals(before) || counted.visit(key, ((Written) found.piece()).value());
+      found = goesOn ? pieces.at(found.rank() - 1) : null;
     }
-    merge.visitRest();
   }
 
   private Visitor counted(Visitor visitor) {
@@ -147,51 +168,92 @@ public final class StagedTable {
     };
   }
 
-  /** Visits stored and changed records in one order. A changed record hides the stored one. */
-  private static final class Merge implements Visitor {
-    private final Iterator<Map.Entry<Bytes, Optional<Bytes>>> changes;
-    private final Comparator<Bytes> order;
-    private final Visitor visitor;
-    private Map.@Nullable Entry<Bytes, Optional<Bytes>> next;
-    private boolean goesOn = true;
+  // ---------------------------------------------------------------- changes
 
-    Merge(Map<Bytes, Optional<Bytes>> changes, Comparator<Bytes> order, Visitor visitor) {
-      this.changes = changes.entrySet().iterator();
-      this.order = order;
-      this.visitor = visitor;
-      advance();
-    }
+  public void put(Bytes key, Bytes value) {
+    searches++;
+    bytes += value.size();
+    written += key.size() + value.size() + Tables.RECORD_OVERHEAD;
+    undo.budget().stage(key);
+    undo.budget().hold(value.size());
+    undo.budget().grow(key.size(), Optional.empty(), Optional.of(value));
+    replace(key, key, Pieces.of(new Written(key, value)));
+  }
 
-    private void advance() {
-      next = changes.hasNext() ? changes.next() : null;
-    }
+  public void delete(Bytes key) {
+    replace(key, key, new Pieces());
+  }
 
-    @Override
-    public boolean visit(Bytes key, Bytes value) {
-      boolean hidden = false;
-      while (goesOn && next != null && order.compare(next.getKey(), key) <= 0) {
-        hidden = next.getKey().equals(key);
-        visitNext(next);
-      }
-      if (goesOn && !hidden) {
-        goesOn = visitor.visit(key, value);
-      }
-      return goesOn;
-    }
+  /** Deletes the records from one key to another, with both. */
+  public void cut(Bytes first, Bytes last) {
+    long before = size();
+    replace(first, last, new Pieces());
+    searches += 2;
+    cut += before - size();
+  }
 
-    private void visitNext(Map.Entry<Bytes, Optional<Bytes>> change) {
-      if (change.getValue().isPresent()) {
-        goesOn = visitor.visit(change.getKey(), change.getValue().get());
-      }
-      advance();
-    }
+  /** Deletes one record after the other. */
+  public void deleteAll() {
+    List<Bytes> keys = new ArrayList<>();
+    scan(Bytes.EMPTY, (key, value) -> keys.add(key));
+    keys.forEach(this::delete);
+  }
 
-    void visitRest() {
-      while (goesOn && next != null) {
-        visitNext(next);
-      }
+  private void replace(Bytes first, Bytes last, Pieces others) {
+    Bytes end = BPlusTree.after(last);
+    Pieces replaced = swap(first, end, others);
+    long writtenBytes = release(replaced);
+    if (undo.isActive()) {
+      undo.add(writtenBytes, () -> swap(first, end, replaced));
     }
   }
+
+  /** Tells the budget that these records are gone. Returns the size of the written values. */
+  private long release(Pieces gone) {
+    SlotBudget budget = undo.budget();
+    long writtenBytes = 0;
+    for (Found found = gone.at(0); found != null; found = gone.after(found)) {
+      if (found.piece() instanceof Written record) {
+        writtenBytes += record.value().size();
+        budget.unstage(record.key());
+        budget.grow(record.key().size(), Optional.of(record.value()), Optional.empty());
+      } else {
+        budget.shrink(tables.footprint(table, found.piece().key(), found.piece().count()));
+      }
+    }
+    budget.hold(-writtenBytes);
+    return writtenBytes;
+  }
+
+  /** Replaces the pieces from one key to before another, and returns them. */
+  private Pieces swap(Bytes from, Bytes end, Pieces others) {
+    Pieces replaced = splitOff(pieces, from);
+    Pieces rest = splitOff(replaced, end);
+    pieces.append(others);
+    pieces.append(rest);
+    return replaced;
+  }
+
+  /** Removes the records from a key on, and returns them. It splits a run that has the key. */
+  private Pieces splitOff(Pieces all, Bytes key) {
+    Pieces upper = all.splitOff(key);
+    Found last = all.at(all.size() - 1);
+    if (last == null || !(last.piece() instanceof Stored run) || !run.endsAfter(key)) {
+      return upper;
+    }
+    long rank = tables.rank(table, key);
+    long below = rank - run.first();
+    if (below > 0 && below < run.count()) {
+      undo.budget().stage(key);
+    }
+    all.removeLast();
+    all.append(Pieces.of(new Stored(run.key(), key, run.first(), below)));
+    Pieces rest = Pieces.of(new Stored(key, run.end(), rank, run.count() - below));
+    rest.append(upper);
+    return rest;
+  }
+
+  // ---------------------------------------------------------------- commit
 
   /**
    * Adds the changes to those of the slot.
@@ -199,20 +261,6 @@ public final class StagedTable {
    * @return the difference that they make to the digest of the state
    */
   public long stage(Changes changes) {
-    long difference = 0;
-    for (Map.Entry<Bytes, Optional<Bytes>> change : changed.entrySet()) {
-      Bytes key = change.getKey();
-      Optional<Bytes> before = stored(key);
-      Optional<Bytes> after = change.getValue();
-      if (!before.equals(after)) {
-        difference += digest(key, after) - digest(key, before);
-        changes.set(table, key, after);
-      }
-    }
-    return difference;
-  }
-
-  private long digest(Bytes key, Optional<Bytes> value) {
-    return value.isPresent() ? Changes.digest(table, key, value.get()) : 0;
+    return new StagedDifference(tables, table, changes).stage(pieces, storedCount);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import synod.paxos.Bytes;
 
 /**
@@ -134,12 +135,22 @@ public final class Tables {
 
   /** Visits all records from this key on, atomically. The visitor must not change the tables. */
   public synchronized void scan(Table table, Bytes from, Visitor visitor) {
-    tree(table).scan(from, visitor);
+    tree(table).scan(from, null, visitor);
   }
 
-  /** Like {@link #scan}, with the records before this key, the last one first. */
-  synchronized void scanDown(Table table, Bytes before, Visitor visitor) {
-    tree(table).scanDown(before, visitor);
+  /**
+   * Like {@link #scan}, up to before a key.
+   *
+   * @param end null for the end of the table
+   * @return false if the visitor has ended the scan
+   */
+  synchronized boolean scan(Table table, Bytes from, @Nullable Bytes end, Visitor visitor) {
+    return tree(table).scan(from, end, visitor);
+  }
+
+  /** The same for the records before a key and down to another, the last one first. */
+  synchronized boolean scanDown(Table table, Bytes before, Bytes lowest, Visitor visitor) {
+    return tree(table).scanDown(before, lowest, visitor);
   }
 
   /** Runs several reads between two commits. */
@@ -155,6 +166,16 @@ public final class Tables {
   /** The key with this number in the order of a table; the first one has the number 0. */
   public synchronized Bytes keyAt(Table table, long number) {
     return tree(table).keyAt(number);
+  }
+
+  /** The number of records before a key. */
+  public synchronized long rank(Table table, Bytes key) {
+    return tree(table).rank(key);
+  }
+
+  /** How many searches, visits of records and changes of leaves the present trees have seen. */
+  public synchronized long steps() {
+    return trees.values().stream().mapToLong(BPlusTree::steps).sum();
   }
 
   /** The size of all keys and values in all tables, in bytes. */
@@ -175,6 +196,11 @@ public final class Tables {
     return footprint;
   }
 
+  /** The sum for so many records of a table from a key on. */
+  synchronized long footprint(Table table, Bytes from, long count) {
+    return tree(table).footprint(from, count);
+  }
+
   private void countMemory() {
     long all = 0;
     long counted = tree(Table.SESSIONS).footprint() + tree(Table.ANSWERS).footprint();
@@ -192,12 +218,15 @@ public final class Tables {
     if (changes.clearsKeys()) {
       trees.keySet().stream().filter(Table::isOfKeys).forEach(this::clear);
     }
+    for (Changes.Cut cut : changes.cuts()) {
+      tree(cut.table()).remove(cut.first(), cut.last());
+    }
     for (Changes.Change change : changes.all()) {
       BPlusTree tree = tree(change.table());
       if (change.value().isPresent()) {
         tree.put(change.key(), change.value().get());
       } else {
-        tree.remove(change.key());
+        tree.remove(change.key(), change.key());
       }
     }
     countMemory();

@@ -1,0 +1,79 @@
+package synod.store.tables;
+
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import synod.paxos.Bytes;
+import synod.paxos.Invariant;
+import synod.store.tables.Pieces.Found;
+import synod.store.tables.Pieces.Stored;
+import synod.store.tables.Pieces.Written;
+import synod.store.tables.Tables.Table;
+
+/** Turns the pieces of a {@link StagedTable} into the changes of the stored table. */
+final class StagedDifference {
+  private final Tables tables;
+  private final Table table;
+  private final Changes changes;
+  private long digest;
+
+  /** The stored records that are in no run and still lie ahead. Without any, none is sought. */
+  private long missing;
+
+  private Bytes lastRemoved = Bytes.EMPTY;
+
+  StagedDifference(Tables tables, Table table, Changes changes) {
+    this.tables = tables;
+    this.table = table;
+    this.changes = changes;
+  }
+
+  /** Returns the difference to the digest of the state. */
+  long stage(Pieces pieces, long storedCount) {
+    missing = storedCount;
+    for (Found found = pieces.at(0); found != null; found = pieces.after(found)) {
+      missing -= found.piece() instanceof Stored run ? run.count() : 0;
+    }
+    Bytes from = Bytes.EMPTY;
+    for (Found found = pieces.at(0); found != null; found = pieces.after(found)) {
+      cut(from, found.piece().key());
+      if (found.piece() instanceof Written record) {
+        put(record.key(), record.value());
+        from = BPlusTree.after(record.key());
+      } else {
+        from = ((Stored) found.piece()).end();
+      }
+    }
+    cut(from, null);
+    Invariant.check(missing == 0, "the table %s has changed during a slot", table);
+    return digest;
+  }
+
+  private void put(Bytes key, Bytes value) {
+    Optional<Bytes> before = missing == 0 ? Optional.empty() : tables.get(table, key);
+    before.ifPresent(old -> removed(key, old));
+    digest += Changes.digest(table, key, value);
+    if (!before.equals(Optional.of(value))) {
+      changes.put(table, key, value);
+    }
+  }
+
+  /** Deletes the stored records between two pieces. Null is the end of the table. */
+  private void cut(@Nullable Bytes from, @Nullable Bytes end) {
+    if (missing == 0 || from == null || Objects.equals(from, end)) {
+      return;
+    }
+    long before = missing;
+    tables.scan(table, from, end, this::removed);
+    if (missing < before) {
+      changes.cut(table, from, lastRemoved, before - missing);
+    }
+  }
+
+  private boolean removed(Bytes key, Bytes value) {
+    digest -= Changes.digest(table, key, value);
+    lastRemoved = key;
+    missing--;
+    return true;
+  }
+}
