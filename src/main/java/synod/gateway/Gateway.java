@@ -151,12 +151,12 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   /**
-   * An operator wants other members, as {@link Epoch#next} makes them, without their disks. {@code
-   * then} gets an empty text when they are in force, else the reason why they are not.
+   * An operator wants other members, as {@link Epoch#next} makes them, without their disks.
    *
    * @param needed must answer, since their disks are new
    */
-  public void change(Epoch wanted, Set<ReplicaId> needed, Consumer<String> then, Outbox out) {
+  public void change(
+      Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then, Outbox out) {
     members.begin(wanted, needed, then, out);
   }
 

@@ -1,5 +1,7 @@
 package synod.gateway;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import synod.paxos.Epoch;
 import synod.paxos.Incarnation;
@@ -15,4 +17,16 @@ public interface MemberView {
 
   /** The process of another replica that the acceptor here has met last. */
   Optional<Incarnation> met(ReplicaId replica);
+
+  /**
+   * Where the processes with this id that are connected to this replica say that they listen, the
+   * newest last. For this replica itself, where it listens.
+   */
+  List<Epoch.Address> announced(ReplicaId replica);
+
+  /**
+   * From now on the links carry each {@link synod.paxos.Message.AskDisk} to these addresses,
+   * whichever the present epoch has.
+   */
+  void askAt(Map<ReplicaId, Epoch.Address> addresses);
 }

@@ -52,6 +52,11 @@ public record Epoch(
 
   /** Where a replica listens. */
   public record Address(String host, int arteryPort, int linkPort, int clientPort) {
+    /** Whether a link to either address reaches the same process. */
+    public boolean hasSameLink(Address other) {
+      return host.equals(other.host) && linkPort == other.linkPort;
+    }
+
     /** The host and its ports, in the order of a command: {@code 10.0.0.4 2551 2561 7001}. */
     @Override
     public String toString() {

@@ -2,6 +2,7 @@ package synod.replica;
 
 import java.util.Set;
 import java.util.function.Consumer;
+import synod.gateway.ChangeOutcome;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Input;
@@ -48,11 +49,8 @@ public sealed interface ControlMessage<M extends Message> extends Input<M> {
 
   record Write(Command command, Consumer<Outcome> then) implements ClientRequest {}
 
-  /**
-   * An operator wants the next epoch. It does not come if one of {@code needed} is silent. {@code
-   * then} gets the reason if it does not come.
-   */
-  record ChangeMembers(Epoch wanted, Set<ReplicaId> needed, Consumer<String> then)
+  /** An operator wants the next epoch. It does not come if one of {@code needed} is silent. */
+  record ChangeMembers(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then)
       implements ControlMessage<Message.ToGateway> {}
 
   record Read(Consumer<Outcome> then) implements ClientRequest {}

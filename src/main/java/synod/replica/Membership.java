@@ -2,6 +2,7 @@ package synod.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -13,6 +14,8 @@ import synod.paxos.Epoch;
 import synod.paxos.EpochGate;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
+import synod.transport.TcpNetwork;
+import synod.transport.TransportSettings;
 
 /**
  * The members of the cluster as this replica knows them. The log says who they are. Only as long as
@@ -30,7 +33,7 @@ final class Membership {
   private final EpochGate gate;
   private volatile Settings settings;
   private volatile boolean leadsNext;
-  private volatile Consumer<List<Settings.Member>> links = members -> {};
+  private volatile Optional<TcpNetwork> links = Optional.empty();
 
   /** {@code configured}: the configuration file. */
   Membership(ReplicaId self, Settings configured, ReplicaParts.Storage storage) {
@@ -79,14 +82,35 @@ final class Membership {
     return !epoch().isUnknown() && epoch().member(self).isPresent();
   }
 
-  /** {@code links} connects this replica to these members and to no others. */
-  void connectLinks(Consumer<List<Settings.Member>> toMembers) {
-    links = toMembers;
+  void connectLinks(TcpNetwork network) {
+    links = Optional.of(network);
+  }
+
+  private void linkTo(List<Settings.Member> members) {
+    links.ifPresent(network -> network.setMembers(addresses(members)));
+  }
+
+  private static List<TransportSettings.Member> addresses(List<Settings.Member> members) {
+    return members.stream()
+        .map(member -> new TransportSettings.Member(member.id(), member.host(), member.linkPort()))
+        .toList();
+  }
+
+  /** See {@link synod.gateway.MemberView#announced}. */
+  List<Epoch.Address> announced(ReplicaId replica) {
+    return replica.equals(self)
+        ? List.of(address())
+        : links.map(network -> network.announced(replica)).orElse(List.of());
+  }
+
+  /** See {@link synod.gateway.MemberView#askAt}. */
+  void askAt(Map<ReplicaId, Epoch.Address> addresses) {
+    links.ifPresent(network -> network.askAt(addresses));
   }
 
   /** The former members have had time to hear of the change. */
   void forgetFormerMembers() {
-    links.accept(settings.replicas());
+    linkTo(settings.replicas());
   }
 
   EpochGate gate() {
@@ -129,7 +153,7 @@ final class Membership {
     Epoch next = began.epoch();
     Settings before = settings;
     settings = configured.withMembers(next, self);
-    links.accept(union(settings.replicas(), before.replicas()));
+    linkTo(union(settings.replicas(), before.replicas()));
     leadsNext =
         began.latest()
             && leader.epoch() == next.number() - 1

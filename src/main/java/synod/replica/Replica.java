@@ -14,6 +14,7 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.Subscription;
 import synod.diagnostics.Upkeep;
+import synod.gateway.ChangeOutcome;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
@@ -151,26 +152,16 @@ public interface Replica {
 
   /**
    * Changes the members. {@link Epoch#next} makes {@code wanted} from {@link #members}, without
-   * disks. The callback is called once: with an empty text when the new members are in force and
-   * the old ones can be erased, else with the reason why they are not.
+   * disks. The callback is called once.
+   *
+   * @param needed members that must answer, since their disks are new
    */
-  default void change(Epoch wanted, Consumer<String> then) {
-    change(wanted, Set.of(), then);
-  }
-
-  /** The same, but only if all of {@code needed} answer: members whose disks are new. */
-  void change(Epoch wanted, Set<ReplicaId> needed, Consumer<String> then);
+  void change(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then);
 
   // ---------------------------------------------------------------- operations
 
   /** Makes the role throw an exception at its next message. */
   void crash(RoleName role);
-
-  /**
-   * This replica has lost its disk, and should vote on the present one: a {@link #change} to the
-   * same members. The callback is called as there.
-   */
-  void readmit(Consumer<String> then);
 
   /** Drops all messages to and from the peer until it is healed or the process ends. */
   void cut(ReplicaId peer);

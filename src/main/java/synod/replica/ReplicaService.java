@@ -18,6 +18,7 @@ import synod.diagnostics.Status;
 import synod.diagnostics.StatusBoard;
 import synod.diagnostics.Subscription;
 import synod.diagnostics.Upkeep;
+import synod.gateway.ChangeOutcome;
 import synod.paxos.Batch;
 import synod.paxos.Bytes;
 import synod.paxos.Envelope;
@@ -308,7 +309,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public void change(Epoch wanted, Set<ReplicaId> needed, Consumer<String> then) {
+  public void change(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then) {
     ticker.wake();
     roles.gateway().tell(new ControlMessage.ChangeMembers(wanted, needed, then));
   }
@@ -319,12 +320,6 @@ final class ReplicaService implements Replica, AutoCloseable {
   public void crash(RoleName role) {
     ticker.wake();
     roles.crash(role, "crashed on purpose");
-  }
-
-  @Override
-  public void readmit(Consumer<String> then) {
-    Epoch now = members();
-    change(now.next(now.level(), now.members(), now.quorums()), then);
   }
 
   @Override

@@ -171,6 +171,16 @@ final class RoleFactory {
           public Optional<Incarnation> met(ReplicaId replica) {
             return journal.met(replica);
           }
+
+          @Override
+          public List<Epoch.Address> announced(ReplicaId replica) {
+            return parts.membership().announced(replica);
+          }
+
+          @Override
+          public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
+            parts.membership().askAt(addresses);
+          }
         });
   }
 

@@ -6,7 +6,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -101,7 +100,7 @@ public final class RunningReplica implements AutoCloseable {
     this.tls = tls(settings, parts.self());
     this.network = TcpNetwork.open(transportSettings(parts, tls), new WireCodec(), loop, router);
     router.connectPeers(network);
-    parts.membership().connectLinks(members -> network.setMembers(addresses(members)));
+    parts.membership().connectLinks(network);
     Behavior<Void> guardian = Guardian.of(parts, router, events, lifecycle);
     ActorSystemSetup setup =
         ActorSystemSetup.create(
@@ -174,12 +173,6 @@ public final class RunningReplica implements AutoCloseable {
         Math.toIntExact(settings.links().maxQueue()),
         Math.toIntExact(settings.links().maxMessage()),
         tls);
-  }
-
-  private static List<TransportSettings.Member> addresses(List<Settings.Member> members) {
-    return members.stream()
-        .map(member -> new TransportSettings.Member(member.id(), member.host(), member.linkPort()))
-        .toList();
   }
 
   private static Outages outages(ReplicaParts parts) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -19,6 +20,7 @@ import synod.commands.Reply;
 import synod.commands.Words;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
+import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.replica.Replica;
 import synod.replica.Replica.CopyResult;
@@ -110,7 +112,12 @@ final class AdminCommands {
               state,
               QUARANTINED));
     }
-    replica.readmit(why -> call.answer(why.isEmpty() ? Reply.OK : Outcomes.notDone(why)));
+    Epoch now = replica.members();
+    MemberPlan.requireMember(now, replica.self());
+    replica.change(
+        now.next(now.level(), now.members(), now.quorums()),
+        Set.of(replica.self()),
+        outcome -> call.answer(Outcomes.ofChange(outcome, Reply.OK)));
   }
 
   // ---------------------------------------------------------------- snapshots and backups

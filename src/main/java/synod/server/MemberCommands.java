@@ -16,9 +16,11 @@ import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.diagnostics.Status;
+import synod.gateway.ChangeOutcome;
 import synod.paxos.Bytes;
 import synod.paxos.Epoch;
 import synod.paxos.Epoch.Member;
+import synod.paxos.Level;
 import synod.paxos.ReplicaId;
 import synod.replica.Replica;
 
@@ -77,6 +79,7 @@ final class MemberCommands {
     fields.put("level", String.valueOf(replica.level()));
     fields.put("quorums", epoch.quorums().phase1() + " " + epoch.quorums().phase2());
     fields.put("self", String.valueOf(replica.self()));
+    fields.put("newest_level", String.valueOf(Level.NEWEST));
     Status status = replica.status();
     epoch.members().forEach(member -> fields.put("member." + member.id(), line(member, status)));
     replica.newcomers().forEach((id, at) -> fields.put("newcomer." + id, address(at)));
@@ -170,7 +173,9 @@ final class MemberCommands {
   }
 
   private void change(Call call, String what, MemberWords words) {
-    MemberPlan plan = MemberPlan.of(replica.members(), replica.self(), what, words);
+    Status status = replica.status();
+    var here = new MemberPlan.Asked(replica.self(), id -> isReached(id, status));
+    MemberPlan plan = MemberPlan.of(replica.members(), here, what, words);
     if (words.isDryRun()) {
       call.answer(Reply.texts(plan.text()));
     } else {
@@ -194,12 +199,9 @@ final class MemberCommands {
     replica.change(
         plan.next(),
         needed,
-        reason -> {
-          if (reason.isEmpty()) {
-            then.execute(() -> call.answer(done));
-          } else {
-            call.answer(Outcomes.notDone(reason));
-          }
+        outcome -> {
+          Executor when = outcome instanceof ChangeOutcome.Done ? then : Runnable::run;
+          when.execute(() -> call.answer(Outcomes.ofChange(outcome, done)));
         });
   }
 }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.commands.CommandError;
@@ -28,28 +29,66 @@ record MemberPlan(Epoch next, List<String> text) {
   /** The code of a refusal that another replica would not give. */
   static final String ELSEWHERE = "ELSEWHERE";
 
-  /** {@code here} is the replica that was asked. */
-  static MemberPlan of(Epoch now, ReplicaId here, String change, MemberWords words) {
+  /**
+   * The replica that was asked.
+   *
+   * @param reaches whether it exchanges messages with another replica
+   */
+  record Asked(ReplicaId id, Predicate<ReplicaId> reaches) {}
+
+  static MemberPlan of(Epoch now, Asked here, String change, MemberWords words) {
+    requireMember(now, here.id());
+    words.epoch().ifPresent(seen -> requireEpoch(now, here.id(), seen));
     return new Maker(now, here, words).plan(change.toUpperCase(Locale.ROOT));
+  }
+
+  /**
+   * A replica that has left, or joins, does not know whether these members are the present ones.
+   */
+  static void requireMember(Epoch now, ReplicaId here) {
+    if (now.isUnknown() || now.member(here).isEmpty()) {
+      throw elsewhere(
+          "replica " + here + " is no member now, and cannot change the members",
+          now.ids().stream().filter(id -> !id.equals(here)).toList());
+    }
+  }
+
+  private static void requireEpoch(Epoch now, ReplicaId here, int seen) {
+    if (now.number() > seen) {
+      throw CommandError.of(
+          String.format(
+              Locale.ROOT,
+              "the members have changed since epoch %d. In epoch %d they are %s",
+              seen,
+              now.number(),
+              now.describe()));
+    }
+    if (now.number() < seen) {
+      throw elsewhere(
+          "replica " + here + " has not come to epoch " + seen,
+          now.ids().stream().filter(id -> !id.equals(here)).toList());
+    }
+  }
+
+  /** {@code others} may be asked. */
+  private static CommandError elsewhere(String why, List<ReplicaId> others) {
+    String ids = others.stream().map(ReplicaId::toString).collect(Collectors.joining(", "));
+    return new CommandError(ELSEWHERE + " " + why + ": ask another member (" + ids + ")");
   }
 
   /** Puts one change together. */
   private static final class Maker {
     private final Epoch now;
-    private final ReplicaId here;
+    private final Asked here;
     private final MemberWords words;
 
-    private Maker(Epoch now, ReplicaId here, MemberWords words) {
+    private Maker(Epoch now, Asked here, MemberWords words) {
       this.now = now;
       this.here = here;
       this.words = words;
     }
 
     private MemberPlan plan(String change) {
-      if (now.member(here).isEmpty()) {
-        throw elsewhere(
-            "replica " + here + " is no member now, and cannot change the members", now.members());
-      }
       if (words.members().isEmpty() && !change.equals("QUORUMS")) {
         throw CommandError.of("SYNOD MEMBER " + change + " names at least one replica");
       }
@@ -172,10 +211,19 @@ record MemberPlan(Epoch next, List<String> text) {
         throw CommandError.of(
             "no replica would vote, and the store would stand still. Keep a voter in the list");
       }
-      if (members.stream().noneMatch(member -> member.id().equals(here))) {
-        throw elsewhere("replica " + here + " does not remove itself", members);
-      }
+      checkStays(members.stream().map(Member::id).toList());
       checkAddresses(members);
+    }
+
+    /**
+     * A member that stays hears sooner that the change is in force. Without one in reach, a replica
+     * removes itself.
+     */
+    private void checkStays(List<ReplicaId> next) {
+      List<ReplicaId> staying = now.ids().stream().filter(next::contains).toList();
+      if (!next.contains(here.id()) && staying.stream().anyMatch(here.reaches())) {
+        throw elsewhere("replica " + here.id() + " does not remove itself", staying);
+      }
     }
 
     private void checkAddresses(List<Member> members) {
@@ -226,13 +274,6 @@ record MemberPlan(Epoch next, List<String> text) {
 
     private static boolean isLocal(Member member) {
       return member.address().host().matches("localhost|::1|127([.][0-9]+){3}");
-    }
-
-    /** {@code others} may be asked. */
-    private static CommandError elsewhere(String why, List<Member> others) {
-      String ids =
-          others.stream().map(other -> other.id().toString()).collect(Collectors.joining(", "));
-      return new CommandError(ELSEWHERE + " " + why + ": ask another member (" + ids + ")");
     }
 
     /** Majorities of the new voters, unless given or as many vote as before. */

@@ -17,19 +17,22 @@ import synod.paxos.ReplicaId;
  * The words behind {@code SYNOD MEMBER ADD}, {@code SET} and so on:
  *
  * <pre>
- *   member...  [QUORUMS phase1 phase2]  [DRYRUN]
+ *   member...  [QUORUMS phase1 phase2]  [EPOCH n]  [DRYRUN]
  *   member:    id  [host artery-port link-port client-port]  [VOTER|LEARNER]  [PRIORITY n]
  * </pre>
  *
  * @param quorums empty unless given
+ * @param epoch the epoch that the operator has seen and wants to change; empty for any
  */
-record MemberWords(List<Named> members, Optional<Quorums> quorums, boolean isDryRun) {
+record MemberWords(
+    List<Named> members, Optional<Quorums> quorums, Optional<Integer> epoch, boolean isDryRun) {
   /** The bounds of the configuration file. */
   private static final int MAX_ID = 1000;
 
   private static final int MAX_PRIORITY = 1000;
   private static final int MAX_PORT = 65_535;
   private static final int MAX_HOST = 255;
+  private static final int MAX_EPOCH = 999_999_999;
 
   private static final String DRY_RUN = "DRYRUN";
 
@@ -82,6 +85,8 @@ record MemberWords(List<Named> members, Optional<Quorums> quorums, boolean isDry
                 new Quorums(
                     number("a phase-1 quorum", 1, MAX_ID), number("a phase-2 quorum", 1, MAX_ID)));
       }
+      Optional<Integer> epoch =
+          skip("EPOCH") ? Optional.of(number("an epoch", 0, MAX_EPOCH)) : Optional.empty();
       boolean isDryRun = skip(DRY_RUN);
       if (at < words.size()) {
         throw CommandError.of(
@@ -90,7 +95,7 @@ record MemberWords(List<Named> members, Optional<Quorums> quorums, boolean isDry
                 + "' is not understood there. A member is: ID [HOST ARTERY-PORT LINK-PORT"
                 + " CLIENT-PORT] [VOTER|LEARNER] [PRIORITY n]");
       }
-      return new MemberWords(List.copyOf(members), quorums, isDryRun);
+      return new MemberWords(List.copyOf(members), quorums, epoch, isDryRun);
     }
 
     private Named member() {
@@ -116,7 +121,7 @@ record MemberWords(List<Named> members, Optional<Quorums> quorums, boolean isDry
     private boolean hasHost() {
       return at < words.size()
           && !isNumber()
-          && !Set.of("LEARNER", "VOTER", "PRIORITY", "QUORUMS", DRY_RUN)
+          && !Set.of("LEARNER", "VOTER", "PRIORITY", "QUORUMS", "EPOCH", DRY_RUN)
               .contains(words.get(at).toUpperCase(Locale.ROOT));
     }
 

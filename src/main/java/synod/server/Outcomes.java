@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import synod.commands.Reply;
+import synod.gateway.ChangeOutcome;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Outcome;
@@ -79,6 +80,21 @@ final class Outcomes {
     return CODES.stream().anyMatch(reason::startsWith)
         ? new Reply.Failure(reason)
         : Reply.error(reason);
+  }
+
+  /** The reply to a change of the members, the quorums or the level. */
+  static Reply ofChange(ChangeOutcome outcome, Reply done) {
+    if (outcome instanceof ChangeOutcome.Unknown unknown) {
+      return new Reply.Failure("UNKNOWN epoch=" + unknown.epoch() + " " + unknown.reason());
+    }
+    if (outcome instanceof ChangeOutcome.NotDone not) {
+      return switch (not.cause()) {
+        case SILENT -> new Reply.Failure("TRYAGAIN " + not.reason());
+        case ELSEWHERE -> new Reply.Failure(MemberPlan.ELSEWHERE + " " + not.reason());
+        default -> Reply.error(not.reason());
+      };
+    }
+    return done;
   }
 
   static Reply ofAnswer(Answer answer, UnaryOperator<Reply> done) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.Category;
@@ -55,10 +56,12 @@ final class UpgradeCommands {
       call.answer(Reply.OK);
       return;
     }
-    LOG.info("{} finishes the upgrade to level {}", AdminCommands.author(call), Level.NEWEST);
     Epoch now = replica.members();
+    MemberPlan.requireMember(now, replica.self());
+    LOG.info("{} finishes the upgrade to level {}", AdminCommands.author(call), Level.NEWEST);
     replica.change(
         now.next(Level.NEWEST, now.members(), now.quorums()),
-        why -> call.answer(why.isEmpty() ? Reply.OK : Outcomes.notDone(why)));
+        Set.of(),
+        outcome -> call.answer(Outcomes.ofChange(outcome, Reply.OK)));
   }
 }

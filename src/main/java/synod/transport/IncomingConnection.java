@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.paxos.Envelope;
+import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 
 /**
@@ -35,6 +36,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private final TcpNetwork network;
   private final Channel channel;
   private @Nullable ReplicaId sender;
+  private Optional<Epoch.Address> announced = Optional.empty();
 
   /** Whether the sender is refused. Its messages are then dropped. */
   private boolean refused;
@@ -92,6 +94,8 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       return;
     }
     sender = greeting.from();
+    announced = Optional.of(greeting.sender().address());
+    network.connectionsChanged();
     connection = greeting.connection();
     context
         .pipeline()
@@ -132,6 +136,11 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   /** Empty if the other end has not said yet which replica it is, or is refused. */
   Optional<ReplicaId> sender() {
     return Optional.ofNullable(sender);
+  }
+
+  /** Where the {@link #sender} says that it listens. */
+  Optional<Epoch.Address> announced() {
+    return announced;
   }
 
   /** Whether the other end has not said yet which replica it is. */

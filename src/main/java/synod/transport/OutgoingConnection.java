@@ -67,6 +67,12 @@ final class OutgoingConnection {
   /** Whether the peer has accepted the greeting on this connection. */
   private boolean accepted;
 
+  /** Whether this is one of the {@link SideLinks}. */
+  private boolean asGuest;
+
+  /** The last message of a side link that is not open yet. */
+  private @Nullable Envelope<?> waiting;
+
   private boolean connecting;
   private boolean flushing;
   private boolean closed;
@@ -105,6 +111,17 @@ final class OutgoingConnection {
       flushing = true;
       // Runs after the roles have sent all messages of this turn of the event loop.
       loop.execute(this::flush);
+    }
+  }
+
+  /** Sends the message on a side link, which connects once for it if necessary. */
+  void sendAsGuest(Envelope<?> envelope) {
+    asGuest = true;
+    if (channel == null) {
+      waiting = envelope;
+      connect();
+    } else {
+      send(envelope);
     }
   }
 
@@ -182,7 +199,7 @@ final class OutgoingConnection {
 
   private void connected(ChannelFuture attempt) {
     if (!attempt.isSuccess()) {
-      if (isConnectionRefused(attempt.cause()) && attempts < QUICK_ATTEMPTS) {
+      if (!asGuest && isConnectionRefused(attempt.cause()) && attempts < QUICK_ATTEMPTS) {
         attempts = QUICK_ATTEMPTS;
         listener.stopped(peer.id());
       }
@@ -222,10 +239,18 @@ final class OutgoingConnection {
     messages = 0;
     accepted = false;
     ByteBuf greeting = opened.alloc().buffer();
-    compatibility.greeting(peer.id(), connection).write(greeting);
+    Greeting own =
+        asGuest
+            ? compatibility.greetingAsGuest(peer.id(), connection)
+            : compatibility.greeting(peer.id(), connection);
+    own.write(greeting);
     opened.writeAndFlush(greeting);
     channel = opened;
     lastSignOfLife = System.nanoTime();
+    if (waiting != null) {
+      send(waiting);
+      waiting = null;
+    }
   }
 
   /** Whether the machine answers that no process listens there, as opposed to a timeout. */
@@ -235,7 +260,7 @@ final class OutgoingConnection {
 
   private void reconnect() {
     connecting = false;
-    if (!closed) {
+    if (!closed && !asGuest) {
       long wait = attempts < QUICK_ATTEMPTS ? QUICK_RECONNECT_MS : RECONNECT_MS;
       attempts = Math.min(attempts + 1, QUICK_ATTEMPTS);
       loop.schedule(this::connect, wait, TimeUnit.MILLISECONDS);

@@ -1,6 +1,7 @@
 package synod.transport;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,19 @@ final class PeerCompatibility {
   /** The greeting of this replica. */
   Greeting greeting(ReplicaId to, long connection) {
     return new Greeting(self(), to, connection);
+  }
+
+  /** The greeting of a newcomer, which the receiver answers whichever members it has. */
+  Greeting greetingAsGuest(ReplicaId to, long connection) {
+    Greeting.Sender guest =
+        new Greeting.Sender(
+            settings.self(),
+            settings.cluster(),
+            LogClock.Levels.SPOKEN,
+            Epoch.UNKNOWN,
+            Members.of(List.of(to)),
+            settings.address());
+    return new Greeting(guest, to, connection);
   }
 
   private Greeting.Sender self() {

@@ -131,6 +131,12 @@ final class Peers {
     return Optional.ofNullable(peers.get(id)).map(Peer::connection);
   }
 
+  /** Whether the connection to that replica goes to this address. */
+  boolean leadsTo(TransportSettings.Member at) {
+    Peer peer = peers.get(at.id());
+    return peer != null && peer.at().equals(at);
+  }
+
   /** Any thread may call it. */
   Map<ReplicaId, Epoch.Address> guests() {
     return published;

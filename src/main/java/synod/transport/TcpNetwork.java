@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Promise;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,8 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -87,10 +90,13 @@ public final class TcpNetwork implements Network, AutoCloseable {
   private final FrameCodec frames;
   private final PeerCompatibility compatibility;
   private final Peers peers;
+  private final SideLinks sideLinks;
   private final Set<IncomingConnection> incoming = new LinkedHashSet<>();
   private final Set<String> problems = new LinkedHashSet<>();
   private final Channel serverChannel;
   private final Future<?> checks;
+  private volatile Map<ReplicaId, List<Epoch.Address>> announced = Map.of();
+  private volatile Map<ReplicaId, Epoch.Address> askedAt = Map.of();
 
   private TcpNetwork(
       TransportSettings settings, MessageCodec codec, EventLoopThread loop, Listener listener) {
@@ -99,11 +105,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
     this.loop = loop.group().next();
     this.frames = new FrameCodec(codec);
     this.compatibility = new PeerCompatibility(settings);
-    this.peers =
-        new Peers(
-            settings.self(),
-            peer ->
-                new OutgoingConnection(this.loop, settings, peer, frames, compatibility, listener));
+    Function<TransportSettings.Member, OutgoingConnection> opener =
+        peer -> new OutgoingConnection(this.loop, settings, peer, frames, compatibility, listener);
+    this.peers = new Peers(settings.self(), opener);
+    this.sideLinks = new SideLinks(opener);
     peers.setMembers(TransportSettings.membersOf(settings.epoch().get()));
     this.serverChannel = listen(loop);
     this.checks =
@@ -150,6 +155,19 @@ public final class TcpNetwork implements Network, AutoCloseable {
    */
   public Map<ReplicaId, Epoch.Address> guests() {
     return peers.guests();
+  }
+
+  /**
+   * Where the processes with this id that are connected to this replica say that they listen, the
+   * newest last. Any thread may call it.
+   */
+  public List<Epoch.Address> announced(ReplicaId replica) {
+    return announced.getOrDefault(replica, List.of());
+  }
+
+  /** From now on each {@link Message.AskDisk} goes to these addresses. Any thread may call it. */
+  public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
+    askedAt = Map.copyOf(addresses);
   }
 
   private void runOnLoop(Runnable task) {
@@ -233,7 +251,21 @@ public final class TcpNetwork implements Network, AutoCloseable {
   }
 
   private void sendOnLoop(Envelope<?> envelope) {
-    peers.to(envelope.to()).ifPresent(peer -> peer.send(envelope));
+    Optional<TransportSettings.Member> side = sideAddress(envelope);
+    if (side.isPresent()) {
+      sideLinks.send(side.get(), envelope, System.nanoTime());
+    } else {
+      peers.to(envelope.to()).ifPresent(peer -> peer.send(envelope));
+    }
+  }
+
+  /** Where the message goes instead of the regular address of its receiver. */
+  private Optional<TransportSettings.Member> sideAddress(Envelope<?> envelope) {
+    ReplicaId to = envelope.to();
+    Epoch.Address at = envelope.message() instanceof Message.AskDisk ? askedAt.get(to) : null;
+    return at == null
+        ? Optional.empty()
+        : Optional.of(TransportSettings.Member.of(to, at)).filter(side -> !peers.leadsTo(side));
   }
 
   // ---------------------------------------------------------------- for incoming connections
@@ -291,6 +323,19 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
   void closed(IncomingConnection connection) {
     incoming.remove(connection);
+    connectionsChanged();
+  }
+
+  void connectionsChanged() {
+    Map<ReplicaId, List<Epoch.Address>> all = new TreeMap<>();
+    for (IncomingConnection one : incoming) {
+      if (one.sender().isPresent()) {
+        List<Epoch.Address> addresses =
+            all.computeIfAbsent(one.sender().get(), id -> new ArrayList<>());
+        one.announced().ifPresent(addresses::add);
+      }
+    }
+    announced = all;
   }
 
   // ---------------------------------------------------------------- timer and end
@@ -301,6 +346,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
             .flatMap(connection -> connection.sender().stream())
             .collect(Collectors.toSet()),
         System.nanoTime());
+    sideLinks.check(System.nanoTime());
     List.copyOf(incoming).forEach(IncomingConnection::check);
     compatibility.check();
     frames.forget();
@@ -315,6 +361,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
         () -> {
           serverChannel.close();
           peers.close();
+          sideLinks.close();
           List.copyOf(incoming).forEach(IncomingConnection::close);
           frames.forget();
           // A selector holds a closed socket until the next turn of the event loop.

@@ -199,6 +199,16 @@ final class ReplicaProcess implements MemberView {
     return disk.journal.met(replica);
   }
 
+  @Override
+  public List<Epoch.Address> announced(ReplicaId replica) {
+    return epoch.member(replica).map(Epoch.Member::address).stream().toList();
+  }
+
+  @Override
+  public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
+    // The network of a store for tests finds a replica by its id.
+  }
+
   // ---------------------------------------------------------------- steps
 
   void start() {

@@ -15,6 +15,7 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.StatusBoard;
 import synod.diagnostics.Subscription;
+import synod.gateway.ChangeOutcome;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
@@ -224,13 +225,8 @@ final class TestReplica implements Replica {
   }
 
   @Override
-  public void change(Epoch wanted, Set<ReplicaId> needed, Consumer<String> then) {
-    then.accept(FIXED);
-  }
-
-  @Override
-  public void readmit(Consumer<String> then) {
-    then.accept(FIXED);
+  public void change(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then) {
+    then.accept(new ChangeOutcome.NotDone(ChangeOutcome.Cause.UNAVAILABLE, FIXED));
   }
 
   // ---------------------------------------------------------------- operations

@@ -2,7 +2,9 @@ package synod.gateway;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import synod.paxos.Ballot;
@@ -35,6 +37,8 @@ abstract class GatewayFixture {
 
   /** Five replicas in their first epoch, until a test says otherwise. */
   static final class Members implements MemberView {
+    final Map<ReplicaId, List<Epoch.Address>> announced = new TreeMap<>();
+    Map<ReplicaId, Epoch.Address> askedAt = Map.of();
     Epoch epoch =
         Epoch.of(
             synod.paxos.Members.of(IntStream.rangeClosed(1, 5).mapToObj(ReplicaId::new).toList()));
@@ -52,6 +56,16 @@ abstract class GatewayFixture {
     @Override
     public Optional<Incarnation> met(ReplicaId replica) {
       return Optional.empty();
+    }
+
+    @Override
+    public List<Epoch.Address> announced(ReplicaId replica) {
+      return announced.getOrDefault(replica, List.of());
+    }
+
+    @Override
+    public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
+      askedAt = Map.copyOf(addresses);
     }
   }
 

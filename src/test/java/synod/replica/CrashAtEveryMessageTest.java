@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -215,7 +216,7 @@ class CrashAtEveryMessageTest {
       case CHANGE_OF_MEMBERS -> {
         Epoch now = cluster.replica(other).members();
         Epoch next = now.next(now.level(), now.members(), now.quorums());
-        cluster.replica(other).change(next, why -> {});
+        cluster.replica(other).change(next, Set.of(), outcome -> {});
       }
     }
   }

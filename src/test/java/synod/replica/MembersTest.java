@@ -1,6 +1,7 @@
 package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import synod.gateway.ChangeOutcome;
 import synod.paxos.Epoch;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
@@ -16,9 +18,9 @@ import synod.paxos.ReplicaId;
 class MembersTest {
   private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
 
-  private static String change(TestCluster cluster, int at, Epoch next) {
-    CompletableFuture<String> done = new CompletableFuture<>();
-    cluster.replica(at).change(next, done::complete);
+  private static ChangeOutcome change(TestCluster cluster, int at, Epoch next) {
+    CompletableFuture<ChangeOutcome> done = new CompletableFuture<>();
+    cluster.replica(at).change(next, Set.of(), done::complete);
     return TestCluster.await(done);
   }
 
@@ -39,7 +41,8 @@ class MembersTest {
       List<Integer> rest =
           ALL.stream().filter(id -> id != leader && id != (asked % 5 + 1)).toList();
 
-      assertEquals("", change(cluster, asked, next(cluster, asked, rest)));
+      assertInstanceOf(
+          ChangeOutcome.Done.class, change(cluster, asked, next(cluster, asked, rest)));
 
       assertEquals(1, cluster.replica(asked).members().number());
       ALL.stream().filter(id -> !rest.contains(id)).forEach(cluster::kill);
@@ -59,7 +62,7 @@ class MembersTest {
       cluster.start(5);
       TestCluster.awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
 
-      assertEquals("", change(cluster, 1, next(cluster, 1, ALL)));
+      assertInstanceOf(ChangeOutcome.Done.class, change(cluster, 1, next(cluster, 1, ALL)));
       List.of(1, 2).forEach(cluster::kill);
 
       cluster.put(5, "key", "with the new disk");
@@ -75,16 +78,18 @@ class MembersTest {
       cluster.put(1, "key", "value");
       cluster.kill(5);
       cluster.wipe(5);
-      CompletableFuture<String> early = new CompletableFuture<>();
+      CompletableFuture<ChangeOutcome> early = new CompletableFuture<>();
       Set<ReplicaId> five = Set.of(new ReplicaId(5));
       cluster.replica(1).change(next(cluster, 1, ALL), five, early::complete);
-      assertTrue(TestCluster.await(early).startsWith("TRYAGAIN replica 5 does not answer"));
+      assertEquals(
+          ChangeOutcome.Cause.SILENT,
+          assertInstanceOf(ChangeOutcome.NotDone.class, TestCluster.await(early)).cause());
       cluster.join(5);
       TestCluster.awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
 
-      CompletableFuture<String> done = new CompletableFuture<>();
+      CompletableFuture<ChangeOutcome> done = new CompletableFuture<>();
       cluster.replica(1).change(next(cluster, 1, ALL), five, done::complete);
-      assertEquals("", TestCluster.await(done));
+      assertInstanceOf(ChangeOutcome.Done.class, TestCluster.await(done));
       List.of(1, 2).forEach(cluster::kill);
 
       cluster.put(5, "key", "with the new disk");
@@ -100,7 +105,8 @@ class MembersTest {
       clients.awaitProgress(10);
 
       for (int i = 0; i < 5; i++) {
-        assertEquals("", change(cluster, 1 + i, next(cluster, 1 + i, ALL)));
+        assertInstanceOf(
+            ChangeOutcome.Done.class, change(cluster, 1 + i, next(cluster, 1 + i, ALL)));
       }
 
       clients.awaitProgress(10);

@@ -16,6 +16,7 @@ import synod.diagnostics.Entry;
 import synod.diagnostics.EventText;
 import synod.diagnostics.Fact;
 import synod.diagnostics.Lines;
+import synod.gateway.ChangeOutcome;
 import synod.paxos.Ballot;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
@@ -122,7 +123,9 @@ final class CommandsTest extends ServerFixture {
   @Test
   void answersAChangeWhenItIsInForce() throws Exception {
     replica.hold();
-    replica.refuseChanges("TRYAGAIN replica 4 does not answer: start it, and try again");
+    replica.refuseChanges(
+        new ChangeOutcome.NotDone(
+            ChangeOutcome.Cause.SILENT, "replica 4 does not answer: start it, and try again"));
     try (RawClient operator = new RawClient(server);
         RawClient other = new RawClient(server)) {
       operator.call("SYNOD", "MEMBER", "ADD", "4", "10.0.0.4", "2551", "2561", "7001");

@@ -2,6 +2,7 @@ package synod.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 
 final class MemberPlanTest {
+  /** The replica that the one that is asked does not reach. */
+  private static final int DOWN = 9;
+
   /** These voters with majorities, each on a machine and a disk of its own. */
   static Epoch epoch(int... ids) {
     List<Member> members = IntStream.of(ids).mapToObj(MemberPlanTest::member).toList();
@@ -40,7 +44,7 @@ final class MemberPlanTest {
     List<String> rest = words.subList(1, words.size());
     return MemberPlan.of(
         now,
-        new ReplicaId(1),
+        new MemberPlan.Asked(new ReplicaId(1), id -> id.number() != DOWN),
         change,
         change.equals("QUORUMS") ? MemberWords.parseQuorums(rest) : MemberWords.parse(rest));
   }
@@ -171,6 +175,31 @@ final class MemberPlanTest {
       })
   void refusesWithTheReasonAndTheNextStep(String line, String reason) {
     assertEquals(reason, refusal(epoch(1, 2, 3), line));
+  }
+
+  @Test
+  void aReplicaRemovesItselfIfNoMemberInReachStays() {
+    String newcomer = " 4 10.0.0.4 2551 2561 7001";
+
+    assertEquals("4, quorums 1 and 1", plan(epoch(1, 2), "SET" + newcomer).next().describe());
+    assertEquals(2, plan(epoch(1, 2, DOWN), "SET " + DOWN + newcomer).next().members().size());
+  }
+
+  @Test
+  void changesOnlyTheEpochThatTheOperatorHasSeen() {
+    Epoch second = plan(epoch(1, 2, 3), "QUORUMS 3 1 EPOCH 0").next();
+
+    assertEquals(2, plan(second, "REMOVE 3 EPOCH 1 DRYRUN").next().number());
+    assertTrue(refusal(second, "REMOVE 3 EPOCH 0").startsWith("ERR the members have changed"));
+    assertTrue(refusal(second, "REMOVE 3 EPOCH 2").startsWith("ELSEWHERE "));
+  }
+
+  @Test
+  void refusesAtAReplicaThatJoinsWithTheIdOfAMember() {
+    Epoch first = epoch(1, 2, 3);
+    Epoch unknown = Epoch.unknown(first.members(), first.quorums());
+
+    assertTrue(refusal(unknown, "REPLACE 1").startsWith("ELSEWHERE "));
   }
 
   /** A removed replica, and one that joins, do not know the members of now. */

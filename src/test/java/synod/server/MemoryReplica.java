@@ -24,6 +24,7 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.Subscription;
 import synod.diagnostics.Upkeep;
+import synod.gateway.ChangeOutcome;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -76,7 +77,7 @@ public final class MemoryReplica implements Replica {
   private boolean holds;
   private boolean rotten;
   private String acceptor = "ready";
-  private String refusal = "";
+  private Optional<ChangeOutcome> refusal = Optional.empty();
   private Optional<Outcome> outcome = Optional.empty();
   private Optional<ReplicaId> leader = Optional.of(new ReplicaId(1));
 
@@ -192,17 +193,18 @@ public final class MemoryReplica implements Replica {
 
   /** All replicas answer at once, and the change is in force. */
   @Override
-  public synchronized void change(Epoch wanted, Set<ReplicaId> needed, Consumer<String> then) {
+  public synchronized void change(
+      Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then) {
     settle(
         () -> {
           members = refusal.isEmpty() ? wanted.after(machine.applied() + 1) : members;
-          then.accept(refusal);
+          then.accept(refusal.orElse(new ChangeOutcome.Done(wanted.number())));
         });
   }
 
-  /** Refuses all changes of the members for this reason. */
-  synchronized void refuseChanges(String reason) {
-    refusal = reason;
+  /** Makes no change of the members, and gives each this outcome. */
+  synchronized void refuseChanges(ChangeOutcome outcome) {
+    refusal = Optional.of(outcome);
   }
 
   /** The next write gets no answer in time, whether it reaches the log or not. */
@@ -390,12 +392,6 @@ public final class MemoryReplica implements Replica {
   @Override
   public void crash(RoleName role) {
     emit("role-crashed " + role);
-  }
-
-  @Override
-  public void readmit(Consumer<String> then) {
-    emit("readmit");
-    then.accept("");
   }
 
   @Override

@@ -88,7 +88,9 @@ final class Network {
       world.proposed(Epoch.decode(change.epoch()));
     }
     world.publish(observer -> observer.sent(world.replica(envelope.from()), envelope, number));
-    if (!world.has(envelope.to()) || cuts.contains(new Link(envelope.from(), envelope.to()))) {
+    if (!world.has(envelope.to())
+        || cuts.contains(new Link(envelope.from(), envelope.to()))
+        || !world.addresses().leadToReceiver(envelope)) {
       world.publish(observer -> observer.lost(envelope, number));
     } else if (envelope.from().equals(envelope.to())) {
       sendInside(envelope, number);

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import synod.diagnostics.RoleName;
+import synod.gateway.ChangeOutcome;
 import synod.gateway.Gateway;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -254,14 +255,15 @@ final class SimulatedProcess {
   /** An operator wants other members. */
   void change(Epoch wanted) {
     changing++;
+    ChangeCheck.Request request = world.changes().asked(replica, wanted);
     gateway.change(
         wanted,
         Set.of(),
-        why -> {
+        outcome -> {
           changing--;
-          world.log(
-              () -> replica.self() + " changes the members: " + (why.isEmpty() ? "done" : why));
-          if (why.isEmpty()) {
+          world.log(() -> replica.self() + " changes the members: " + ChangeCheck.text(outcome));
+          world.changes().answered(request, outcome);
+          if (outcome instanceof ChangeOutcome.Done) {
             world.membersHaveChanged(replica.epoch());
           }
         },

@@ -2,6 +2,7 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -104,6 +105,16 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
   @Override
   public Optional<Incarnation> met(ReplicaId replica) {
     return disk().met(replica);
+  }
+
+  @Override
+  public List<Epoch.Address> announced(ReplicaId replica) {
+    return List.of(Addresses.REAL);
+  }
+
+  @Override
+  public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
+    world.addresses().askAt(self, addresses);
   }
 
   /** See {@link Epoch#mark}. */

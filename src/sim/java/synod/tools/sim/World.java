@@ -22,6 +22,8 @@ final class World {
   private final Timeline timeline = new Timeline();
   private final TreeMap<ReplicaId, SimulatedReplica> replicas = new TreeMap<>();
   private final Network network;
+  private final Addresses addresses = new Addresses(this);
+  private final ChangeCheck changes = new ChangeCheck();
   private final Versions versions;
   private final SplittableRandom steps;
   private final List<Epoch> proposed = new ArrayList<>();
@@ -34,6 +36,7 @@ final class World {
     SplittableRandom random = new SplittableRandom(settings.seed());
     this.versions = new Versions(settings);
     this.observers.add(versions);
+    this.observers.add(changes);
     this.network = new Network(this, random.split());
     this.steps = new SplittableRandom(settings.seed() + 12);
     for (ReplicaId id : settings.all()) {
@@ -74,6 +77,14 @@ final class World {
 
   Network network() {
     return network;
+  }
+
+  Addresses addresses() {
+    return addresses;
+  }
+
+  ChangeCheck changes() {
+    return changes;
   }
 
   Versions versions() {
@@ -198,6 +209,7 @@ final class World {
     return replicas.values().stream()
         .filter(one -> one != lost && one.isWhole())
         .filter(one -> epoch.isVoter(one.self(), one.disk().incarnation()))
+        .filter(one -> Addresses.isRight(epoch, one.self()))
         .count();
   }
 

@@ -1,0 +1,243 @@
+package synod.gateway;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import synod.gateway.ChangeOutcome.Cause;
+import synod.gateway.ChangeOutcome.NotDone;
+import synod.paxos.Epoch;
+import synod.paxos.Epoch.Address;
+import synod.paxos.Incarnation;
+import synod.paxos.Message;
+import synod.paxos.Message.DiskIs;
+import synod.paxos.Outbox;
+import synod.paxos.ReplicaId;
+
+/**
+ * Asks all future members for their disks before a change, and refuses a change after which the
+ * store would stand still.
+ *
+ * <ol>
+ *   <li>A replica is asked at the address that the next epoch gives it. An answer from its old
+ *       address proves nothing about the new one.
+ *   <li>The question tests host and link port. The other ports must be those that the replica has
+ *       announced, and so must the spelling of the host: Akka compares addresses as text.
+ *   <li>No connection goes to a new address before the replica has announced it. A mistyped one may
+ *       belong to any other service.
+ *   <li>A newcomer must be ready, and so must enough voters for both quorums. Another member may
+ *       move to an address at which it does not listen yet.
+ *   <li>A higher {@link synod.paxos.Level} needs all members, old and new: the old ones have to
+ *       read the change as well.
+ * </ol>
+ */
+final class RollCall {
+  /** A member that lacks more slots is behind. */
+  private static final long MOST_BEHIND = 1_000;
+
+  private final MemberView view;
+  private final Epoch present;
+  private final Epoch wanted;
+  private final Set<ReplicaId> needed;
+  private final long question;
+  private final Map<ReplicaId, Address> addresses = new TreeMap<>();
+  private final Map<ReplicaId, DiskIs> disks = new TreeMap<>();
+
+  /**
+   * @param needed members that must be ready even if the quorums can do without them
+   * @param question tells the answers from those to an earlier roll call
+   */
+  RollCall(MemberView view, Epoch wanted, Set<ReplicaId> needed, long question) {
+    this.view = view;
+    this.present = view.epoch();
+    this.wanted = wanted;
+    this.needed = new TreeSet<>(needed);
+    this.question = question;
+    if (raisesLevel()) {
+      present.members().forEach(member -> addresses.put(member.id(), member.address()));
+    }
+    wanted.members().forEach(member -> addresses.put(member.id(), member.address()));
+  }
+
+  private boolean raisesLevel() {
+    return wanted.level() > view.level();
+  }
+
+  // ---------------------------------------------------------------- asking
+
+  /** Asks all that have not answered yet. */
+  void ask(Outbox out) {
+    view.askAt(addresses);
+    addresses.forEach(
+        (id, address) -> {
+          if (!disks.containsKey(id) && (isKnownAt(id, address) || hasAnnounced(id, address))) {
+            out.send(id, new Message.AskDisk(question));
+          }
+        });
+  }
+
+  void answered(ReplicaId from, DiskIs disk) {
+    if (disk.question() == question && addresses.containsKey(from)) {
+      disks.put(from, disk);
+    }
+  }
+
+  boolean isComplete() {
+    return disks.size() == addresses.size();
+  }
+
+  private boolean isKnownAt(ReplicaId id, Address address) {
+    return present.member(id).filter(member -> member.address().equals(address)).isPresent();
+  }
+
+  private boolean hasAnnounced(ReplicaId id, Address address) {
+    return view.announced(id).contains(address);
+  }
+
+  // ---------------------------------------------------------------- judging
+
+  /**
+   * Why the change must not be made; nothing if it may.
+   *
+   * @param applied the last slot that is applied at {@code self}, the replica that asks
+   */
+  Optional<NotDone> obstacle(ReplicaId self, long applied) {
+    long highest = disks.values().stream().mapToLong(DiskIs::applied).reduce(applied, Math::max);
+    List<ReplicaId> ready = new ArrayList<>();
+    List<String> misplaced = new ArrayList<>();
+    for (Map.Entry<ReplicaId, Address> one : addresses.entrySet()) {
+      ReplicaId id = one.getKey();
+      Optional<NotDone> elsewhere = whyNotAt(id, one.getValue());
+      if (elsewhere.isPresent() && (isRequired(id) || isMistyped(id, one.getValue()))) {
+        return elsewhere;
+      }
+      Optional<NotDone> unready = whyNotReady(id, highest);
+      if (unready.isPresent() && (isRequired(id) || raisesLevel())) {
+        return unready;
+      }
+      if (wanted.voters().replicas().contains(id)) {
+        elsewhere.ifPresent(why -> misplaced.add(why.reason()));
+        if (elsewhere.isEmpty() && unready.isEmpty()) {
+          ready.add(id);
+        }
+      }
+    }
+    return whyNoQuorum(ready, misplaced).or(() -> whyNotHere(self));
+  }
+
+  /** Whether the member was named, comes, or comes back with another disk. */
+  private boolean isRequired(ReplicaId id) {
+    Optional<Epoch.Member> before = present.member(id);
+    Optional<Long> directory = before.flatMap(Epoch.Member::disk).map(Incarnation::directory);
+    DiskIs disk = disks.get(id);
+    return needed.contains(id)
+        || before.isEmpty()
+        || (disk != null
+            && directory.filter(known -> known != disk.incarnation().directory()).isPresent());
+  }
+
+  /** Whether the member has left its old address already, for another one than the new one. */
+  private boolean isMistyped(ReplicaId id, Address address) {
+    return !isKnownAt(id, address)
+        && view.announced(id).stream().anyMatch(other -> !isKnownAt(id, other));
+  }
+
+  /** Nothing if the replica listens at this address, or has announced none. */
+  private Optional<NotDone> whyNotAt(ReplicaId id, Address address) {
+    List<Address> announced = view.announced(id);
+    boolean isOld = isKnownAt(id, address);
+    boolean fits =
+        announced.contains(address)
+            || (isOld && announced.stream().anyMatch(other -> isSameForPeers(other, address)));
+    if (announced.isEmpty() || fits) {
+      return Optional.empty();
+    }
+    Address real = announced.get(announced.size() - 1);
+    String advice =
+        isOld
+            ? "correct its configuration, or type 'member move " + id + " " + real + "'"
+            : "correct the command, or start the replica at the new address first";
+    return refusal(
+        Cause.WRONG_ADDRESS, "replica %s listens at %s, not at %s: %s", id, real, address, advice);
+  }
+
+  /** No replica uses the client port of another one. */
+  private static boolean isSameForPeers(Address one, Address other) {
+    return one.hasSameLink(other) && one.arteryPort() == other.arteryPort();
+  }
+
+  private Optional<NotDone> whyNotReady(ReplicaId id, long highest) {
+    DiskIs disk = disks.get(id);
+    if (disk == null) {
+      return refusal(
+          Cause.SILENT,
+          "replica %s does not answer: start it, or wait until it has started, and try again",
+          id);
+    }
+    if (highest - disk.applied() > MOST_BEHIND) {
+      return refusal(
+          Cause.BEHIND,
+          "replica %s is still learning: it has slot %d of %d. Try again when it has caught up",
+          id,
+          disk.applied(),
+          highest);
+    }
+    return disk.level() < wanted.level()
+        ? refusal(Cause.OLD_VERSION, "replica %s runs an older version: upgrade it first", id)
+        : Optional.empty();
+  }
+
+  private Optional<NotDone> whyNoQuorum(List<ReplicaId> ready, List<String> misplaced) {
+    int quorum = Math.max(wanted.quorums().phase1(), wanted.quorums().phase2());
+    if (ready.size() >= quorum) {
+      return Optional.empty();
+    }
+    String voters = ready.stream().map(ReplicaId::toString).collect(Collectors.joining(", "));
+    return refusal(
+        Cause.NO_QUORUM,
+        "the store would stand still: of the new voters only %s answer and have caught up, and the"
+            + " quorums need %d%s",
+        ready.isEmpty() ? "none" : voters,
+        quorum,
+        misplaced.stream().map(why -> "; " + why).collect(Collectors.joining()));
+  }
+
+  /** A replica that moves away from where it listens would never hear that the change is done. */
+  private Optional<NotDone> whyNotHere(ReplicaId self) {
+    return wanted
+        .member(self)
+        .map(Epoch.Member::address)
+        .filter(address -> !isKnownAt(self, address))
+        .filter(address -> view.announced(self).stream().noneMatch(address::hasSameLink))
+        .flatMap(
+            address ->
+                refusal(
+                    Cause.ELSEWHERE, "replica %s does not move itself: ask another member", self));
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the pure packages use no annotations of Error Prone
+  private static Optional<NotDone> refusal(Cause cause, String format, Object... arguments) {
+    return Optional.of(new NotDone(cause, String.format(Locale.ROOT, format, arguments)));
+  }
+
+  // ---------------------------------------------------------------- the result
+
+  /** The wanted epoch with the disks that have answered. A silent member keeps its disk. */
+  Epoch withDisks() {
+    List<Epoch.Member> members =
+        wanted.members().stream().map(member -> member.withDisk(disk(member.id()))).toList();
+    return present.next(wanted.level(), members, wanted.quorums());
+  }
+
+  private Optional<Incarnation> disk(ReplicaId id) {
+    return Optional.ofNullable(disks.get(id))
+        .map(DiskIs::incarnation)
+        .or(() -> present.member(id).flatMap(Epoch.Member::disk))
+        .or(() -> view.met(id));
+  }
+}
