@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import synod.store.KvStateMachine;
 
 /** The arrows of the house, and what pure means. */
 class ArchitectureTest {
@@ -50,6 +51,7 @@ class ArchitectureTest {
     "synod.acl..",
     "synod.store..",
     "synod.gateway..",
+    "synod.waiting..",
     "synod.tools.diagram..",
     "synod.tools.svg.."
   };
@@ -68,6 +70,7 @@ class ArchitectureTest {
           entry("store", "paxos", "commands", "acl"),
           entry("transport", "paxos", "tls"),
           entry("gateway", "paxos", "commands", "store"),
+          entry("waiting", "paxos", "commands", "store", "gateway"),
           entry("config", "paxos", "store", "gateway"),
           entry("storage", "paxos", "store"),
           entry("diagnostics", "paxos", "store"),
@@ -90,6 +93,7 @@ class ArchitectureTest {
               "acl",
               "store",
               "gateway",
+              "waiting",
               "tls",
               "transport",
               "diagnostics",
@@ -155,6 +159,19 @@ class ArchitectureTest {
                         "synod.tools.svg..",
                         "synod.diagnostics..",
                         "synod.client..")))
+        .check(CLASSES);
+  }
+
+  /** Nothing of a client's connection runs while a slot is applied. */
+  @Test
+  void theServerFollowsTheStateMachineOnlyThroughItsQueue() {
+    classes()
+        .that()
+        .resideInAnyPackage("synod.server..", "synod.waiting..")
+        .and()
+        .implement(KvStateMachine.Follower.class)
+        .should()
+        .haveSimpleName("StoreEvents")
         .check(CLASSES);
   }
 

@@ -34,13 +34,20 @@ final class AclCommands {
   private static final int DEFAULT_ENTRIES = 10;
 
   private final Replica replica;
+  private final StoreEvents events;
   private final AccessControl access;
   private final Logins logins;
   private final Passwords passwords;
   private final CommandTable table;
 
-  AclCommands(Replica replica, AccessControl access, Logins logins, CommandTable table) {
+  AclCommands(
+      Replica replica,
+      StoreEvents events,
+      AccessControl access,
+      Logins logins,
+      CommandTable table) {
     this.replica = replica;
+    this.events = events;
     this.access = access;
     this.logins = logins;
     this.passwords = logins.passwords();
@@ -138,13 +145,15 @@ final class AclCommands {
 
   /** Runs work once this replica knows all earlier changes. */
   private void withNewestUsers(Call call, Runnable work) {
-    replica.read(outcome -> continueAfter(call, outcome, answer -> work.run()));
+    replica.read(events.after(outcome -> continueAfter(call, outcome, answer -> work.run())));
   }
 
   private void change(Call call, Command.ChangeUser change, Consumer<Boolean> then) {
     replica.write(
         change,
-        outcome -> continueAfter(call, outcome, answer -> then.accept(answer.equals(CHANGED))));
+        events.after(
+            outcome ->
+                continueAfter(call, outcome, answer -> then.accept(answer.equals(CHANGED)))));
   }
 
   private void continueAfter(Call call, Outcome outcome, Consumer<Answer> then) {

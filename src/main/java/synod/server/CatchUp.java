@@ -14,6 +14,7 @@ import synod.store.log.Outcome;
  */
 final class CatchUp implements Hold {
   private final Replica replica;
+  private final StoreEvents events;
   private final Runnable ended;
   private volatile boolean isDone;
   private Optional<Failure> failure = Optional.empty();
@@ -27,9 +28,10 @@ final class CatchUp implements Hold {
   }
 
   /**
-   * @param ended is called after each attempt, on any thread
+   * @param ended is called after each attempt, on the event loop
    */
-  CatchUp(Replica replica, Runnable ended) {
+  CatchUp(Replica replica, StoreEvents events, Runnable ended) {
+    this.events = events;
     this.replica = replica;
     this.ended = ended;
   }
@@ -63,7 +65,7 @@ final class CatchUp implements Hold {
       isReading = true;
     }
     long beganAt = System.nanoTime();
-    replica.read(outcome -> end(outcome, beganAt));
+    replica.read(events.after(outcome -> end(outcome, beganAt)));
     return isDone;
   }
 

@@ -25,13 +25,13 @@ final class ClientCommands {
   private final Connections connections;
   private final Users users;
   private final Pause pause;
-  private final Waiters waiters;
+  private final BlockedClients blocked;
 
-  ClientCommands(Connections connections, Users users, Pause pause, Waiters waiters) {
+  ClientCommands(Connections connections, Users users, Pause pause, BlockedClients blocked) {
     this.connections = connections;
     this.users = users;
     this.pause = pause;
-    this.waiters = waiters;
+    this.blocked = blocked;
   }
 
   CommandSpec spec(List<CommandSpec> ofTracking) {
@@ -250,11 +250,10 @@ final class ClientCommands {
   }
 
   private void unblock(Call call) {
-    Words.integer(call.word(2));
+    long id = Words.integer(call.word(2));
     if (call.size() > 3 && !call.is(3, "TIMEOUT") && !call.is(3, "ERROR")) {
       throw CommandError.of("CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
     }
-    boolean waited = waiters.unblock(call.text(2), call.size() > 3 && call.is(3, "ERROR"));
-    call.answer(Reply.of(waited));
+    blocked.unblock(call, id, call.size() > 3 && call.is(3, "ERROR"));
   }
 }

@@ -61,6 +61,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
       CommandExecutor executor,
       PubSub pubSub,
       Tracking tracking,
+      StoreEvents events,
       ServerStats stats) {}
 
   ConnectionHandler(
@@ -290,8 +291,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   }
 
   private void startRequests() {
+    shared.events().deliver();
     if (!writer.hasEnded()) {
       requests.start();
+      shared.events().deliver();
     }
   }
 

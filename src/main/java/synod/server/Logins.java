@@ -30,6 +30,7 @@ final class Logins implements AutoCloseable {
   private static final int MAX_WAITING = 1000;
 
   private final Replica replica;
+  private final StoreEvents events;
   private final AccessControl access;
   private final Users users;
   private final Passwords passwords;
@@ -46,8 +47,9 @@ final class Logins implements AutoCloseable {
           Logins::thread,
           new ThreadPoolExecutor.DiscardPolicy());
 
-  Logins(Replica replica, AccessControl access, Passwords passwords) {
+  Logins(Replica replica, StoreEvents events, AccessControl access, Passwords passwords) {
     this.replica = replica;
+    this.events = events;
     this.access = access;
     this.users = access.users();
     this.passwords = passwords;
@@ -136,7 +138,9 @@ final class Logins implements AutoCloseable {
     if (enterSlowly(attempt)) {
       attempt.then().accept(true);
     } else {
-      replica.read(read -> answerLater(attempt.call(), () -> end(attempt, known != users.all())));
+      replica.read(
+          events.after(
+              read -> answerLater(attempt.call(), () -> end(attempt, known != users.all()))));
     }
   }
 

@@ -55,7 +55,8 @@ final class Outcomes {
       if (outcome instanceof Outcome.Done ended && ended.tookLong()) {
         LongCommands.tookLong(call);
       }
-      call.answer(ofOutcome(outcome, done));
+      // The gateway calls back, and an exception there would end the process.
+      call.run(() -> call.answer(ofOutcome(outcome, done)));
     };
   }
 

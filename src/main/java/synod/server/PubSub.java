@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import synod.commands.Glob;
 import synod.commands.Reply;
 import synod.paxos.Bytes;
-import synod.store.KvStateMachine;
 import synod.store.keys.ChangeHistory;
 import synod.store.keys.SlotEvents;
 import synod.store.keys.SlotEvents.KeyChange;
@@ -26,7 +25,7 @@ import synod.store.keys.SlotEvents.KeyChange;
  * <p>A message that was published while a client was away is lost for it, as in Redis. Changes of
  * keys are not: {@link WatchStream}.
  */
-final class PubSub implements KvStateMachine.Follower {
+final class PubSub implements StoreEvents.Listener {
   /** The beginning of both kinds of channels for keyspace notifications. */
   private static final String KEY_CHANNELS = "__key";
 
@@ -48,6 +47,8 @@ final class PubSub implements KvStateMachine.Follower {
   /** Channels and patterns that may concern a keyspace notification. Most servers have none. */
   private int keyChannels;
 
+  private volatile boolean hasClients;
+
   PubSub(ChangeHistory history) {
     this.history = history;
     this.passed = history.next();
@@ -63,6 +64,9 @@ final class PubSub implements KvStateMachine.Follower {
 
     /** Whether the client may know of this key. */
     boolean mayRead(Bytes key);
+
+    /** Messages for the client may have been dropped. */
+    void hasMissedMessages();
   }
 
   // ---------------------------------------------------------------- subscriptions
@@ -87,6 +91,7 @@ final class PubSub implements KvStateMachine.Follower {
       Bytes name, Subscriber client, Map<Bytes, Set<Subscriber>> to, boolean isAboutKeys) {
     keyChannels += isAboutKeys && !to.containsKey(name) ? 1 : 0;
     to.computeIfAbsent(name, unseen -> new LinkedHashSet<>()).add(client);
+    hasClients = true;
   }
 
   private void remove(
@@ -99,6 +104,15 @@ final class PubSub implements KvStateMachine.Follower {
         keyChannels -= isAboutKeys ? 1 : 0;
       }
     }
+    updateHasClients();
+  }
+
+  private void updateHasClients() {
+    hasClients = !channels.isEmpty() || !patterns.isEmpty() || hasWatchers();
+  }
+
+  private boolean hasWatchers() {
+    return !watchers.isEmpty() || !prefixWatchers.isEmpty();
   }
 
   private static boolean isKeyChannel(Bytes name) {
@@ -123,6 +137,7 @@ final class PubSub implements KvStateMachine.Follower {
     } else if (begins) {
       watchers.computeIfAbsent(key, unseen -> new LinkedHashSet<>()).add(client);
     }
+    updateHasClients();
     return begins;
   }
 
@@ -135,6 +150,7 @@ final class PubSub implements KvStateMachine.Follower {
     if (!isPrefix && ofKey.remove(client) && ofKey.isEmpty()) {
       watchers.remove(key);
     }
+    updateHasClients();
   }
 
   /** The version from which a new watch misses nothing. */
@@ -172,16 +188,36 @@ final class PubSub implements KvStateMachine.Follower {
   // ---------------------------------------------------------------- events
 
   @Override
+  public boolean wantsChanges() {
+    return hasClients;
+  }
+
+  @Override
   public synchronized void applied(SlotEvents events) {
+    publishAll(events);
+    if (hasWatchers()) {
+      ChangeHistory.lastOfEachCommand(events.changes()).forEach(this::passToWatchers);
+    }
+    advancePassed(events);
+  }
+
+  @Override
+  public synchronized void appliedWithoutValues(SlotEvents events) {
+    publishAll(events);
+    allWatchers().forEach(watcher -> watcher.fallBehind(passed));
+    advancePassed(events);
+  }
+
+  private void publishAll(SlotEvents events) {
     if (keyChannels > 0) {
       events.changes().forEach(this::publish);
     }
     events.messages().stream()
         .filter(message -> !message.channel().equals(NEW_LEADER))
         .forEach(message -> publish(message.channel(), message.message(), client -> true));
-    if (!watchers.isEmpty() || !prefixWatchers.isEmpty()) {
-      ChangeHistory.lastOfEachCommand(events.changes()).forEach(this::passToWatchers);
-    }
+  }
+
+  private void advancePassed(SlotEvents events) {
     if (!events.changes().isEmpty()) {
       passed = events.changes().get(events.changes().size() - 1).version() + 1;
     }
@@ -254,5 +290,14 @@ final class PubSub implements KvStateMachine.Follower {
   public synchronized void skipped() {
     passed = history.next();
     allWatchers().forEach(WatchStream::skipped);
+  }
+
+  @Override
+  public synchronized void overflowed() {
+    allWatchers().forEach(watcher -> watcher.fallBehind(passed));
+    Set<Subscriber> all = new LinkedHashSet<>();
+    channels.values().forEach(all::addAll);
+    patterns.values().forEach(all::addAll);
+    all.forEach(Subscriber::hasMissedMessages);
   }
 }

@@ -193,8 +193,8 @@ final class SentinelCommands {
   // ---------------------------------------------------------------- news
 
   /** Tells the subscribers at this replica of each new leader, until the subscription is closed. */
-  Subscription announceLeaders() {
-    return replica.followLeader(this::announce);
+  Subscription announceLeaders(StoreEvents events) {
+    return replica.followLeader(() -> events.post(this::announce));
   }
 
   /** The form is {@code name old-host old-port new-host new-port}. */

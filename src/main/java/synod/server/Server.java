@@ -96,7 +96,7 @@ public final class Server implements AutoCloseable {
   public static Server open(ServerSettings settings, EventLoopThread loop, Replica replica) {
     Optional<Tls> tls =
         settings.access().encryption().map(encryption -> Tls.load(encryption.files()));
-    ServerParts parts = new ServerParts(settings, replica, loop::run);
+    ServerParts parts = new ServerParts(settings, replica, loop);
     ChannelFuture bound = bind(settings, loop.group(), parts, tls);
     if (!bound.isSuccess()) {
       tls.ifPresent(Tls::close);

@@ -3,9 +3,9 @@ package synod.server;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import synod.diagnostics.Subscription;
 import synod.replica.Replica;
+import synod.transport.EventLoopThread;
 
 /**
  * Makes the parts of a server that all connections share, and gives each the others that it needs.
@@ -23,17 +23,19 @@ final class ServerParts implements AutoCloseable {
   private final AccessControl access;
   private final Logins logins;
   private final ConnectionHandler.Shared shared;
-  private final Waiters waiters;
+  private final StoreEvents events;
+  private final BlockedClients blocked;
   private final Tracking tracking;
   private final List<Subscription> followers;
   private final Metrics metrics;
   private final SentinelCommands sentinel;
 
-  ServerParts(ServerSettings settings, Replica replica, Executor loop) {
+  ServerParts(ServerSettings settings, Replica replica, EventLoopThread loop) {
     this.settings = settings;
     this.memory = new MemoryBudget(settings.limits().maxMemoryBytes());
     this.connections = new Connections(settings.limits().maxConnections(), stats);
-    this.catchUp = new CatchUp(replica, this::triedToCatchUp);
+    this.events = new StoreEvents(loop, memory.max());
+    this.catchUp = new CatchUp(replica, events, this::triedToCatchUp);
     holds.add(catchUp);
     this.pause = new Pause(holds, this::wakeAll);
     this.metrics =
@@ -47,21 +49,22 @@ final class ServerParts implements AutoCloseable {
     Passwords passwords = new Passwords();
     Users users = new Users(replica, passwords, settings.access(), this::updateRights);
     this.access = new AccessControl(users, commands, settings.access().isProtected());
-    this.logins = new Logins(replica, access, passwords);
+    this.logins = new Logins(replica, events, access, passwords);
     PubSub pubSub = new PubSub(replica.changes());
-    this.waiters = new Waiters(replica);
-    this.tracking = new Tracking(replica, loop, memory.max());
+    this.blocked = new BlockedClients(replica, loop, events);
+    this.tracking = new Tracking(replica, memory.max());
     this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub);
     this.shared =
         new ConnectionHandler.Shared(
-            settings.limits(), connections, executor(replica, pubSub), pubSub, tracking, stats);
-    this.followers =
-        List.of(
-            replica.followStore(pubSub),
-            replica.followStore(users),
-            replica.followStore(waiters),
-            replica.followStore(tracking),
-            sentinel.announceLeaders());
+            settings.limits(),
+            connections,
+            executor(replica, pubSub),
+            pubSub,
+            tracking,
+            events,
+            stats);
+    List.of(users, blocked, pubSub, tracking).forEach(events::add);
+    this.followers = List.of(replica.followStore(events), sentinel.announceLeaders(events));
     users.skipped();
     catchUp.tryAgain();
   }
@@ -91,7 +94,7 @@ final class ServerParts implements AutoCloseable {
     var transactions = new TransactionCommands(replica, store, memory, settings.limits());
     var subscriptions = new PubSubCommands(pubSub, store);
     commands.add(store.specs());
-    commands.add(store.waitingSpecs(waiters));
+    commands.add(store.waitingSpecs(blocked));
     commands.add(transactions.specs());
     commands.add(subscriptions.specs());
     commands.add(List.of(sentinel.spec()));
@@ -100,9 +103,9 @@ final class ServerParts implements AutoCloseable {
     commands.add(new ConnectionCommands(access, tracking).specs());
     var caches = new TrackingCommands(tracking, connections).specs();
     commands.add(
-        List.of(new ClientCommands(connections, access.users(), pause, waiters).spec(caches)));
+        List.of(new ClientCommands(connections, access.users(), pause, blocked).spec(caches)));
     commands.add(new LoginCommands(access, logins).specs());
-    commands.add(new AclCommands(replica, access, logins, commands).specs());
+    commands.add(new AclCommands(replica, events, access, logins, commands).specs());
     commands.add(new ServerCommands(replica, settings, commands, info(replica)).specs());
     commands.add(
         new MonitoringCommands(
@@ -172,7 +175,7 @@ final class ServerParts implements AutoCloseable {
 
   /** Commands that wait until a key has something do so no longer. */
   void endWaits() {
-    waiters.stop();
+    blocked.stop();
   }
 
   /** Closes all connections. Unanswered requests get no reply. */
@@ -180,7 +183,7 @@ final class ServerParts implements AutoCloseable {
   public void close() {
     followers.forEach(Subscription::close);
     logins.close();
-    waiters.close();
+    blocked.close();
     connections.all().forEach(Connection::close);
   }
 }

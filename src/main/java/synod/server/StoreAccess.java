@@ -72,18 +72,18 @@ final class StoreAccess {
   }
 
   /** The commands that can wait, in place of those in {@link #specs}. */
-  List<CommandSpec> waitingSpecs(Waiters waiters) {
+  List<CommandSpec> waitingSpecs(BlockedClients blocked) {
     return RedisCommands.all().stream()
         .filter(command -> command.usage().isIn(Category.BLOCKING))
-        .map(command -> new CommandSpec(command.usage(), call -> execute(call, command, waiters)))
+        .map(command -> new CommandSpec(command.usage(), call -> execute(call, command, blocked)))
         .toList();
   }
 
-  private void execute(Call call, RedisCommand command, Waiters waiters) {
+  private void execute(Call call, RedisCommand command, BlockedClients blocked) {
     Optional<Wait> wait = Wait.of(command.usage(), call.words());
     if (wait.isPresent()) {
       check(call, command);
-      waiters.begin(call, wait.get(), () -> limits(call.client()));
+      blocked.begin(call, new BlockedCall(call, access, () -> limits(call.client())), wait.get());
     } else {
       execute(call, command);
     }

@@ -59,6 +59,13 @@ final class Subscriptions implements Feed, PubSub.Subscriber {
       messages.add(message);
       connection.wake();
     } else {
+      hasMissedMessages();
+    }
+  }
+
+  @Override
+  public synchronized void hasMissedMessages() {
+    if (!isClosed) {
       isClosed = true;
       LOG.warn(
           "closing a connection: its messages wait for a slow reader, and the memory for requests"

@@ -11,13 +11,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.replica.Replica;
-import synod.store.KvStateMachine;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
 
@@ -30,13 +28,12 @@ import synod.store.log.Command;
  *                                  +-> TrackedWrite, until its reply -^
  * </pre>
  *
- * The state belongs to the server's event loop. Any thread may call the methods of the follower.
+ * The state belongs to the server's event loop.
  */
-final class Tracking implements KvStateMachine.Follower {
+final class Tracking implements StoreEvents.Listener {
   /** The client with the most keys loses one in so many when the table is full. */
   private static final int EVICTED_PART = 16;
 
-  private final Executor loop;
   private final MajorityCheck majority;
   private final long maxKeyBytes;
   private final long maxPrefixBytes;
@@ -68,8 +65,7 @@ final class Tracking implements KvStateMachine.Follower {
       Runnable enforceLimits) {}
 
   /** The limits are parts of {@code memoryBytes}, the memory for requests and replies. */
-  Tracking(Replica replica, Executor loop, long memoryBytes) {
-    this.loop = loop;
+  Tracking(Replica replica, long memoryBytes) {
     this.majority = new MajorityCheck(replica);
     this.maxKeyBytes = memoryBytes / 4;
     this.maxPrefixBytes = memoryBytes / 16;
@@ -159,18 +155,24 @@ final class Tracking implements KvStateMachine.Follower {
   // ---------------------------------------------------------------- changes
 
   @Override
+  public boolean wantsChanges() {
+    return !trackers.isEmpty();
+  }
+
+  @Override
+  public boolean wantsCommands() {
+    return !tables.noLoop().isEmpty();
+  }
+
+  @Override
   public void ran(Command command, long version) {
-    if (!tables.noLoop().isEmpty()) {
-      loop.execute(
-          () ->
-              tables.noLoop().getOrDefault(command, Set.of()).forEach(write -> write.ran(version)));
-    }
+    tables.noLoop().getOrDefault(command, Set.of()).forEach(write -> write.ran(version));
   }
 
   @Override
   public void applied(SlotEvents events) {
     if (!trackers.isEmpty()) {
-      loop.execute(() -> events.changes().forEach(this::changed));
+      events.changes().forEach(this::changed);
     }
   }
 
@@ -192,7 +194,7 @@ final class Tracking implements KvStateMachine.Follower {
   @Override
   public void skipped() {
     if (!trackers.isEmpty()) {
-      loop.execute(() -> tellAll(Tracker::distrust));
+      tellAll(Tracker::distrust);
     }
   }
 

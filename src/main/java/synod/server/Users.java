@@ -13,13 +13,12 @@ import synod.acl.User;
 import synod.commands.CommandError;
 import synod.paxos.Bytes;
 import synod.replica.Replica;
-import synod.store.KvStateMachine;
 
 /**
  * The users in the state of this replica, and those of its configuration file. They change when the
  * replica applies a change, so all replicas have the same ones. Thread-safe.
  */
-final class Users implements KvStateMachine.Follower {
+final class Users implements StoreEvents.Listener {
   /**
    * The user that can log in from this machine only, with the password {@code door.rescue}. It may
    * do everything, and is the way back after all other passwords are lost.
@@ -64,6 +63,10 @@ final class Users implements KvStateMachine.Follower {
   public void skipped() {
     usersChanged();
   }
+
+  /** No change of a user is dropped. */
+  @Override
+  public void overflowed() {}
 
   private synchronized void load() {
     Map<String, Bytes> rules = replica.state().users();

@@ -148,6 +148,14 @@ final class WatchStream implements Feed {
         change.version(), reply, Subscriptions.OVERHEAD + change.key().size() + value);
   }
 
+  /** The changes from the version {@code passed} on come from the history. */
+  synchronized void fallBehind(long passed) {
+    if (behind.isEmpty()) {
+      behind = Optional.of(Place.of(Math.max(next, passed)));
+      connection.wake();
+    }
+  }
+
   /** This replica has skipped slots. */
   synchronized void skipped() {
     behind = Optional.of(Place.of(Long.MIN_VALUE));

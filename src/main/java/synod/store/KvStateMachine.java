@@ -99,7 +99,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   /**
    * Follows the events of the applied slots, in order, on the thread that applies them. It must be
-   * fast.
+   * fast, must not throw, and must not call the code of a client's connection.
    */
   public interface Follower {
     /** A command has run, and its changes will have this version. Its slot is not applied yet. */
@@ -110,8 +110,6 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
     /** Scripts have written these lines to the log. */
     default void logged(List<String> lines) {}
-
-    default void usersChanged() {}
 
     /** A snapshot was installed, and the events before it are unknown. */
     void skipped();
@@ -211,9 +209,6 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     }
     if (!events.log().isEmpty()) {
       followers.forEach(follower -> follower.logged(events.log()));
-    }
-    if (events.changeUsers()) {
-      followers.forEach(Follower::usersChanged);
     }
   }
 

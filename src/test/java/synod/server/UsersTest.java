@@ -50,7 +50,7 @@ final class UsersTest extends ServerFixture {
 
   @Test
   void everyCommandHasACategory() {
-    ServerParts parts = new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop::run);
+    ServerParts parts = new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop);
     List<String> without = new ArrayList<>();
     parts
         .commands()
@@ -178,7 +178,7 @@ final class UsersTest extends ServerFixture {
 
   @Test
   void withoutAPasswordOnlyThisMachineIsServed() throws IOException {
-    ServerParts parts = new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop::run);
+    ServerParts parts = new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop);
     MemoryBudget.Share memory = parts.memory().share();
     Client loopback = new Client(1, address(127, 1), address(10, 1), memory);
     Client same = new Client(2, address(10, 1), address(10, 1), memory);

@@ -95,7 +95,7 @@ final class WaitingForStreamsTest extends WaitingFixture {
       ask("ACL", "SETUSER", "shop", "resetkeys");
       ask("XADD", "s", "1", "f", "secret");
 
-      assertTrue(client.reply().startsWith("-"));
+      assertTrue(client.reply().startsWith("-NOPERM"));
     }
   }
 }

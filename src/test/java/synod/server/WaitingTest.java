@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.paxos.Bytes;
 import synod.store.KvStateMachine;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
@@ -252,6 +254,52 @@ final class WaitingTest extends WaitingFixture {
       ask("RPUSH", "jobs", "c");
       assertEquals("[jobs, c]", second.reply());
     }
+  }
+
+  /** A replica that was cut off applies both slots in one turn. */
+  @Test
+  void aDeletedUserLeavesTheQueueWorking() throws Exception {
+    try (RawClient old = waitingAs("old", "BLPOP", "jobs", "0")) {
+      Bytes name = Bytes.utf8("old");
+      Optional<Bytes> rules = Optional.ofNullable(replica.state().users().get("old"));
+      loop.run(
+          () -> {
+            replica.write(new Command.ChangeUser(name, rules, Optional.empty()), outcome -> {});
+            replica.write(Command.Call.of("lpush", "jobs", "job"), outcome -> {});
+          });
+
+      assertTrue(old.reply().startsWith("-NOPERM"));
+      assertEquals("[jobs, job]", ask("BLPOP", "jobs", "3"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"resetkeys, NOPERM No permissions", "-blpop, NOPERM User", "off, NOPERM the user"})
+  void aWaitEndsWhenItsUserLosesTheRight(String rule, String error) throws Exception {
+    try (RawClient client = waitingAs("shop", "BLPOP", "jobs", "0")) {
+      ask("ACL", "SETUSER", "shop", rule);
+
+      String reply = client.reply();
+      assertTrue(reply.startsWith("-" + error), reply);
+    }
+  }
+
+  @Test
+  void aWaitOutlastsOtherChangesOfItsUser() throws Exception {
+    try (RawClient client = waitingAs("shop", "BLPOP", "jobs", "0")) {
+      ask("ACL", "SETUSER", "shop", "~more", "-flushall");
+      ask("RPUSH", "jobs", "a");
+
+      assertEquals("[jobs, a]", client.reply());
+    }
+  }
+
+  private RawClient waitingAs(String user, String... words) throws Exception {
+    ask("ACL", "SETUSER", user, "on", "nopass", "~jobs", "+@all");
+    RawClient client = connect();
+    assertEquals("+OK", client.call("AUTH", user, "any").reply());
+    await(client, words);
+    return client;
   }
 
   @Test

@@ -81,6 +81,24 @@ public record SlotEvents(
         && !changeUsers;
   }
 
+  /** About how many bytes the events keep in memory. */
+  public long memory() {
+    long bytes = (long) Collector.OVERHEAD * (1 + changes.size() + messages.size() + misses.size());
+    for (KeyChange change : changes) {
+      bytes += (long) change.key().size() + change.size();
+    }
+    for (Publication message : messages) {
+      bytes += (long) message.channel().size() + message.message().size();
+    }
+    return bytes;
+  }
+
+  /** The same events, without the records of the changes. */
+  public SlotEvents withoutValues() {
+    List<KeyChange> bare = changes.stream().map(KeyChange::superseded).toList();
+    return new SlotEvents(bare, messages, misses, log, changeUsers);
+  }
+
   /** Collects the events while the commands of a slot run. */
   public static final class Collector {
     /** Past this, only the last record of each key stays. */

@@ -1,16 +1,13 @@
-package synod.server;
+package synod.waiting;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import synod.commands.Reply;
 import synod.commands.Wait;
 import synod.paxos.Bytes;
 import synod.store.StoreReader;
-import synod.store.log.Command.CallLimits;
 
-/** A client that waits until one of its keys has something. {@link Waiters} guards its fields. */
+/** The state of one wait. */
 final class Waiter {
   /**
    * A timeout of 1 ms is over before any command has passed the log. So the elements that are there
@@ -21,45 +18,46 @@ final class Waiter {
   /** 30,000 years. */
   private static final long FOR_EVER_MS = 1_000_000_000_000_000L;
 
-  private final Call call;
+  private final WaitingClient client;
   private final Wait wait;
-  private final Supplier<CallLimits> limits;
   private final List<Wait.Source> sources;
   private final List<Bytes> command;
 
   /** By the time of the log, in ms. */
   private final long began;
 
-  /** Its number among the clients of this server, in the order of their arrival. */
+  /** Its number among the clients of this replica, in the order of their arrival. */
   long turn;
 
   /** The replica has seen all that the store had when the request arrived. */
-  volatile boolean isConfirmed;
+  boolean isConfirmed;
 
   /** The client's command is on its way through the log. */
-  volatile boolean isTrying;
+  boolean isTrying;
 
   /** The wait is over, with this reply unless the last attempt brings something. */
   Optional<Reply> end = Optional.empty();
 
-  Optional<Future<?>> timeout = Optional.empty();
+  /** The user has lost a right. The last attempt brings the client nothing that can be undone. */
+  Optional<Reply> denial = Optional.empty();
+
+  Optional<Timers.Timer> timeout = Optional.empty();
 
   /** Throws a {@link synod.commands.CommandError} as {@link Wait#sources} does. */
-  Waiter(Call call, Wait wait, Supplier<CallLimits> limits, StoreReader state) {
+  Waiter(WaitingClient client, Wait wait, StoreReader state) {
     List<Wait.Source> all = state.inspect(wait::sources);
-    this.call = call;
+    this.client = client;
     this.wait = wait;
-    this.limits = limits;
     this.sources = all.stream().distinct().toList();
     this.command = wait.command(all);
     this.began = state.time();
   }
 
-  Call call() {
-    return call;
+  WaitingClient client() {
+    return client;
   }
 
-  Wait wish() {
+  Wait request() {
     return wait;
   }
 
@@ -69,16 +67,6 @@ final class Waiter {
 
   List<Bytes> command() {
     return command;
-  }
-
-  /** They change with the user's rights, and with the room that there is. */
-  CallLimits limits() {
-    return limits.get();
-  }
-
-  /** A client that has closed its side reads no answer. */
-  boolean isThere() {
-    return !call.connection().hasEnded();
   }
 
   /** After this time of the log nothing is removed for the client; {@code MAX_VALUE} for never. */

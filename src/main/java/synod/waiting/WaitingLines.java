@@ -1,29 +1,34 @@
-package synod.server;
+package synod.waiting;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import synod.commands.Wait.Source;
 import synod.paxos.Bytes;
+import synod.waiting.WaitingClient.Presence;
 
 /**
  * Decides which of the waiting clients try next. Each source has a line, and the client that has
- * waited longest is its first. A client that tries in vain gets its place back.
+ * waited longest is its first. A client that tries in vain gets its place back. So does a client
+ * that was passed over because its machine was silent.
  *
  * <p>Replicas race for an element, and the same one would win each time. So a replica that has won
- * against another one leaves it the next element for a moment. Not thread-safe.
+ * against another one leaves it the next element for a moment.
  */
 final class WaitingLines {
   /** A line without clients stays for so many sweeps, since its client soon waits again. */
   private static final int REMEMBERED_SWEEPS = 10;
 
-  private final Map<Bytes, Map<Source, Line>> lines = new HashMap<>();
+  private final Map<Bytes, Map<Source, Line>> lines = new LinkedHashMap<>();
+  private final Set<Waiter> silent = new LinkedHashSet<>();
   private final Consumer<Source> yields;
   private long turns;
 
@@ -62,7 +67,7 @@ final class WaitingLines {
   }
 
   private Map<Source, Line> linesOf(Bytes key) {
-    return lines.getOrDefault(key, Map.of());
+    return lines.getOrDefault(key, Collections.emptyMap());
   }
 
   private Line line(Source source) {
@@ -85,23 +90,32 @@ final class WaitingLines {
 
   /** The client must not be trying. */
   void remove(Waiter waiter) {
+    silent.remove(waiter);
     for (Source source : waiter.sources()) {
       Line line = line(source);
       line.idle.remove(waiter);
       line.clients--;
       if (line.clients == 0 && !line.hasWon) {
-        linesOf(source.key()).remove(source);
-        lines.remove(source.key(), Map.<Source, Line>of());
+        forget(source);
       }
+    }
+  }
+
+  private void forget(Source source) {
+    Map<Source, Line> ofKey = linesOf(source.key());
+    ofKey.remove(source);
+    if (ofKey.isEmpty()) {
+      lines.remove(source.key());
     }
   }
 
   void beginAttempt(Waiter waiter) {
     waiter.isTrying = true;
+    silent.remove(waiter);
     for (Source source : waiter.sources()) {
       Line line = line(source);
       line.idle.remove(waiter);
-      line.promised += waiter.wish().demand();
+      line.promised += waiter.request().demand();
     }
   }
 
@@ -111,7 +125,7 @@ final class WaitingLines {
     for (Source source : waiter.sources()) {
       Line line = line(source);
       line.idle.add(waiter);
-      line.promised -= waiter.wish().demand();
+      line.promised -= waiter.request().demand();
       line.hasWon = hasWon;
     }
   }
@@ -127,7 +141,10 @@ final class WaitingLines {
               long elements = line.idle.isEmpty() ? 0 : supply.applyAsLong(source);
               while (!line.idle.isEmpty() && mayTake(source, line, elements - line.promised)) {
                 Waiter first = line.idle.pollFirst();
-                if (first.isThere()) {
+                Presence presence = first.client().presence();
+                if (presence == Presence.SILENT && !first.request().onlyReads()) {
+                  silent.add(first);
+                } else if (!presence.hasLeft()) {
                   beginAttempt(first);
                   next.add(first);
                 }
@@ -157,6 +174,19 @@ final class WaitingLines {
     if (line != null) {
       line.isYielding = false;
     }
+  }
+
+  /** Gives the clients that were passed over their places back, and returns their keys. */
+  List<Bytes> recallSilent() {
+    List<Bytes> keys = new ArrayList<>();
+    for (Waiter waiter : silent) {
+      for (Source source : waiter.sources()) {
+        line(source).idle.add(waiter);
+        keys.add(source.key());
+      }
+    }
+    silent.clear();
+    return keys;
   }
 
   /** A client of another replica has found nothing at this key. */
