@@ -37,6 +37,9 @@ public interface Database {
   /** Visits the existing keys from this name on, in order, until the visitor returns false. */
   void scan(Bytes from, Predicate<Key> visitor);
 
+  /** The names of the keys. Ranks count the keys that have expired and are still to be removed. */
+  Names names();
+
   /** Whether the user of the command may know that a key exists, and read it. */
   boolean mayRead(Bytes key);
 
@@ -229,13 +232,25 @@ public interface Database {
     Items items();
   }
 
+  /** Names in the order of their bytes. A rank is the number of names before one. */
+  interface Names {
+    long size();
+
+    /** The name need not exist. */
+    long rank(Bytes name);
+
+    /** There must be a name with this rank. */
+    Bytes nameAt(long rank);
+
+    /** Visits the names from this one on, in order, until the visitor returns false. */
+    void scanNames(Bytes from, Predicate<Bytes> visitor);
+  }
+
   /**
    * The fields of a hash with their values, the members of a set with empty values, or the records
    * of a {@linkplain synod.commands.stream stream}.
    */
-  interface Elements {
-    long size();
-
+  interface Elements extends Names {
     Optional<Bytes> get(Bytes name);
 
     /** Returns the old value. */
@@ -243,6 +258,12 @@ public interface Database {
 
     /** Returns the old value. */
     Optional<Bytes> remove(Bytes name);
+
+    /** Removes elements. Each must exist, and be named once. */
+    void removeAll(List<Bytes> names);
+
+    /** Removes {@code count} elements from a rank on. They must exist, and be at least one. */
+    void removeRange(long rank, long count);
 
     /**
      * Visits the elements from this name on, in order, until the visitor returns false. The visitor
@@ -279,8 +300,17 @@ public interface Database {
     /** Returns whether there was such a member. */
     boolean remove(Bytes member);
 
-    /** Visits the members from this one on, ordered by member, until the visitor returns false. */
-    void scanMembers(Bytes from, Predicate<Bytes> visitor);
+    /** Removes {@code count} members from a rank on. They must exist, and be at least one. */
+    void removeRange(long rank, long count);
+
+    /** The members in the order of their bytes. */
+    Names members();
+
+    /** The number of members that would precede this one, if it had this score. */
+    long rank(double score, Bytes member);
+
+    /** Visits the member with this rank, which must exist, and then those above or below it. */
+    void scanFrom(long rank, boolean descending, MemberVisitor visitor);
 
     /** Visits the members with this score and greater ones, in order. */
     void scanUp(double from, MemberVisitor visitor);
@@ -315,6 +345,9 @@ public interface Database {
     /** Removes the item at an end. The list must have one. */
     Bytes remove(End end);
 
+    /** Removes so many items at an end. The list must have them. */
+    void remove(End end, long count);
+
     /**
      * Visits the items from one end to the other, without the first {@code skipped} ones, until the
      * visitor returns false. The visitor must not change the list.
@@ -324,8 +357,8 @@ public interface Database {
     /** Replaces the item at a place. */
     void set(long place, Bytes item);
 
-    /** Removes the item at a place. Other places stay valid. */
-    void remove(long place);
+    /** Removes the items at these places. */
+    void removeAll(List<Long> places);
 
     /** Adds an item beside the one at a place, on the side of this end. */
     void insert(long place, End side, Bytes item);

@@ -131,8 +131,7 @@ final class HashCommands {
     Elements hash = hash(words, database);
     return new Scan(words, 2, false, database)
         .run(
-            database.cursors(),
-            (from, visitor) -> hash.scan(from, (field, value) -> visitor.test(field)),
+            hash,
             (field, items) -> {
               items.accept(field);
               items.accept(hash.get(field).orElseThrow());

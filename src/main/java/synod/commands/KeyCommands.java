@@ -107,8 +107,7 @@ final class KeyCommands {
     Scan scan = new Scan(words, 1, true, database);
     Optional<String> type = scan.type().map(Bytes::utf8);
     return scan.run(
-        database.cursors(),
-        (from, visitor) -> database.scan(from, key -> visitor.test(key.name())),
+        database.names(),
         (name, items) -> {
           boolean isOfType = type.isEmpty() || hasType(database.key(name), type.get());
           if (isOfType && database.mayRead(name)) {

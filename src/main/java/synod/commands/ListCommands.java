@@ -71,7 +71,7 @@ final class ListCommands {
                   (words, database) -> move(words, End.LAST, End.FIRST, database))
               .accesses(Access.MOVES));
 
-  /** More would hold up all other commands. */
+  /** Before {@link Level#RANKS}, more would have held up all other commands. */
   private static final long MOST_TRIMMED = 50_000;
 
   private ListCommands() {}
@@ -180,7 +180,7 @@ final class ListCommands {
     if (count > 0) {
       list.scan(end, 0, (place, item) -> popped.add(limit.bulk(item)) && popped.size() < count);
     }
-    popped.forEach(item -> list.remove(end));
+    list.remove(end, popped.size());
     return new Reply.Array(popped);
   }
 
@@ -237,7 +237,8 @@ final class ListCommands {
     if (range.count() == 0) {
       database.key(words.get(1)).delete();
     } else if (range.count() < list.size()) {
-      if (Math.min(range.count(), list.size() - range.count()) > MOST_TRIMMED) {
+      long handled = Math.min(range.count(), list.size() - range.count());
+      if (database.level() < Level.RANKS && handled > MOST_TRIMMED) {
         throw CommandError.of(
             String.format(
                 Locale.ROOT,

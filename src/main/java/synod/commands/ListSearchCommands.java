@@ -167,7 +167,7 @@ final class ListSearchCommands {
     long most = count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
     List<Long> places =
         new Search(words.get(3), most, 0, 0).run(list, count < 0 ? End.LAST : End.FIRST).places;
-    places.forEach(list::remove);
+    list.removeAll(places);
     return new Reply.Int(places.size());
   }
 }

@@ -6,14 +6,14 @@ import static synod.commands.RedisCommand.reads;
 import static synod.commands.RedisCommand.removes;
 import static synod.commands.SortedSetCommands.sortedSet;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
+import java.util.OptionalDouble;
 import synod.commands.Database.SortedSet;
+import synod.commands.Database.SortedSet.MemberVisitor;
+import synod.commands.MemberRange.By;
 import synod.commands.SortedSetCommands.Scored;
-import synod.paxos.Bytes;
+import synod.paxos.Level;
 
 /** The commands on ranges of a sorted set: by rank, by score or, among equal scores, by member. */
 final class RangeCommands {
@@ -112,13 +112,6 @@ final class RangeCommands {
 
   private RangeCommands() {}
 
-  /** What the limits of a range are. */
-  private enum By {
-    RANK,
-    SCORE,
-    MEMBER
-  }
-
   /** The options of {@code ZRANGE} and its older forms. */
   private static final class Options {
     private By by = By.RANK;
@@ -173,245 +166,52 @@ final class RangeCommands {
 
   private static Reply range(Words words, Database database, Options options) {
     options.check();
-    Selection selection = select(words, options.by, options.descending);
-    List<Scored> found = limited(selection, sortedSet(words, database), options);
-    List<Reply> items = new ArrayList<>();
-    if (options.withScores) {
-      found.forEach(each -> each.addTo(items));
-      return new Reply.Tuples(items);
-    }
-    found.forEach(each -> items.add(new Reply.Bulk(each.member())));
-    return new Reply.Array(items);
-  }
-
-  /** Visits no more members than the options ask for. */
-  private static List<Scored> limited(Selection selection, SortedSet set, Options options) {
+    MemberRange range = MemberRange.parse(words, options.by, options.descending);
+    SortedSet set = sortedSet(words, database);
     MemoryLimit limit = MemoryLimit.ofReply();
-    List<Scored> found = new ArrayList<>();
-    long[] skipped = {0};
+    List<Reply> items = new ArrayList<>();
+    long[] left = {options.count < 0 ? Long.MAX_VALUE : options.count};
+    MemberVisitor gather =
+        (member, score) -> {
+          items.add(limit.bulk(member));
+          if (options.withScores) {
+            items.add(new Reply.Real(score));
+          }
+          return --left[0] > 0;
+        };
     if (options.offset >= 0 && options.count != 0) {
-      selection.scan(
-          set,
-          (member, score) -> {
-            if (skipped[0] < options.offset) {
-              skipped[0]++;
-              return true;
-            }
-            limit.add(member);
-            found.add(new Scored(member, score));
-            return found.size() != options.count;
-          });
+      ranges(set, database).scan(range, options.descending, options.offset, gather);
     }
-    return found;
+    return options.withScores ? new Reply.Tuples(items) : new Reply.Array(items);
   }
 
-  /** A range whose limits have been read. */
-  private interface Selection {
-    /** Visits its members in order, until the visitor returns false. */
-    void scan(SortedSet set, SortedSet.MemberVisitor visitor);
-  }
-
-  /** Reads the limits, the words 2 and 3. */
-  private static Selection select(Words words, By by, boolean descending) {
-    Bytes min = words.get(descending ? 3 : 2);
-    Bytes max = words.get(descending ? 2 : 3);
-    return switch (by) {
-      case RANK -> {
-        long start = words.integer(2);
-        long stop = words.integer(3);
-        yield (set, visitor) -> byRank(set, start, stop, descending, visitor);
-      }
-      case SCORE -> {
-        ScoreLimit lowest = ScoreLimit.parse(min);
-        ScoreLimit highest = ScoreLimit.parse(max);
-        yield between(
-            descending,
-            descending ? highest.score() : lowest.score(),
-            (member, score) -> lowest.isBelow(score),
-            (member, score) -> highest.isAbove(score));
-      }
-      case MEMBER -> {
-        MemberLimit lowest = MemberLimit.parse(min);
-        MemberLimit highest = MemberLimit.parse(max);
-        yield between(
-            descending,
-            descending ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY,
-            (member, score) -> lowest.isBelow(member),
-            (member, score) -> highest.isAbove(member));
-      }
-    };
-  }
-
-  // ---------------------------------------------------------------- ranks
-
-  /** Negative ranks count from the end. */
-  private static void byRank(
-      SortedSet set, long start, long stop, boolean descending, SortedSet.MemberVisitor visitor) {
-    long size = set.size();
-    long first = Math.max(0, start < 0 ? start + size : start);
-    long last = Math.min(size - 1, stop < 0 ? stop + size : stop);
-    if (first > last) {
-      return;
-    }
-    long behind = size - 1 - last;
-    if (first <= behind) {
-      part(set, descending, first, last - first + 1, visitor);
-      return;
-    }
-    MemoryLimit limit = MemoryLimit.ofWork();
-    Deque<Scored> found = new ArrayDeque<>();
-    part(
-        set,
-        !descending,
-        behind,
-        last - first + 1,
-        (member, score) -> {
-          found.push(new Scored(member, score));
-          return limit.add(member);
-        });
-    for (Scored each : found) {
-      if (!visitor.visit(each.member(), each.score())) {
-        return;
-      }
-    }
-  }
-
-  private static void part(
-      SortedSet set,
-      boolean descending,
-      long skipped,
-      long count,
-      SortedSet.MemberVisitor visitor) {
-    long[] rank = {0};
-    scan(
-        set,
-        descending,
-        descending ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY,
-        (member, score) -> {
-          boolean goesOn = rank[0] < skipped || visitor.visit(member, score);
-          rank[0]++;
-          return goesOn && rank[0] < skipped + count;
-        });
-  }
-
-  private static void scan(
-      SortedSet set, boolean descending, double from, SortedSet.MemberVisitor visitor) {
-    if (descending) {
-      set.scanDown(from, visitor);
-    } else {
-      set.scanUp(from, visitor);
-    }
+  private static Ranges ranges(SortedSet set, Database database) {
+    return database.level() >= Level.RANKS ? new RankedRanges(set) : new ScannedRanges(set);
   }
 
   private static RedisCommand.Function rank(boolean descending) {
     return (words, database) -> {
       SortedSet set = sortedSet(words, database);
-      Bytes wanted = words.get(2);
-      if (set.score(wanted).isEmpty()) {
+      OptionalDouble score = set.score(words.get(2));
+      if (score.isEmpty()) {
         return Reply.NIL;
       }
-      long[] rank = {0};
-      scan(
-          set,
-          descending,
-          descending ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY,
-          (member, score) -> {
-            boolean isOther = !member.equals(wanted);
-            rank[0] += isOther ? 1 : 0;
-            return isOther;
-          });
-      return new Reply.Int(rank[0]);
+      Scored member = new Scored(words.get(2), score.getAsDouble());
+      return new Reply.Int(ranges(set, database).rank(member, descending));
     };
-  }
-
-  // ---------------------------------------------------------------- limits
-
-  /** A limit of a range of scores: {@code 1.5}, {@code (1.5} without the limit, {@code -inf}. */
-  private record ScoreLimit(double score, boolean exclusive) {
-    static ScoreLimit parse(Bytes word) {
-      boolean exclusive = word.size() > 0 && word.array()[0] == '(';
-      Bytes number = exclusive ? Bytes.of(Arrays.copyOfRange(word.array(), 1, word.size())) : word;
-      return new ScoreLimit(
-          Reals.parse(number).orElseThrow(() -> CommandError.of("min or max is not a float")),
-          exclusive);
-    }
-
-    boolean isBelow(double other) {
-      return exclusive ? score < other : score <= other;
-    }
-
-    boolean isAbove(double other) {
-      return exclusive ? score > other : score >= other;
-    }
-  }
-
-  /**
-   * A limit of a range of members: {@code [a}, {@code (a} without the limit, {@code -}, {@code +}.
-   */
-  private record MemberLimit(char kind, Bytes member) {
-    static MemberLimit parse(Bytes word) {
-      char kind = word.size() == 0 ? ' ' : (char) word.array()[0];
-      boolean isOpenEnd = (kind == '-' || kind == '+') && word.size() == 1;
-      if (!isOpenEnd && kind != '[' && kind != '(') {
-        throw CommandError.of("min or max not valid string range item");
-      }
-      return new MemberLimit(kind, Bytes.of(Arrays.copyOfRange(word.array(), 1, word.size())));
-    }
-
-    /** Less than 0 if the limit is below the member; 0 if they are equal and the limit counts. */
-    private int compare(Bytes other) {
-      return switch (kind) {
-        case '-' -> -1;
-        case '+' -> 1;
-        default -> member.compareTo(other);
-      };
-    }
-
-    boolean isBelow(Bytes other) {
-      return kind == '(' ? compare(other) < 0 : compare(other) <= 0;
-    }
-
-    boolean isAbove(Bytes other) {
-      return kind == '(' ? compare(other) > 0 : compare(other) >= 0;
-    }
-  }
-
-  /** The members that both limits allow. A scan begins at this score, and ends behind them. */
-  private static Selection between(
-      boolean descending,
-      double from,
-      SortedSet.MemberVisitor isAboveMin,
-      SortedSet.MemberVisitor isBelowMax) {
-    return (set, visitor) ->
-        scan(
-            set,
-            descending,
-            from,
-            (member, score) -> {
-              boolean aboveMin = isAboveMin.visit(member, score);
-              boolean belowMax = isBelowMax.visit(member, score);
-              boolean goesOn = descending ? aboveMin : belowMax;
-              return goesOn && (!(aboveMin && belowMax) || visitor.visit(member, score));
-            });
   }
 
   private static RedisCommand.Function count(By by) {
     return (words, database) -> {
-      long[] count = {0};
-      select(words, by, false).scan(sortedSet(words, database), (member, score) -> ++count[0] > 0);
-      return new Reply.Int(count[0]);
+      MemberRange range = MemberRange.parse(words, by, false);
+      return new Reply.Int(ranges(sortedSet(words, database), database).count(range));
     };
   }
 
   private static RedisCommand.Function remove(By by) {
     return (words, database) -> {
-      Selection selection = select(words, by, false);
-      SortedSet set = sortedSet(words, database);
-      MemoryLimit limit = MemoryLimit.ofWork();
-      List<Bytes> found = new ArrayList<>();
-      selection.scan(set, (member, score) -> limit.add(member) && found.add(member));
-      found.forEach(set::remove);
-      return new Reply.Int(found.size());
+      MemberRange range = MemberRange.parse(words, by, false);
+      return new Reply.Int(ranges(sortedSet(words, database), database).remove(range));
     };
   }
 }

@@ -6,41 +6,30 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import synod.paxos.Bytes;
 
 /**
  * One call of {@code SCAN}, {@code HSCAN}, {@code SSCAN} or {@code ZSCAN}. Names are visited in
- * order. The cursor is a hash of the next name, so it is valid at every replica and after every
- * change of the leader.
+ * order, and the {@link Cursor} stands for the next one.
  *
  * <p>If the next name is gone by then, the scan begins anew. Redis allows a scan to return names
  * twice, and never to leave out one that existed throughout.
  */
 final class Scan {
-  /** Clients in JavaScript read a cursor as a double. */
-  private static final int UNUSED_BITS = Long.SIZE - 53;
-
-  private static final long FNV_OFFSET = 0xcbf29ce484222325L;
-  private static final long FNV_PRIME = 0x100000001b3L;
   private static final int DEFAULT_COUNT = 10;
   private static final Bytes ANY = Bytes.utf8("*");
 
   private final List<Reply> items = new ArrayList<>();
+  private final Database database;
   private long cursor;
   private long left = DEFAULT_COUNT;
   private Glob pattern;
   private Optional<Bytes> type = Optional.empty();
   private Optional<Bytes> next = Optional.empty();
 
-  /** The names to visit. */
-  interface Source {
-    /** Visits the names from this one on, in order, until the visitor returns false. */
-    void scan(Bytes from, Predicate<Bytes> visitor);
-  }
-
   /** Reads the cursor at this index, and the options behind it. */
   Scan(Words words, int index, boolean mayHaveType, Database database) {
+    this.database = database;
     pattern = Glob.of(ANY, database);
     OptionalLong start = Decimal.parse(words.get(index));
     if (start.isEmpty() || start.getAsLong() < 0) {
@@ -51,11 +40,11 @@ final class Scan {
       if (i + 1 == words.size()) {
         throw CommandError.syntax();
       }
-      option(words, i, mayHaveType, database);
+      option(words, i, mayHaveType);
     }
   }
 
-  private void option(Words words, int index, boolean mayHaveType, Database database) {
+  private void option(Words words, int index, boolean mayHaveType) {
     if (words.is(index, "MATCH")) {
       pattern = Glob.of(words.get(index + 1), database);
     } else if (words.is(index, "COUNT")) {
@@ -80,10 +69,11 @@ final class Scan {
    *
    * @param output adds a name that matches to the items of the reply
    */
-  Reply run(Database.Cursors cursors, Source source, BiConsumer<Bytes, Consumer<Bytes>> output) {
+  Reply run(Database.Names names, BiConsumer<Bytes, Consumer<Bytes>> output) {
     MemoryLimit limit = MemoryLimit.ofReply();
-    source.scan(
-        start(cursors, source),
+    Cursor cursors = new Cursor(names, database);
+    names.scanNames(
+        cursors.nameOf(cursor),
         name -> {
           if (left == 0) {
             next = Optional.of(name);
@@ -96,37 +86,8 @@ final class Scan {
           return true;
         });
     pattern.check();
-    long following = next.map(Scan::cursorOf).orElse(0L);
-    next.ifPresent(name -> cursors.remember(following, name));
+    long following = next.map(cursors::of).orElse(0L);
     return new Reply.Array(
         List.of(new Reply.Bulk(Decimal.write(following)), new Reply.Array(items)));
-  }
-
-  private Bytes start(Database.Cursors cursors, Source source) {
-    return cursor == 0
-        ? Bytes.EMPTY
-        : cursors.find(cursor).or(() -> search(source)).orElse(Bytes.EMPTY);
-  }
-
-  private Optional<Bytes> search(Source source) {
-    List<Bytes> found = new ArrayList<>();
-    source.scan(
-        Bytes.EMPTY,
-        name -> {
-          if (cursorOf(name) == cursor) {
-            found.add(name);
-          }
-          return found.isEmpty();
-        });
-    return found.stream().findFirst();
-  }
-
-  /** The FNV-1a hash of a name, and never 0. */
-  static long cursorOf(Bytes name) {
-    long hash = FNV_OFFSET;
-    for (byte each : name.array()) {
-      hash = (hash ^ (each & 0xff)) * FNV_PRIME;
-    }
-    return Math.max(1, hash >>> UNUSED_BITS);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
 import synod.paxos.Bytes;
+import synod.paxos.Level;
 
 /** The commands on sets. */
 final class SetCommands {
@@ -39,23 +40,24 @@ final class SetCommands {
               O_M,
               "key cursor [MATCH pattern] [COUNT n]: some members",
               SetCommands::scan),
-          reads("sunion", -2, Keys.ALL, O_N, "The members of any set", combined(Operation.UNION)),
+          reads(
+              "sunion", -2, Keys.ALL, O_N, "The members of any set", combined(SetOperation.UNION)),
           reads(
               "sinter",
               -2,
               Keys.ALL,
               O_SMALLEST,
               "The members of all sets",
-              combined(Operation.INTERSECTION)),
+              combined(SetOperation.INTERSECTION)),
           reads(
               "sdiff",
               -2,
               Keys.ALL,
               O_N,
               "The members of only the first",
-              combined(Operation.DIFFERENCE)),
+              combined(SetOperation.DIFFERENCE)),
           adds("sadd", -3, Keys.FIRST, O_M, "Adds members", SetCommands::add).fast().onlyWrites(),
-          adds("sunionstore", -3, Keys.ALL, O_N, "Keeps a union", stored(Operation.UNION))
+          adds("sunionstore", -3, Keys.ALL, O_N, "Keeps a union", stored(SetOperation.UNION))
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong(),
           adds(
@@ -64,10 +66,16 @@ final class SetCommands {
                   Keys.ALL,
                   O_SMALLEST,
                   "Keeps an intersection",
-                  stored(Operation.INTERSECTION))
+                  stored(SetOperation.INTERSECTION))
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong(),
-          adds("sdiffstore", -3, Keys.ALL, O_N, "Keeps a difference", stored(Operation.DIFFERENCE))
+          adds(
+                  "sdiffstore",
+                  -3,
+                  Keys.ALL,
+                  O_N,
+                  "Keeps a difference",
+                  stored(SetOperation.DIFFERENCE))
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong(),
           adds("smove", 4, Keys.FIRST_TWO, O_1, "Moves a member", SetCommands::move)
@@ -82,41 +90,10 @@ final class SetCommands {
   /** Even of empty members, no more fit into a reply. */
   private static final int MAX_CHOSEN = 1 << 20;
 
+  /** A scan finds one in so many members at less cost than a search for each. */
+  private static final int DENSE = 8;
+
   private SetCommands() {}
-
-  /** Which members of two sets belong to the result. */
-  private enum Operation {
-    UNION(true, true, true),
-    INTERSECTION(false, true, false),
-    DIFFERENCE(true, false, false);
-
-    private final boolean ofFirst;
-    private final boolean ofBoth;
-    private final boolean ofSecond;
-
-    Operation(boolean ofFirst, boolean ofBoth, boolean ofSecond) {
-      this.ofFirst = ofFirst;
-      this.ofBoth = ofBoth;
-      this.ofSecond = ofSecond;
-    }
-
-    /** Both lists and the result are in the order of the bytes. */
-    private List<Bytes> apply(List<Bytes> first, List<Bytes> second) {
-      List<Bytes> result = new ArrayList<>();
-      int i = 0;
-      int j = 0;
-      while (i < first.size() || j < second.size()) {
-        int order =
-            i == first.size() ? 1 : j == second.size() ? -1 : first.get(i).compareTo(second.get(j));
-        if (order == 0 ? ofBoth : order < 0 ? ofFirst : ofSecond) {
-          result.add(order <= 0 ? first.get(i) : second.get(j));
-        }
-        i += order <= 0 ? 1 : 0;
-        j += order >= 0 ? 1 : 0;
-      }
-      return result;
-    }
-  }
 
   private static Elements set(Bytes key, Database database) {
     return database.key(key).elements(DataType.SET);
@@ -124,12 +101,6 @@ final class SetCommands {
 
   private static Elements set(Words words, Database database) {
     return set(words.get(1), database);
-  }
-
-  private static List<Bytes> list(Elements set, MemoryLimit limit) {
-    List<Bytes> all = new ArrayList<>();
-    set.scan(Bytes.EMPTY, (member, empty) -> limit.add(member) && all.add(member));
-    return all;
   }
 
   private static List<Reply> replies(Collection<Bytes> members) {
@@ -155,7 +126,8 @@ final class SetCommands {
   }
 
   private static Reply members(Words words, Database database) {
-    return new Reply.Members(replies(list(set(words, database), MemoryLimit.ofReply())));
+    return new Reply.Members(
+        replies(SetOperation.list(set(words, database), MemoryLimit.ofReply())));
   }
 
   private static Reply contains(Words words, Database database) {
@@ -169,11 +141,7 @@ final class SetCommands {
 
   private static Reply scan(Words words, Database database) {
     Elements set = set(words, database);
-    return new Scan(words, 2, false, database)
-        .run(
-            database.cursors(),
-            (from, visitor) -> set.scan(from, (member, empty) -> visitor.test(member)),
-            (member, items) -> items.accept(member));
+    return new Scan(words, 2, false, database).run(set, (member, items) -> items.accept(member));
   }
 
   private static Reply add(Words words, Database database) {
@@ -210,7 +178,7 @@ final class SetCommands {
     Elements set = set(words, database);
     int[] places =
         count < 0 ? anyPlaces(-count, set, database) : distinctPlaces(count, set, database);
-    List<Bytes> chosen = at(places, set);
+    List<Bytes> chosen = at(places, set, database);
     if (words.size() > 2) {
       return new Reply.Array(replies(chosen));
     }
@@ -224,8 +192,12 @@ final class SetCommands {
       throw CommandError.of("value is out of range, must be positive");
     }
     Elements set = set(words, database);
-    List<Bytes> chosen = at(distinctPlaces(count, set, database), set);
-    chosen.forEach(set::remove);
+    List<Bytes> chosen = at(distinctPlaces(count, set, database), set, database);
+    if (database.level() >= Level.RANKS) {
+      set.removeAll(chosen);
+    } else {
+      chosen.forEach(set::remove);
+    }
     return words.size() > 2
         ? new Reply.Members(replies(chosen))
         : Reply.of(chosen.stream().findFirst());
@@ -266,47 +238,45 @@ final class SetCommands {
   }
 
   /** The members at these places of the set, in the order of the places. */
-  private static List<Bytes> at(int[] places, Elements set) {
+  private static List<Bytes> at(int[] places, Elements set, Database database) {
     if (places.length == 0) {
       return List.of();
     }
     int[] sorted = Arrays.stream(places).sorted().distinct().toArray();
+    boolean isSparse = database.level() >= Level.RANKS && sorted.length < set.size() / DENSE;
+    MemoryLimit limit =
+        database.level() >= Level.RANKS ? MemoryLimit.ofReply() : MemoryLimit.none();
     List<Bytes> found = new ArrayList<>(sorted.length);
-    int[] place = {0};
-    set.scan(
-        Bytes.EMPTY,
-        (member, empty) -> {
-          if (place[0]++ == sorted[found.size()]) {
-            found.add(member);
-          }
-          return found.size() < sorted.length;
-        });
+    if (isSparse) {
+      Arrays.stream(sorted).mapToObj(set::nameAt).filter(limit::add).forEachOrdered(found::add);
+    } else {
+      int[] place = {0};
+      set.scanNames(
+          Bytes.EMPTY,
+          member -> {
+            if (place[0]++ == sorted[found.size()] && limit.add(member)) {
+              found.add(member);
+            }
+            return found.size() < sorted.length;
+          });
+    }
     return Arrays.stream(places).mapToObj(i -> found.get(Arrays.binarySearch(sorted, i))).toList();
   }
 
   // ---------------------------------------------------------------- several sets
 
-  private static RedisCommand.Function combined(Operation operation) {
+  private static RedisCommand.Function combined(SetOperation operation) {
     return (words, database) ->
-        new Reply.Members(replies(combine(words.from(1), operation, database)));
+        new Reply.Members(replies(operation.apply(words.from(1), database)));
   }
 
-  private static RedisCommand.Function stored(Operation operation) {
+  private static RedisCommand.Function stored(SetOperation operation) {
     return (words, database) -> {
-      List<Bytes> result = combine(words.from(2), operation, database);
+      List<Bytes> result = operation.apply(words.from(2), database);
       database.key(words.get(1)).delete();
       Elements to = set(words, database);
       result.forEach(member -> add(member, to));
       return new Reply.Int(result.size());
     };
-  }
-
-  private static List<Bytes> combine(List<Bytes> keys, Operation operation, Database database) {
-    MemoryLimit limit = MemoryLimit.ofWork();
-    List<Bytes> result = list(set(keys.get(0), database), limit);
-    for (Bytes key : keys.subList(1, keys.size())) {
-      result = operation.apply(result, list(set(key, database), limit));
-    }
-    return result;
   }
 }

@@ -117,8 +117,7 @@ final class SortedSetCommands {
     SortedSet set = sortedSet(words, database);
     return new Scan(words, 2, false, database)
         .run(
-            database.cursors(),
-            set::scanMembers,
+            set.members(),
             (member, items) -> {
               items.accept(member);
               items.accept(text(set.score(member).orElseThrow(), database));
@@ -247,14 +246,14 @@ final class SortedSetCommands {
     if (count < 0) {
       throw CommandError.of("value is out of range, must be positive");
     }
-    List<Scored> popped = pop(sortedSet(words, database), count, highest);
+    List<Scored> popped = pop(sortedSet(words, database), count, highest, database);
     List<Reply> flat = new ArrayList<>();
     popped.forEach(each -> each.addTo(flat));
     return words.size() > 2 ? new Reply.Tuples(flat) : new Reply.Array(flat);
   }
 
   /** Removes the members at an end. */
-  static List<Scored> pop(SortedSet set, long count, boolean highest) {
+  static List<Scored> pop(SortedSet set, long count, boolean highest, Database database) {
     MemoryLimit limit = MemoryLimit.ofReply();
     List<Scored> popped = new ArrayList<>();
     if (count > 0) {
@@ -267,7 +266,11 @@ final class SortedSetCommands {
         set.scanUp(Double.NEGATIVE_INFINITY, visitor);
       }
     }
-    popped.forEach(each -> set.remove(each.member()));
+    if (popped.size() > 1 && database.level() >= Level.RANKS) {
+      set.removeRange(highest ? set.size() - popped.size() : 0, popped.size());
+    } else {
+      popped.forEach(each -> set.remove(each.member()));
+    }
     return popped;
   }
 
@@ -283,7 +286,7 @@ final class SortedSetCommands {
       SortedSet set = database.key(key).sortedSet();
       if (set.size() > 0) {
         List<Reply> members = new ArrayList<>();
-        for (Scored each : pop(set, count, highest)) {
+        for (Scored each : pop(set, count, highest, database)) {
           List<Reply> member = new ArrayList<>();
           each.addTo(member);
           members.add(new Reply.Array(member));

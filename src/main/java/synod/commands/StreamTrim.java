@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.OptionalLong;
 import synod.commands.stream.EntryId;
 import synod.commands.stream.StreamValue;
+import synod.paxos.Level;
 
 /**
  * The options of {@code XADD} and {@code XTRIM} that remove the oldest entries of a stream. With
- * {@code ~} a command removes as many as it may at once, and leaves the rest to the next one.
+ * {@code ~} a command removes up to its {@code LIMIT}, and leaves the rest to the next one.
  */
 final class StreamTrim {
-  /** To remove more at once would hold up all other commands. */
+  /** To remove more one by one would hold up all other commands. */
   private static final int MOST_REMOVED = 50_000;
 
   /** The work of a scan through about 64 MiB of entries. */
@@ -67,11 +68,24 @@ final class StreamTrim {
   }
 
   /** Returns how many entries it has removed. */
-  int apply(StreamValue stream, Database database) {
+  long apply(StreamValue stream, Database database) {
     if (!isDue(stream.first(), stream.length())) {
       return 0;
     }
     long wanted = isApproximate ? limit.orElse(DEFAULT_LIMIT) : 0;
+    if (database.level() < Level.RANKS) {
+      return removeEach(stream, wanted, database);
+    }
+    long due = Math.max(stream.length() - maxLength, stream.countBefore(minId));
+    long count = wanted == 0 ? due : Math.min(due, wanted);
+    if (count > 0) {
+      stream.trim(count);
+    }
+    return count;
+  }
+
+  /** Before {@link Level#RANKS}. {@code wanted} is 0 for all that are due. */
+  private int removeEach(StreamValue stream, long wanted, Database database) {
     long most = wanted == 0 ? MOST_REMOVED : Math.min(wanted, MOST_REMOVED);
     long mostWork = database.work() + MOST_WORK;
     List<EntryId> oldest = new ArrayList<>();

@@ -174,7 +174,7 @@ public final class WaitingCommands {
       SortedSet set = database.key(key).sortedSet();
       if (set.size() > 0) {
         List<Reply> reply = new ArrayList<>(List.of(new Reply.Bulk(key)));
-        SortedSetCommands.pop(set, 1, highest).get(0).addTo(reply);
+        SortedSetCommands.pop(set, 1, highest, database).get(0).addTo(reply);
         return new Reply.Array(reply);
       }
     }

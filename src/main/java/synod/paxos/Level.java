@@ -23,7 +23,8 @@ package synod.paxos;
  *   <tr><td>6</td><td>The log knows lists, streams, and DUMP and RESTORE.</td></tr>
  *   <tr><td>7</td><td>A store that is far above its limit of memory refuses new consumers, and
  *       long lists of pending entries.</td></tr>
- *   <tr><td>8</td><td>The rules of version 0.2.</td></tr>
+ *   <tr><td>8</td><td>The rules of version 0.2. Ranks are searches, ranges are cut out whole, and
+ *       writes delete the elements of deleted keys. A cursor tells where its scan goes on.</td></tr>
  * </table>
  *
  * <p>To change what a slot does: add a level here, and keep the old rule for the levels below.
@@ -61,6 +62,9 @@ public final class Level {
 
   /** The limits that protect the replicas are decided where a command is applied. */
   public static final int APPLIED_LIMITS = 8;
+
+  /** Commands find elements by rank, cut ranges out whole, and pay for that work only. */
+  public static final int RANKS = 8;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 8;

@@ -180,16 +180,14 @@ class StreamsTest {
   }
 
   @Test
-  void aTrimThatWouldTakeLongIsRefusedOrDoneInParts() {
+  void onlyAnApproximateTrimHasALimit() {
     fill(60_010, "v");
 
-    assertTrue(call("xtrim s maxlen 5").contains("repeat XTRIM with ~"));
-    assertTrue(call("xadd s maxlen 5 * f v").contains("repeat XTRIM with ~"));
-    assertEquals("60010", call("xlen s"));
     assertEquals(new Reply.Int(10_000), trimAbout("5"));
     assertEquals(new Reply.Int(3), trimAbout("5", "limit", "3"));
-    assertEquals(new Reply.Int(50_000), trimAbout("5", "limit", "0"));
-    assertEquals(new Reply.Int(2), trimAbout("5"));
+    assertEquals("50001", call("xtrim s maxlen 6"));
+    assertEquals(new Reply.Int(1), trimAbout("5", "limit", "0"));
+    assertEquals("5", call("xlen s"));
   }
 
   private Reply trimAbout(String... words) {

@@ -34,6 +34,16 @@ record Section(Elements elements, Bytes prefix) {
     return elements.remove(whole(name));
   }
 
+  /** The number of elements before a name. */
+  long rank(Bytes name) {
+    return elements.rank(whole(name)) - elements.rank(prefix);
+  }
+
+  /** Removes the first elements. They must exist, and be at least one. */
+  void removeFirst(long count) {
+    elements.removeRange(elements.rank(prefix), count);
+  }
+
   /** See {@link Elements#discard}. */
   void discard(long count) {
     elements.discard(prefix, count);

@@ -131,6 +131,19 @@ public final class StreamValue {
     }
   }
 
+  /** Cuts out the oldest entries. They must exist, and be at least one. */
+  public void trim(long count) {
+    entries.removeFirst(count);
+    length -= count;
+    first = firstFrom(first);
+    save();
+  }
+
+  /** The number of entries with a lower id. */
+  public long countBefore(EntryId id) {
+    return id.isAfter(first) ? entries.rank(id.bytes()) : 0;
+  }
+
   private EntryId firstFrom(EntryId from) {
     List<EntryId> found = new ArrayList<>(1);
     entries.scan(from.bytes(), (id, fields) -> !found.add(EntryId.read(id)));
@@ -146,7 +159,6 @@ public final class StreamValue {
 
   /** Visits the entries from this id on. */
   public void scan(EntryId from, Predicate<StreamEntry> visitor) {
-    // A scan from before the first entry would pass all that the present slot has trimmed.
     if (length > 0) {
       entries.scan(
           from.atLeast(first).bytes(),

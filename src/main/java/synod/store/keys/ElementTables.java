@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import synod.paxos.Bytes;
+import synod.paxos.Level;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
 import synod.store.tables.Changes;
@@ -25,6 +26,8 @@ import synod.store.tables.Undo;
  * </pre>
  *
  * <p>Each slot deletes some elements whose key is gone, the more the more such keys there are.
+ * Since {@link Level#RANKS}, a command that writes elements also deletes twice as many bytes of
+ * them, so the tables do not grow while they hold any.
  */
 final class ElementTables {
   /** The approximate memory of a small element with its name, in bytes. */
@@ -35,19 +38,35 @@ final class ElementTables {
   /** A slot deletes this part of all garbage, so that no load can make it grow without end. */
   private static final int DELETED_PART = 4;
 
+  /** For each byte of elements that a command writes, it deletes so many bytes of garbage. */
+  private static final int DELETED_PER_WRITTEN = 2;
+
   private final Tables tables;
+  private final boolean hasRanks;
   private final StagedTable elements;
   private final StagedTable order;
   private final StagedTable garbage;
 
+  /** What the slot had written before the present command, in bytes. */
+  private long writtenBefore;
+
+  /** The garbage that is still to be deleted for the last command, in bytes. */
+  private long owedBytes;
+
   /**
    * @param isCleared the stored records do not count, because all keys have been deleted
    */
-  ElementTables(Tables tables, Undo undo, boolean isCleared) {
+  ElementTables(Tables tables, Undo undo, boolean isCleared, int level) {
     this.tables = tables;
+    this.hasRanks = level >= Level.RANKS;
     this.elements = new StagedTable(tables, Table.ELEMENTS, undo, isCleared);
     this.order = new StagedTable(tables, Table.ORDER, undo, isCleared);
     this.garbage = new StagedTable(tables, Table.GARBAGE, undo, isCleared);
+  }
+
+  /** Whether the rules of {@link Level#RANKS} hold. */
+  boolean hasRanks() {
+    return hasRanks;
   }
 
   /** How many records all scans have visited. */
@@ -99,6 +118,38 @@ final class ElementTables {
       }
       garbage.delete(prefix);
     }
+  }
+
+  /** Deletes garbage for what the last command has written. Runs between commands. */
+  void deleteGarbageForWrites() {
+    long written = elements.written() + order.written();
+    owedBytes = hasRanks ? DELETED_PER_WRITTEN * (written - writtenBefore) : 0;
+    writtenBefore = written;
+    while (owedBytes > 0 && garbage.size() > 0) {
+      Bytes prefix = garbage.keyAt(0);
+      if (cutOwed(elements, prefix) && cutOwed(order, prefix)) {
+        garbage.delete(prefix);
+      }
+    }
+  }
+
+  /** Deletes the elements with a prefix while bytes are owed. Returns whether all are gone. */
+  private boolean cutOwed(StagedTable table, Bytes prefix) {
+    Bytes[] last = {Bytes.EMPTY};
+    table.scan(
+        prefix,
+        (key, value) -> {
+          boolean isDue = key.startsWith(prefix) && owedBytes > 0;
+          if (isDue) {
+            last[0] = key;
+            owedBytes -= key.size() + value.size() + Tables.RECORD_OVERHEAD;
+          }
+          return isDue;
+        });
+    if (last[0].size() > 0) {
+      table.cut(prefix, last[0]);
+    }
+    return owedBytes > 0;
   }
 
   /** Deletes some elements with a prefix, and returns how many. */

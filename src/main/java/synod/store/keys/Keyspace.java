@@ -57,6 +57,8 @@ public final class Keyspace implements Database {
 
   private @Nullable ElementTables elements;
 
+  private @Nullable KeyOrder order;
+
   private Map<Bytes, StagedKey> keys = new LinkedHashMap<>();
 
   /** All keys that the tables contain have been deleted in this slot. */
@@ -124,7 +126,11 @@ public final class Keyspace implements Database {
   /** Applies the next command of the slot and returns the encoded answer. */
   public Bytes apply(Command command) {
     version = StoredValue.version(before.applied() + 1, commands++);
-    return Calls.apply(command, this);
+    Bytes answer = Calls.apply(command, this);
+    if (elements != null) {
+      elements.deleteGarbageForWrites();
+    }
+    return answer;
   }
 
   /** A command ends, which may be a part of another one. Its changes have this event. */
@@ -179,7 +185,7 @@ public final class Keyspace implements Database {
 
   ElementTables elements() {
     if (elements == null) {
-      elements = new ElementTables(tables, undo, isCleared);
+      elements = new ElementTables(tables, undo, isCleared, level());
     }
     return elements;
   }
@@ -216,32 +222,49 @@ public final class Keyspace implements Database {
     return count;
   }
 
-  /** A record comes, or goes. */
-  void count(int difference) {
+  /** A key has got another record, or its old one again. It came (1), went (-1) or stayed (0). */
+  void changed(StagedKey key, int difference) {
     count += difference;
+    if (order != null) {
+      order.changed(key);
+    }
   }
 
   /** Visits stored and changed keys in one order. */
   @Override
   public void scan(Bytes from, Predicate<Key> visitor) {
-    StagedTable data = new StagedTable(tables, Table.DATA, new Undo(), isCleared);
-    keys.forEach(
-        (name, key) ->
-            key.record()
-                .ifPresentOrElse(record -> data.put(name, record), () -> data.delete(name)));
-    data.scan(
-        from,
-        (name, record) -> {
-          StagedKey staged = keys.get(name);
-          StagedKey key = staged == null ? new StagedKey(this, name, Optional.of(record)) : staged;
-          return !key.exists() || visitor.test(key);
-        });
-    work += countsAll() ? data.work() : data.visited();
-    work += (long) WORK_PER_CHANGED_KEY * keys.size();
+    order()
+        .scan(
+            from,
+            (name, record) -> {
+              StagedKey staged = keys.get(name);
+              StagedKey key =
+                  staged == null ? new StagedKey(this, name, Optional.of(record)) : staged;
+              return !key.exists() || visitor.test(key);
+            });
+    if (level() < Level.RANKS) {
+      work += (long) WORK_PER_CHANGED_KEY * keys.size();
+    }
+  }
+
+  @Override
+  public Names names() {
+    return order();
+  }
+
+  /**
+   * Before {@link Level#RANKS}, each scan has sorted the keys of the slot anew, and paid for it.
+   */
+  private KeyOrder order() {
+    if (order == null || level() < Level.RANKS) {
+      order = new KeyOrder(this, new StagedTable(tables, Table.DATA, new Undo(), isCleared));
+      keys.values().forEach(order::changed);
+    }
+    return order;
   }
 
   /** Whether copies and searches count as work. They were free before {@link Level#WORDS}. */
-  private boolean countsAll() {
+  boolean countsAll() {
     return level() >= Level.WORDS;
   }
 
@@ -283,6 +306,7 @@ public final class Keyspace implements Database {
           () -> {
             keys = lastKeys;
             elements = lastElements;
+            order = null;
             isCleared = wasCleared;
             count = lastCount;
           });
@@ -290,6 +314,7 @@ public final class Keyspace implements Database {
     work += workOnElements();
     keys = new LinkedHashMap<>();
     elements = null;
+    order = null;
     isCleared = true;
     count = 0;
     events.allDeleted(version);

@@ -85,14 +85,14 @@ final class StagedKey implements Database.Key {
   void replace(Optional<Bytes> next) {
     Optional<Bytes> last = record;
     int difference = count(next) - count(last);
-    keys.count(difference);
+    keys.changed(this, difference);
     if (keys.undo().isActive()) {
       keys.undo()
           .add(
               StagedTable.sizeOf(last),
               () -> {
                 record = last;
-                keys.count(-difference);
+                keys.changed(this, -difference);
                 keys.events().forgetTouched();
               });
     }

@@ -1,14 +1,12 @@
 package synod.store.keys;
 
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Predicate;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
 import synod.commands.Database.SortedSet;
 import synod.paxos.Bytes;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
 import synod.store.tables.StoredValue.ElementsInfo;
 
 /** The elements of one key, in {@link ElementTables}. */
@@ -62,7 +60,12 @@ final class StoredElements implements Elements {
     return before;
   }
 
-  private void ensureId() {
+  /** Is {@link #NO_ID} before {@link #ensureId}, if there are no elements. */
+  long id() {
+    return id;
+  }
+
+  void ensureId() {
     id = id == NO_ID ? owner.newId() : id;
   }
 
@@ -71,10 +74,43 @@ final class StoredElements implements Elements {
     Optional<Bytes> before = get(name);
     if (before.isPresent()) {
       tables.elements().delete(ElementTables.key(id, name));
-      size--;
-      owner.changed(new ElementsInfo(type, id, size));
+      removed(1);
     }
     return before;
+  }
+
+  @Override
+  public void removeAll(List<Bytes> names) {
+    if (!names.isEmpty()) {
+      tables.elements().delete(names.stream().map(name -> ElementTables.key(id, name)).toList());
+      removed(names.size());
+    }
+  }
+
+  @Override
+  public void removeRange(long rank, long count) {
+    tables.elements().cut(rankOfFirst() + rank, count);
+    removed(count);
+  }
+
+  /** The number of records of other keys before these. */
+  private long rankOfFirst() {
+    return tables.elements().rank(ElementTables.key(id, Bytes.EMPTY));
+  }
+
+  @Override
+  public long rank(Bytes name) {
+    return size == 0 ? 0 : tables.elements().rank(ElementTables.key(id, name)) - rankOfFirst();
+  }
+
+  @Override
+  public Bytes nameAt(long rank) {
+    return ElementTables.name(id, tables.elements().keyAt(rankOfFirst() + rank)).orElseThrow();
+  }
+
+  @Override
+  public void scanNames(Bytes from, Predicate<Bytes> visitor) {
+    scan(from, (name, value) -> visitor.test(name));
   }
 
   @Override
@@ -103,94 +139,24 @@ final class StoredElements implements Elements {
   public void discard(Bytes prefix, long count) {
     if (count > 0) {
       tables.discard(id, prefix);
-      size -= count;
-      owner.changed(new ElementsInfo(type, id, size));
+      removed(count);
     }
+  }
+
+  /** Removes all elements at once. Later slots delete their records. */
+  void clear() {
+    tables.discard(id);
+    id = NO_ID;
+    removed(size);
+  }
+
+  private void removed(long count) {
+    size -= count;
+    owner.changed(new ElementsInfo(type, id, size));
   }
 
   /** The same elements with their scores. */
   SortedSet sorted() {
-    return new Sorted();
-  }
-
-  /**
-   * Members whose values are scores, with a second record each for their order. In that record the
-   * score has the order of its bytes.
-   */
-  private final class Sorted implements SortedSet {
-    @Override
-    public long size() {
-      return size;
-    }
-
-    @Override
-    public OptionalDouble score(Bytes member) {
-      return get(member)
-          .map(value -> OptionalDouble.of(Double.longBitsToDouble(ByteReader.of(value).readLong())))
-          .orElse(OptionalDouble.empty());
-    }
-
-    @Override
-    public void put(Bytes member, double score) {
-      ensureId();
-      score(member).ifPresent(before -> tables.order().delete(place(before, member)));
-      tables.order().put(place(score, member), Bytes.EMPTY);
-      long bits = Double.doubleToLongBits(score);
-      StoredElements.this.put(member, new ByteWriter(Long.BYTES).putLong(bits).done());
-    }
-
-    @Override
-    public boolean remove(Bytes member) {
-      OptionalDouble before = score(member);
-      before.ifPresent(score -> tables.order().delete(place(score, member)));
-      return StoredElements.this.remove(member).isPresent();
-    }
-
-    @Override
-    public void scanMembers(Bytes from, Predicate<Bytes> visitor) {
-      scan(from, (member, score) -> visitor.test(member));
-    }
-
-    @Override
-    public void scanUp(double from, SortedSet.MemberVisitor visitor) {
-      if (size > 0) {
-        tables.order().scan(place(from, Bytes.EMPTY), (key, empty) -> visit(key, visitor));
-      }
-    }
-
-    @Override
-    public void scanDown(double from, SortedSet.MemberVisitor visitor) {
-      if (size > 0) {
-        long next = sortable(from) + 1;
-        Bytes before = ElementTables.key(id, new ByteWriter(Long.BYTES).putLong(next).done());
-        tables.order().scanDown(before, (key, empty) -> visit(key, visitor));
-      }
-    }
-
-    private boolean visit(Bytes key, SortedSet.MemberVisitor visitor) {
-      Optional<Bytes> place = ElementTables.name(id, key);
-      if (place.isEmpty()) {
-        return false;
-      }
-      ByteReader from = ByteReader.of(place.get());
-      long sortable = from.readLong();
-      return visitor.visit(from.readRest(), scoreOf(sortable));
-    }
-
-    private Bytes place(double score, Bytes member) {
-      ByteWriter to = new ByteWriter(2 * Long.BYTES + member.size()).putLong(id);
-      return to.putLong(sortable(score)).raw(member).done();
-    }
-  }
-
-  /** Converts a score to a number whose bytes have the order of the scores. */
-  private static long sortable(double score) {
-    // The sum makes 0 of -0: both are the same score.
-    long bits = Double.doubleToLongBits(score + 0.0);
-    return bits < 0 ? ~bits : bits ^ Long.MIN_VALUE;
-  }
-
-  private static double scoreOf(long sortable) {
-    return Double.longBitsToDouble(sortable < 0 ? sortable ^ Long.MIN_VALUE : ~sortable);
+    return new StoredSortedSet(this, tables.order());
   }
 }

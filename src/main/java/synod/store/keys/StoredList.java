@@ -16,7 +16,8 @@ import synod.store.tables.StoredValue.ListPlaces;
  * the list. The key knows the places of both ends, so these cost the same however long the list is.
  *
  * <p>New items are {@link #GAP} away from their neighbours. While no item came or went between
- * others, the index of an item tells its place. Afterwards a scan counts from the nearer end.
+ * others, the index of an item tells its place. Afterwards it is a search by rank; before {@link
+ * synod.paxos.Level#RANKS} a scan counted from the nearer end.
  */
 final class StoredList implements Items {
   /** Leaves room on both sides for more items than a store takes in a century. */
@@ -30,6 +31,12 @@ final class StoredList implements Items {
 
   /** In bytes. */
   private static final long MOST_COPIED = 64L << 20;
+
+  /** A trim copies the items that stay if it removes this many times more. */
+  private static final int REMOVED_PER_COPIED = 64;
+
+  /** In bytes. More are not copied for that reason. */
+  private static final long MOST_COPIED_BY_CHOICE = 1 << 20;
 
   /** To count more items for an index would hold up all other commands. */
   private static final long MOST_COUNTED = 1_000_000;
@@ -97,7 +104,31 @@ final class StoredList implements Items {
   }
 
   @Override
-  public void remove(long place) {
+  public void remove(End end, long count) {
+    if (!tables.hasRanks()) {
+      for (long left = count; left > 0; left--) {
+        remove(end);
+      }
+    } else if (count > 0) {
+      cut(end, count);
+      changed();
+    }
+  }
+
+  private void cut(End end, long count) {
+    long inner = placeOf(end, count - 1);
+    long newEnd = count < size ? placeOf(end, count) : inner;
+    if (end == End.FIRST) {
+      tables.elements().cut(key(first), key(inner));
+      first = newEnd;
+    } else {
+      tables.elements().cut(key(inner), key(last));
+      last = newEnd;
+    }
+    size -= count;
+  }
+
+  private void remove(long place) {
     tables.elements().delete(key(place));
     size--;
     if (size > 0) {
@@ -141,6 +172,10 @@ final class StoredList implements Items {
     if (isEven) {
       return end == End.FIRST ? first + index * GAP : last - index * GAP;
     }
+    if (tables.hasRanks()) {
+      return placeAt(
+          tables.elements().rank(key(first)) + (end == End.FIRST ? index : size - 1 - index));
+    }
     boolean isNear = index <= size / 2;
     if (Math.min(index, size - 1 - index) > MOST_COUNTED) {
       throw CommandError.of(
@@ -158,6 +193,13 @@ final class StoredList implements Items {
           return left[0]-- > 0;
         });
     return found[0];
+  }
+
+  /** The place of the item with this rank in the whole table. */
+  private long placeAt(long rank) {
+    ByteReader key = ByteReader.of(tables.elements().keyAt(rank));
+    key.readLong();
+    return key.readLong();
   }
 
   /** Visits the items from a place on, towards this end. */
@@ -179,6 +221,23 @@ final class StoredList implements Items {
   @Override
   public void set(long place, Bytes item) {
     tables.elements().put(key(place), item);
+    changed();
+  }
+
+  @Override
+  public void removeAll(List<Long> places) {
+    if (!tables.hasRanks() || places.size() < 2) {
+      places.forEach(this::remove);
+      return;
+    }
+    long rank = tables.elements().rank(key(first));
+    tables.elements().delete(places.stream().map(this::key).toList());
+    size -= places.size();
+    if (size > 0) {
+      first = placeAt(rank);
+      last = placeAt(rank + size - 1);
+      isEven &= last - first == (size - 1) * GAP;
+    }
     changed();
   }
 
@@ -227,34 +286,46 @@ final class StoredList implements Items {
     return before + gap;
   }
 
-  /** Removes the others one by one, or lets a later slot do it and copies those that stay. */
+  /** Removes the others, or lets a later slot do it and copies those that stay. */
   @Override
   public void keep(long from, long count) {
-    if (count < size - count) {
-      List<Bytes> kept = new ArrayList<>();
-      long[] left = {MOST_COPIED};
-      scan(
-          End.FIRST,
-          from,
-          (place, item) -> {
-            left[0] -= item.size();
-            if (left[0] < 0) {
-              throw CommandError.of("the items that stay are larger than 64 MiB: trim in parts");
-            }
-            return kept.add(item) && kept.size() < count;
-          });
-      tables.discard(id);
-      id = StoredElements.NO_ID;
-      size = 0;
-      kept.forEach(item -> append(End.LAST, item));
-      changed();
-    } else {
+    if (tables.hasRanks()) {
+      if (count > size / REMOVED_PER_COPIED || !copy(from, count, MOST_COPIED_BY_CHOICE)) {
+        remove(End.LAST, size - from - count);
+        remove(End.FIRST, from);
+      }
+    } else if (count >= size - count) {
       for (long i = size - from - count; i > 0; i--) {
         remove(last);
       }
       for (long i = from; i > 0; i--) {
         remove(first);
       }
+    } else if (!copy(from, count, MOST_COPIED)) {
+      throw CommandError.of("the items that stay are larger than 64 MiB: trim in parts");
     }
+  }
+
+  /** Makes a new list of these items, unless they are too large. Returns whether it did. */
+  private boolean copy(long from, long count, long mostBytes) {
+    List<Bytes> kept = new ArrayList<>();
+    int overhead = tables.hasRanks() ? ElementTables.MEMORY : 0;
+    long[] left = {mostBytes};
+    scan(
+        End.FIRST,
+        from,
+        (place, item) -> {
+          left[0] -= overhead + item.size();
+          return left[0] >= 0 && kept.add(item) && kept.size() < count;
+        });
+    if (left[0] < 0) {
+      return false;
+    }
+    tables.discard(id);
+    id = StoredElements.NO_ID;
+    size = 0;
+    kept.forEach(item -> append(End.LAST, item));
+    changed();
+    return true;
   }
 }

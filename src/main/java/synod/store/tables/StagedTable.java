@@ -1,6 +1,7 @@
 package synod.store.tables;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import synod.paxos.Bytes;
@@ -160,6 +161,15 @@ public final class StagedTable {
     }
   }
 
+  /** Visits the record with this rank, and then those behind or before it. */
+  public void scanFrom(long rank, boolean descending, Visitor visitor) {
+    if (descending) {
+      scanDown(BPlusTree.after(keyAt(rank)), visitor);
+    } else {
+      scan(keyAt(rank), visitor);
+    }
+  }
+
   private Visitor counted(Visitor visitor) {
     return (key, value) -> {
       visited++;
@@ -188,8 +198,36 @@ public final class StagedTable {
   public void cut(Bytes first, Bytes last) {
     long before = size();
     replace(first, last, new Pieces());
-    searches += 2;
+    searches++;
     cut += before - size();
+  }
+
+  /** Deletes {@code count} records from a rank on. They must exist, and be at least one. */
+  public void cut(long rank, long count) {
+    Bytes first = keyAt(rank);
+    cut(first, count == 1 ? first : keyAt(rank + count - 1));
+  }
+
+  /** Deletes records that exist. Those that follow each other are cut out together. */
+  public void delete(List<Bytes> keys) {
+    List<Bytes> sorted = new ArrayList<>(keys);
+    Collections.sort(sorted);
+    int first = 0;
+    while (first < sorted.size()) {
+      int last = lastNeighbour(sorted, first);
+      cut(sorted.get(first), sorted.get(last));
+      first = last + 1;
+    }
+  }
+
+  /** The index of the last key up to which no other record lies between the keys. */
+  private int lastNeighbour(List<Bytes> sorted, int first) {
+    int last = first;
+    long rank = first + 1 < sorted.size() ? rank(sorted.get(first)) : 0;
+    while (last + 1 < sorted.size() && rank(sorted.get(last + 1)) == ++rank) {
+      last++;
+    }
+    return last;
   }
 
   /** Deletes one record after the other. */

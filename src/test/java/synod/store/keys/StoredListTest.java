@@ -107,7 +107,7 @@ class StoredListTest {
   }
 
   @Test
-  void aTrimThatWouldTakeLongIsRefusedAtOnce() {
+  void aTrimKeepsAndRemovesAnyNumberOfItems() {
     StringBuilder push = new StringBuilder("rpush list");
     for (int i = 0; i < 11_000; i++) {
       push.append(" x");
@@ -116,9 +116,11 @@ class StoredListTest {
       state.call(push.toString());
     }
 
-    assertTrue(call("ltrim list 0 54999").contains("do it in parts"));
+    assertEquals("OK", call("ltrim list 0 54999"));
+    assertEquals(55_000, state.store.tables().size(Table.ELEMENTS));
     assertEquals("OK", call("ltrim list 0 9"));
     assertEquals("10", call("llen list"));
+    assertTrue(state.machine().audit().isConsistent());
   }
 
   @Test

@@ -1,0 +1,88 @@
+package synod.store.keys;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import synod.commands.CommandError;
+import synod.commands.Database.Names;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+import synod.store.tables.StagedTable;
+import synod.store.tables.Tables.Visitor;
+
+/**
+ * The stored keys and those that a slot has changed, in one order. A slot keeps its keys unsorted,
+ * since few commands need an order. Each use sorts in the keys that have changed since the last.
+ */
+final class KeyOrder implements Names {
+  private final Keyspace keys;
+  private final StagedTable records;
+  private Set<StagedKey> unsorted = new LinkedHashSet<>();
+
+  KeyOrder(Keyspace keys, StagedTable records) {
+    this.keys = keys;
+    this.records = records;
+  }
+
+  void changed(StagedKey key) {
+    unsorted.add(key);
+  }
+
+  @Override
+  public long size() {
+    return keys.count();
+  }
+
+  @Override
+  public long rank(Bytes name) {
+    return use(table -> table.rank(name));
+  }
+
+  @Override
+  public Bytes nameAt(long rank) {
+    return use(table -> table.keyAt(rank));
+  }
+
+  @Override
+  public void scanNames(Bytes from, Predicate<Bytes> visitor) {
+    keys.scan(from, key -> visitor.test(key.name()));
+  }
+
+  /** Visits the records from this name on, also those that have expired. */
+  void scan(Bytes from, Visitor visitor) {
+    use(
+        table -> {
+          table.scan(from, visitor);
+          return table;
+        });
+  }
+
+  /** Brings the order up to date, and charges the slot for that and for the use. */
+  private <T> T use(Function<StagedTable, T> use) {
+    long before = work();
+    if (!unsorted.isEmpty()) {
+      unsorted.forEach(this::sortIn);
+      unsorted = new LinkedHashSet<>();
+    }
+    try {
+      T result = use.apply(records);
+      keys.addWork(work() - before);
+      return result;
+    } catch (CommandError refusal) {
+      // A script could otherwise repeat a scan that ends in an error without paying for it.
+      keys.addWork(keys.level() >= Level.RANKS ? work() - before : 0);
+      throw refusal;
+    }
+  }
+
+  private void sortIn(StagedKey key) {
+    key.record()
+        .ifPresentOrElse(
+            record -> records.put(key.name(), record), () -> records.delete(key.name()));
+  }
+
+  private long work() {
+    return keys.countsAll() ? records.work() : records.visited();
+  }
+}

@@ -1,0 +1,154 @@
+package synod.store.keys;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import synod.commands.Database.Names;
+import synod.commands.Database.SortedSet;
+import synod.paxos.Bytes;
+import synod.store.tables.ByteReader;
+import synod.store.tables.ByteWriter;
+import synod.store.tables.StagedTable;
+
+/**
+ * Members whose values are scores, with a second record each for their order. In that record the
+ * score has the order of its bytes.
+ */
+final class StoredSortedSet implements SortedSet {
+  /** The members of a larger set that is removed as a whole are left to later slots. */
+  private static final int MOST_CLEARED = 64;
+
+  /** A range is removed in parts whose members take so many bytes of memory. */
+  private static final long PART_BYTES = 16 << 20;
+
+  private final StoredElements scores;
+  private final StagedTable order;
+
+  StoredSortedSet(StoredElements scores, StagedTable order) {
+    this.scores = scores;
+    this.order = order;
+  }
+
+  @Override
+  public long size() {
+    return scores.size();
+  }
+
+  @Override
+  public Names members() {
+    return scores;
+  }
+
+  @Override
+  public OptionalDouble score(Bytes member) {
+    return scores
+        .get(member)
+        .map(value -> OptionalDouble.of(Double.longBitsToDouble(ByteReader.of(value).readLong())))
+        .orElse(OptionalDouble.empty());
+  }
+
+  @Override
+  public long rank(double score, Bytes member) {
+    return size() == 0 ? 0 : order.rank(place(score, member)) - rankOfFirst();
+  }
+
+  /** The number of records of other keys before these. */
+  private long rankOfFirst() {
+    return order.rank(ElementTables.key(scores.id(), Bytes.EMPTY));
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  @Override
+  public void put(Bytes member, double score) {
+    scores.ensureId();
+    score(member).ifPresent(before -> order.delete(place(before, member)));
+    order.put(place(score, member), Bytes.EMPTY);
+    long bits = Double.doubleToLongBits(score);
+    scores.put(member, new ByteWriter(Long.BYTES).putLong(bits).done());
+  }
+
+  @Override
+  public boolean remove(Bytes member) {
+    OptionalDouble before = score(member);
+    before.ifPresent(score -> order.delete(place(score, member)));
+    return scores.remove(member).isPresent();
+  }
+
+  @Override
+  public void removeRange(long rank, long count) {
+    if (count == size() && count > MOST_CLEARED) {
+      scores.clear();
+      return;
+    }
+    long first = rankOfFirst() + rank;
+    for (long left = count; left > 0; ) {
+      List<Bytes> part = partFrom(first, left);
+      order.cut(first, part.size());
+      scores.removeAll(part);
+      left -= part.size();
+    }
+  }
+
+  /** At most so many members, from a rank in the whole table on. */
+  private List<Bytes> partFrom(long first, long most) {
+    List<Bytes> part = new ArrayList<>();
+    long[] bytes = {0};
+    MemberVisitor gather =
+        (member, score) -> {
+          bytes[0] += ElementTables.MEMORY + member.size();
+          return part.add(member) && part.size() < most && bytes[0] < PART_BYTES;
+        };
+    order.scanFrom(first, false, (key, empty) -> visit(key, gather));
+    return part;
+  }
+
+  // ---------------------------------------------------------------- scans
+
+  @Override
+  public void scanFrom(long rank, boolean descending, MemberVisitor visitor) {
+    order.scanFrom(rankOfFirst() + rank, descending, (key, empty) -> visit(key, visitor));
+  }
+
+  @Override
+  public void scanUp(double from, MemberVisitor visitor) {
+    if (size() > 0) {
+      order.scan(place(from, Bytes.EMPTY), (key, empty) -> visit(key, visitor));
+    }
+  }
+
+  @Override
+  public void scanDown(double from, MemberVisitor visitor) {
+    if (size() > 0) {
+      Bytes next = new ByteWriter(Long.BYTES).putLong(sortable(from) + 1).done();
+      order.scanDown(ElementTables.key(scores.id(), next), (key, empty) -> visit(key, visitor));
+    }
+  }
+
+  private boolean visit(Bytes key, MemberVisitor visitor) {
+    Optional<Bytes> place = ElementTables.name(scores.id(), key);
+    if (place.isEmpty()) {
+      return false;
+    }
+    ByteReader from = ByteReader.of(place.get());
+    long sortable = from.readLong();
+    return visitor.visit(from.readRest(), scoreOf(sortable));
+  }
+
+  private Bytes place(double score, Bytes member) {
+    ByteWriter to = new ByteWriter(2 * Long.BYTES + member.size()).putLong(scores.id());
+    return to.putLong(sortable(score)).raw(member).done();
+  }
+
+  /** Converts a score to a number whose bytes have the order of the scores. */
+  private static long sortable(double score) {
+    // The sum makes 0 of -0: both are the same score.
+    long bits = Double.doubleToLongBits(score + 0.0);
+    return bits < 0 ? ~bits : bits ^ Long.MIN_VALUE;
+  }
+
+  private static double scoreOf(long sortable) {
+    return Double.longBitsToDouble(sortable < 0 ? sortable ^ Long.MIN_VALUE : ~sortable);
+  }
+}

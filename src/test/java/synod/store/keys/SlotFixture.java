@@ -1,0 +1,71 @@
+package synod.store.keys;
+
+import java.util.List;
+import synod.commands.CompiledScripts;
+import synod.commands.Database.Cursors;
+import synod.commands.Reply;
+import synod.paxos.Batch;
+import synod.paxos.Bytes;
+import synod.store.StateMachineFixture;
+import synod.store.log.Answer;
+import synod.store.log.AnswerCodec;
+import synod.store.log.Command;
+import synod.store.tables.Changes;
+import synod.store.tables.ExpiryIndex;
+import synod.store.tables.StateSummary;
+import synod.store.tables.Tables;
+
+/** Runs slots command by command, for tests that count the work of each. */
+final class SlotFixture {
+  final Tables tables = new Tables();
+
+  private final Keyspace.Helpers helpers =
+      new Keyspace.Helpers(new ExpiryIndex(tables), new CompiledScripts(), Cursors.NONE);
+  private final int level;
+  private Keyspace keys;
+
+  SlotFixture(int level) {
+    this.level = level;
+    this.keys = nextSlot();
+  }
+
+  private Keyspace nextSlot() {
+    StateSummary before = StateSummary.read(tables);
+    long time = StateMachineFixture.NOW + before.applied();
+    Keyspace next =
+        new Keyspace(tables, helpers, before, new Batch(level, time, time, Bytes.EMPTY));
+    next.removeExpired(0);
+    return next;
+  }
+
+  /** The open slot. */
+  Keyspace keys() {
+    return keys;
+  }
+
+  Reply call(String request) {
+    return call(StateMachineFixture.wordsOf(request));
+  }
+
+  Reply call(List<Bytes> words) {
+    Answer answer =
+        AnswerCodec.decode(keys.apply(new Command.Call(words, StateMachineFixture.LIMITS)));
+    return answer instanceof Answer.Refused refused
+        ? new Reply.Failure(refused.reason())
+        : ((Answer.Replied) answer).reply();
+  }
+
+  /** Ends the slot, and begins the next. */
+  StateSummary commit() {
+    Changes changes = new Changes();
+    StateSummary after = keys.stage(changes);
+    tables.commit(changes);
+    keys = nextSlot();
+    return after;
+  }
+
+  /** Begins the slot anew. */
+  void discard() {
+    keys = nextSlot();
+  }
+}
