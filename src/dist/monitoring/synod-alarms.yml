@@ -36,6 +36,18 @@ groups:
             Start it again, or repair its network; the end of its log says why it has ended. If its disk or
             machine is lost, replace it. See docs/monitoring.md#alarms
 
+      - alert: SynodStatesDiffer
+        expr: |
+          (synod_diverged == 1 or synod_differing_replicas > 0)
+            and on (instance, cluster_name, replica_id) changes(synod_alive_timestamp_seconds[2m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: Replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} and another one have different states
+          description: >-
+            Type 'synod status': it names the replica whose state is wrong. 'repair N' in the console gives that
+            one the state of the others. See docs/monitoring.md#alarms
+
       - alert: SynodNoMetrics
         expr: |
           max by (cluster_name, peer) (

@@ -62,6 +62,12 @@ public record Settings(
    */
   public static final String JOIN = "SYNOD_JOIN";
 
+  /**
+   * The environment variable that keeps a sole voter from beginning a cluster on an empty
+   * directory: {@code false}.
+   */
+  public static final String BOOTSTRAP = "SYNOD_BOOTSTRAP";
+
   /** The environment variable with the password of the user {@code default}. */
   public static final String PASSWORD = "SYNOD_REQUIREPASS";
 
@@ -207,9 +213,15 @@ public record Settings(
    * @param data the parent of the replicas' data directories
    * @param own the data directory of the replica in this process, if {@link #DATA} sets it
    * @param joins whether a new directory is of a replica that only learns until a cluster adds it
+   * @param bootstraps whether a sole voter may begin a cluster on an empty directory
    */
   public record Store(
-      boolean sync, int maxMemoryPercent, Path data, Optional<Path> own, boolean joins) {}
+      boolean sync,
+      int maxMemoryPercent,
+      Path data,
+      Optional<Path> own,
+      boolean joins,
+      boolean bootstraps) {}
 
   /**
    * The protection from strangers.

@@ -260,7 +260,13 @@ final class SettingsReader {
     Path data = keys.directory("store.data").map(this::relativeToFile).orElse(run.resolve("data"));
     keys.show(
         "store.data", own.map(path -> path + " (" + Settings.DATA + ")").orElse(data + "/ID"));
-    return new Store(sync, maxMemory, data, own, "true".equals(environment.get(Settings.JOIN)));
+    return new Store(
+        sync,
+        maxMemory,
+        data,
+        own,
+        "true".equals(environment.get(Settings.JOIN)),
+        !"false".equals(environment.get(Settings.BOOTSTRAP)));
   }
 
   private Security security() {

@@ -239,6 +239,9 @@ public final class MessageText {
 
   private static Said toElector(Message.ToElector message) {
     Route route = new Route(message, "elector", "elector");
+    if (message instanceof Message.CheckedPing ping) {
+      return toElector(new Message.Ping(ping.at()));
+    }
     if (message instanceof Message.Ping) {
       return route.says("do you hear me?");
     }

@@ -47,7 +47,18 @@ public record Status(
     List<ReplicaId> cut,
     String clock,
     Resources resources,
-    Map<ReplicaId, String> refused) {
+    Map<ReplicaId, String> refused,
+    Comparison comparison) {
+
+  /**
+   * How the state compares with those of the other replicas.
+   *
+   * @param diverged why the replica neither serves nor votes, and what to do; empty if it does
+   * @param differsFrom the replicas that have another state at the same slot
+   */
+  public record Comparison(String diverged, List<ReplicaId> differsFrom) {
+    public static final Comparison EQUAL = new Comparison("", List.of());
+  }
 
   /**
    * The memory, the disk and the processor of the replica.

@@ -24,6 +24,8 @@ public sealed interface ChangeOutcome {
     SILENT,
     /** A replica that the change needs lacks many slots. */
     BEHIND,
+    /** A replica has another state than this one. */
+    OTHER_STATE,
     /** A replica listens at another address than the change gives it. */
     WRONG_ADDRESS,
     /** A replica does not know the requested level. */

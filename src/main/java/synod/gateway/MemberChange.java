@@ -109,7 +109,7 @@ final class MemberChange {
       giveUp(pending, "no leader has confirmed the change in time");
     } else if (pending.stage != Stage.ASKING) {
       propose(pending, leader, out);
-    } else if (pending.rollCall.isComplete() || now - pending.begunAt >= ASK_MS) {
+    } else if (pending.rollCall.isComplete(out.self()) || now - pending.begunAt >= ASK_MS) {
       decide(pending, leader, out);
     } else if (now - pending.sentAt >= RETRY_MS) {
       ask(pending, out);

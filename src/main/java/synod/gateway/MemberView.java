@@ -6,6 +6,7 @@ import java.util.Optional;
 import synod.paxos.Epoch;
 import synod.paxos.Incarnation;
 import synod.paxos.ReplicaId;
+import synod.paxos.admission.StateComparison.Verdict;
 
 /** What a replica knows of the members when an operator wants to change them. */
 public interface MemberView {
@@ -17,6 +18,9 @@ public interface MemberView {
 
   /** The process of another replica that the acceptor here has met last. */
   Optional<Incarnation> met(ReplicaId replica);
+
+  /** How the state of another replica compares with this one. */
+  Verdict compared(ReplicaId replica);
 
   /**
    * Where the processes with this id that are connected to this replica say that they listen, the

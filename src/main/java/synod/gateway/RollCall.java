@@ -14,10 +14,12 @@ import synod.gateway.ChangeOutcome.NotDone;
 import synod.paxos.Epoch;
 import synod.paxos.Epoch.Address;
 import synod.paxos.Incarnation;
+import synod.paxos.Level;
 import synod.paxos.Message;
 import synod.paxos.Message.DiskIs;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.admission.StateComparison.Verdict;
 
 /**
  * Asks all future members for their disks before a change, and refuses a change after which the
@@ -32,8 +34,9 @@ import synod.paxos.ReplicaId;
  *       belong to any other service.
  *   <li>A newcomer must be ready, and so must enough voters for both quorums. Another member may
  *       move to an address at which it does not listen yet.
- *   <li>A higher {@link synod.paxos.Level} needs all members, old and new: the old ones have to
- *       read the change as well.
+ *   <li>A disk gets a vote only when its state is known to equal that of another replica.
+ *   <li>A higher {@link Level} needs all members, old and new: the old ones have to read the change
+ *       as well.
  * </ol>
  */
 final class RollCall {
@@ -87,8 +90,9 @@ final class RollCall {
     }
   }
 
-  boolean isComplete() {
-    return disks.size() == addresses.size();
+  /** {@code self}: the replica that asks. */
+  boolean isComplete(ReplicaId self) {
+    return disks.size() == addresses.size() && whyNotEqual(self).isEmpty();
   }
 
   private boolean isKnownAt(ReplicaId id, Address address) {
@@ -127,7 +131,37 @@ final class RollCall {
         }
       }
     }
-    return whyNoQuorum(ready, misplaced).or(() -> whyNotHere(self));
+    return whyNoQuorum(ready, misplaced).or(() -> whyNotHere(self)).or(() -> whyNotEqual(self));
+  }
+
+  /** A member that differs may still leave, or give up its vote. */
+  private Optional<NotDone> whyNotEqual(ReplicaId self) {
+    List<ReplicaId> others = disks.keySet().stream().filter(id -> !id.equals(self)).toList();
+    for (ReplicaId id : wanted.voters().replicas()) {
+      List<ReplicaId> witnesses = id.equals(self) ? others : List.of(id);
+      List<Verdict> verdicts = witnesses.stream().map(view::compared).toList();
+      if (!getsAVote(id) || verdicts.isEmpty() || verdicts.contains(Verdict.EQUAL)) {
+        continue;
+      }
+      return verdicts.contains(Verdict.DIFFERENT)
+          ? refusal(
+              Cause.OTHER_STATE,
+              "replica %s has another state than the cluster: type 'repair %s' in the console",
+              id,
+              id)
+          : refusal(
+              Cause.BEHIND, "the state of replica %s has not been compared yet: try again", id);
+    }
+    return Optional.empty();
+  }
+
+  /** Whether the replica has a state that can be compared, and votes on it from now on. */
+  private boolean getsAVote(ReplicaId id) {
+    DiskIs disk = disks.get(id);
+    return view.level() >= Level.COMPARED_STATES
+        && disk != null
+        && disk.applied() > 0
+        && (needed.contains(id) || !present.isVoter(id, disk.incarnation()));
   }
 
   /** Whether the member was named, comes, or comes back with another disk. */

@@ -7,7 +7,7 @@ import java.util.Locale;
  *
  * <pre>
  *   FRESH --(no replica has ever met this one)------------------> RETURNING
- *   FRESH --(a replica has: the disk was wiped)-----------------> QUARANTINED
+ *   FRESH --(a replica has, and slots were learned here)--------> QUARANTINED
  *   RETURNING --(enough replicas trust the disk)----------------> VOTING     in this process
  *   RETURNING --(a replica has met a later incarnation)------> QUARANTINED
  *   RETURNING, VOTING --(the log has lost some of its end)------> REPAIRING

@@ -13,6 +13,11 @@ public record Envelope<M extends Message>(
     this(from, to, 0, 0, message);
   }
 
+  /** The same envelope with another message. */
+  public <N extends Message> Envelope<N> with(N other) {
+    return new Envelope<>(from, to, cluster, members, other);
+  }
+
   /** The same envelope, as it leaves a replica of that cluster in the epoch with that mark. */
   public Envelope<M> of(long number, long epoch) {
     return new Envelope<>(from, to, number, epoch, message);

@@ -116,7 +116,7 @@ public record Epoch(
   }
 
   /** The number of the epoch of which an envelope with this mark comes. */
-  static int numberIn(long mark) {
+  public static int numberIn(long mark) {
     return mark == 0 ? UNKNOWN : (int) (mark >>> HASH_BITS);
   }
 

@@ -8,6 +8,9 @@ import java.util.function.IntSupplier;
  *
  * <p>Nor does it judge disks once the replica is in a later epoch: it still knows those of the
  * earlier one, and would object to a new one that the change has listed.
+ *
+ * <p>A role of the first epoch hears nothing once its replica has become a newcomer: it could still
+ * choose the first slot of a second history.
  */
 public final class InEpoch<M extends Message> implements Role<M> {
   private final Role<M> role;
@@ -27,7 +30,8 @@ public final class InEpoch<M extends Message> implements Role<M> {
 
   @Override
   public void receive(Envelope<M> envelope, Outbox out) {
-    if (isHere(envelope.message())) {
+    boolean hasBecomeNewcomer = epoch == 0 && epochOfReplica.getAsInt() == Epoch.UNKNOWN;
+    if (!hasBecomeNewcomer && isHere(envelope.message())) {
       role.receive(envelope, out);
     }
   }

@@ -66,6 +66,9 @@ public final class Level {
   /** Commands find elements by rank, cut ranges out whole, and pay for that work only. */
   public static final int RANKS = 8;
 
+  /** Pings carry a checksum of the sender's state. */
+  public static final int COMPARED_STATES = 8;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 8;
 

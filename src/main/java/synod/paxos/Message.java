@@ -290,6 +290,13 @@ public sealed interface Message {
   record Ping(long at) implements ToElector {}
 
   /**
+   * A ping on its way between two replicas, with the checksum of the sender's state at its last
+   * applied slot. The receiver compares it (package paxos.admission), and its elector gets the
+   * ping.
+   */
+  record CheckedPing(long at, long slot, long checksum) implements ToElector {}
+
+  /**
    * The answer to a ping: the link works in both directions.
    *
    * @param at as in the ping

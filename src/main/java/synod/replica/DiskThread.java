@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.paxos.StoreException;
+import synod.paxos.admission.StateComparison.Divergence;
 import synod.storage.Backups;
 import synod.storage.DataDirectory;
 import synod.storage.OtherFiles;
@@ -96,6 +98,7 @@ final class DiskThread implements ReplicaParts.Disk {
    * @param fatal is called with the reason when the disk fails
    */
   static ReplicaParts.Storage open(Settings settings, ReplicaId self, Consumer<String> fatal) {
+    requireBootstrap(settings, self);
     DataDirectory directory =
         DataDirectory.open(
             settings.dataOf(self),
@@ -114,18 +117,67 @@ final class DiskThread implements ReplicaParts.Disk {
             settings.store().own().orElse(settings.store().data()).toAbsolutePath().normalize(),
             Neighbours.of(settings, self),
             fatal);
-    ClusterId cluster =
-        new ClusterId(
-            directory.clusterId().orElse(0),
-            number -> disk.run(() -> directory.setClusterId(number)));
     return new ReplicaParts.Storage(
         directory.journal(),
         directory.machine(),
         directory.incarnation().number(),
-        cluster,
         ReplicaParts.machineClock(),
         disk,
         directory.joins());
+  }
+
+  /** Only other voters can tell an empty directory of a new cluster from a lost one. */
+  private static void requireBootstrap(Settings settings, ReplicaId self) {
+    Settings.Store store = settings.store();
+    boolean isAlone = settings.members().replicas().equals(List.of(self)) && !store.joins();
+    if (isAlone && !store.bootstraps() && !DataDirectory.exists(settings.dataOf(self))) {
+      throw new StoreException(
+          String.format(
+              Locale.ROOT,
+              "%s is empty, and replica %s would begin a new cluster alone. For a new cluster, type"
+                  + " 'synod bootstrap %2$s'. If the disk was lost, start it with %s=true",
+              settings.dataOf(self),
+              self,
+              Settings.JOIN));
+    }
+  }
+
+  @Override
+  public long clusterId() {
+    return directory.clusterId().orElse(0);
+  }
+
+  @Override
+  public void storeClusterId(long id) {
+    run(() -> directory.setClusterId(id));
+  }
+
+  @Override
+  public void storeJoined(long id, Runnable stored) {
+    run(
+        () -> {
+          directory.join(id);
+          stored.run();
+        });
+  }
+
+  @Override
+  public Optional<Divergence> divergence() {
+    return directory.divergence();
+  }
+
+  @Override
+  public void storeDivergence(Divergence divergence) {
+    run(() -> directory.markDiverged(divergence));
+  }
+
+  @Override
+  public void askForRepair(Runnable stored) {
+    run(
+        () -> {
+          directory.askForRepair();
+          stored.run();
+        });
   }
 
   @Override

@@ -67,7 +67,7 @@ final class Guardian {
                 network,
                 events
                     .andThen(router.trace()::happened)
-                    .andThen(this::adoptClusterId)
+                    .andThen(this::noteApplied)
                     .andThen(event -> enterEpoch(event, events.board())),
                 parts.storage().disk()::run),
             new RoleContext.Filters(
@@ -78,12 +78,9 @@ final class Guardian {
             new RoleContext.Observers(events.disk(), router.trace()));
   }
 
-  /** The first slot differs between clusters, so its hash becomes the cluster id. */
-  private void adoptClusterId(Event event) {
-    if (event instanceof Event.Applied applied && applied.slot() == 1) {
-      parts.storage().machine().summaries(1, 1).stream()
-          .filter(summary -> summary.applied() == 1)
-          .forEach(summary -> parts.storage().cluster().adopt(summary.chain()));
+  private void noteApplied(Event event) {
+    if (event instanceof Event.Applied applied) {
+      parts.checks().applied(applied.slot());
     }
   }
 

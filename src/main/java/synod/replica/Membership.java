@@ -163,6 +163,12 @@ final class Membership {
     early.ifPresent(deliver);
   }
 
+  /** The first epoch is over, and this replica has none of its slots. */
+  void becomeNewcomer() {
+    Epoch first = epoch();
+    gate.enter(Epoch.unknown(first.members(), first.quorums()));
+  }
+
   /** All members, and the former ones that are none any more. */
   private static List<Settings.Member> union(
       List<Settings.Member> members, List<Settings.Member> former) {

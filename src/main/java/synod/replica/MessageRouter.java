@@ -38,7 +38,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
 
   private final ReplicaId self;
   private final EpochGate gate;
-  private final ClusterId cluster;
+  private final PeerChecks checks;
   private final TraceRecorder trace;
   private final Set<ReplicaId> akkaConnected = ConcurrentHashMap.newKeySet();
   private volatile List<ReplicaId> cutPeers = List.of();
@@ -48,10 +48,10 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   private volatile Runnable wakeTicker = () -> {};
   private volatile LongSupplier applied = () -> 0;
 
-  MessageRouter(ReplicaId self, EpochGate gate, ClusterId cluster, TraceRecorder trace) {
+  MessageRouter(ReplicaId self, EpochGate gate, PeerChecks checks, TraceRecorder trace) {
     this.self = self;
     this.gate = gate;
-    this.cluster = cluster;
+    this.checks = checks;
     this.trace = trace;
   }
 
@@ -69,6 +69,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   /** Sets the actors of this replica. Messages to them are lost until then. */
   void connectRoles(Roles own) {
     roles = own::deliver;
+    checks.connectRoles(own::rebuild);
   }
 
   /** Sets the connections to the other replicas. Messages to them are lost until then. */
@@ -90,7 +91,9 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
 
   @Override
   public void send(Envelope<?> envelope) {
-    if (envelope.to().equals(self)) {
+    if (!checks.maySend(envelope)) {
+      trace.lost(envelope);
+    } else if (envelope.to().equals(self)) {
       roles.accept(trace.sentLocally(envelope));
     } else if (isCut(envelope.to())) {
       trace.lost(envelope);
@@ -107,14 +110,14 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   private void sendByTcp(Envelope<?> envelope) {
     TcpNetwork network = peers;
     if (network != null) {
-      network.send(envelope.of(cluster.number(), gate.mark()));
+      network.send(checks.withChecksum(envelope).of(checks.clusterId(), gate.mark()));
     }
   }
 
   private void sendByAkka(Envelope<?> envelope) {
     ActorRef<Input<Message.ToElector>> elector = electors.get(envelope.to());
     if (elector != null) {
-      elector.tell(Roles.as(envelope.of(cluster.number(), gate.mark())));
+      elector.tell(Roles.as(envelope.of(checks.clusterId(), gate.mark())));
     }
   }
 
@@ -152,15 +155,21 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
 
   @Override
   public void received(Envelope<?> envelope, long connection, long position) {
-    if (isCut(envelope.from()) || !isInEpoch(envelope)) {
-      return;
+    if (!isCut(envelope.from())) {
+      checks
+          .hear(envelope)
+          .filter(this::isInEpoch)
+          .ifPresent(heard -> arrived(heard, connection, position));
     }
+  }
+
+  private void arrived(Envelope<?> envelope, long connection, long position) {
     if (admits(envelope)) {
       if (!isIdleTraffic(envelope.message())) {
         wakeTicker.run();
       }
       roles.accept(trace.arrived(envelope, connection, position));
-    } else if (!cluster.isForeign(envelope.from())) {
+    } else {
       LOG.warn("dropped {}: not for this replica", envelope);
     }
   }
@@ -200,28 +209,27 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   // ---------------------------------------------------------------- admission
 
   /**
-   * Whether to drop the envelope without a warning: its sender is cut off, or in another epoch.
-   * Election messages do not pass {@link #received}.
+   * Whether to drop the envelope without a warning: its sender is cut off, in another epoch or of
+   * another cluster. Election messages do not pass {@link #received}.
    */
   boolean ignores(Envelope<?> envelope) {
     return isCut(envelope.from())
-        || (!envelope.from().equals(self) && gate.judge(envelope) != EpochGate.Verdict.PASSES);
+        || (!envelope.from().equals(self)
+            && (!checks.admits(envelope) || gate.judge(envelope) != EpochGate.Verdict.PASSES));
   }
 
   /**
-   * Whether the envelope is for this replica, comes from the same cluster, and carries a message
-   * that the sender may send. Anyone who can connect can send anything.
+   * Whether the envelope is for this replica, and carries a message that the sender may send.
+   * Anyone who can connect can send anything.
    */
   boolean admits(Envelope<?> envelope) {
     boolean own = envelope.from().equals(self);
-    return envelope.to().equals(self)
-        && (own || !(envelope.message() instanceof Message.Local))
-        && (own || cluster.admits(envelope));
+    return envelope.to().equals(self) && (own || !(envelope.message() instanceof Message.Local));
   }
 
   /** The replicas that this one refuses, with the reason. */
   Map<ReplicaId, String> refusedPeers() {
-    Map<ReplicaId, String> refused = new TreeMap<>(cluster.refusals());
+    Map<ReplicaId, String> refused = new TreeMap<>(checks.refusals());
     TcpNetwork network = peers;
     if (network != null) {
       refused.putAll(network.refusals());

@@ -36,6 +36,9 @@ public interface Replica {
   String NO_MEMBER =
       "BUSY this replica is no member of the cluster and only learns: ask another one";
 
+  /** Why a replica whose state is wrong refuses requests. */
+  String DIVERGED = "BUSY the state of this replica differs from the others: ask another one";
+
   ReplicaId self();
 
   // ---------------------------------------------------------------- clients
@@ -162,6 +165,12 @@ public interface Replica {
 
   /** Makes the role throw an exception at its next message. */
   void crash(RoleName role);
+
+  /**
+   * Ends the replica. Its next start sets its state aside, and it learns that of the others. {@code
+   * then} runs just before the end.
+   */
+  void repair(Runnable then);
 
   /** Drops all messages to and from the peer until it is healed or the process ends. */
   void cut(ReplicaId peer);

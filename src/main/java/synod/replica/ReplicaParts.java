@@ -12,6 +12,7 @@ import synod.paxos.Message;
 import synod.paxos.Network;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.paxos.admission.StateComparison.Divergence;
 import synod.storage.Backups;
 import synod.store.KvStateMachine;
 
@@ -22,10 +23,20 @@ import synod.store.KvStateMachine;
  * @param fatal is called with the reason when the replica cannot go on
  */
 record ReplicaParts(
-    ReplicaId self, Membership membership, Storage storage, Hooks hooks, Consumer<String> fatal) {
+    ReplicaId self,
+    Membership membership,
+    PeerChecks checks,
+    Storage storage,
+    Hooks hooks,
+    Consumer<String> fatal) {
   ReplicaParts(
       ReplicaId self, Settings settings, Storage storage, Hooks hooks, Consumer<String> fatal) {
     this(self, new Membership(self, settings, storage), storage, hooks, fatal);
+  }
+
+  private ReplicaParts(
+      ReplicaId self, Membership membership, Storage storage, Hooks hooks, Consumer<String> fatal) {
+    this(self, membership, new PeerChecks(self, storage, membership), storage, hooks, fatal);
   }
 
   /** The configuration with the present members. */
@@ -37,7 +48,6 @@ record ReplicaParts(
    * The state that outlives the process.
    *
    * @param incarnation counts the processes that have run on this storage
-   * @param cluster the id of the cluster that the storage belongs to
    * @param clock the time of the log, as this process knows it
    * @param joins whether the replica only learns until the log names it as a member
    */
@@ -45,25 +55,43 @@ record ReplicaParts(
       Journal journal,
       KvStateMachine machine,
       long incarnation,
-      ClusterId cluster,
       LogClock clock,
       Disk disk,
       boolean joins) {
     /** Of a member. */
-    Storage(
-        Journal journal,
-        KvStateMachine machine,
-        long incarnation,
-        ClusterId cluster,
-        LogClock clock,
-        Disk disk) {
-      this(journal, machine, incarnation, cluster, clock, disk, false);
+    Storage(Journal journal, KvStateMachine machine, long incarnation, LogClock clock, Disk disk) {
+      this(journal, machine, incarnation, clock, disk, false);
     }
   }
 
   /** Runs tasks that may wait for the disk. The default methods suit storage in memory. */
   interface Disk {
     void run(Runnable task);
+
+    /** The id of the cluster that the storage belongs to; 0 if it has none yet. */
+    default long clusterId() {
+      return 0;
+    }
+
+    /** Makes the id durable, in the background. */
+    default void storeClusterId(long id) {}
+
+    /** The same for a replica that becomes a newcomer. {@code stored} runs afterwards. */
+    default void storeJoined(long id, Runnable stored) {
+      stored.run();
+    }
+
+    /** What an earlier process has stored by {@link #storeDivergence}. */
+    default Optional<Divergence> divergence() {
+      return Optional.empty();
+    }
+
+    default void storeDivergence(Divergence divergence) {}
+
+    /** Has the next process set the whole store aside. {@code stored} runs when that is durable. */
+    default void askForRepair(Runnable stored) {
+      stored.run();
+    }
 
     /** The free space for this replica, in bytes. */
     default long free() {

@@ -103,8 +103,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void write(Command command, Consumer<Outcome> then) {
-    if (!parts.membership().isMember()) {
-      then.accept(new Outcome.NotDone(NO_MEMBER));
+    if (refusesAll(then)) {
       return;
     }
     Optional<String> refusal = resources.refusal(command);
@@ -121,6 +120,16 @@ final class ReplicaService implements Replica, AutoCloseable {
     }
   }
 
+  /** If this replica serves no client, it says why. */
+  private boolean refusesAll(Consumer<Outcome> then) {
+    boolean isDiverged = parts.checks().isDiverged();
+    boolean refuses = isDiverged || !parts.membership().isMember();
+    if (refuses) {
+      then.accept(new Outcome.NotDone(isDiverged ? DIVERGED : NO_MEMBER));
+    }
+    return refuses;
+  }
+
   /**
    * A repeat that did not reach the log gets the first answer all the same, if this state has it.
    */
@@ -132,8 +141,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void read(Consumer<Outcome> then) {
-    if (!parts.membership().isMember()) {
-      then.accept(new Outcome.NotDone(NO_MEMBER));
+    if (refusesAll(then)) {
       return;
     }
     ticker.wake();
@@ -200,7 +208,7 @@ final class ReplicaService implements Replica, AutoCloseable {
         self(),
         board.leader(),
         board.ballot(),
-        board.roles(),
+        roles(),
         board.promised(),
         Math.max(board.chosen(), state.applied()),
         state.applied(),
@@ -216,7 +224,19 @@ final class ReplicaService implements Replica, AutoCloseable {
         router.cutPeers(),
         board.clock(),
         health.resources(),
-        router.refusedPeers());
+        router.refusedPeers(),
+        parts.checks().status());
+  }
+
+  /** The acceptor of a diverged replica does not know that it hears nobody. */
+  private List<Status.Role> roles() {
+    return board.roles().stream()
+        .map(
+            role ->
+                role.name() == RoleName.ACCEPTOR && parts.checks().isDiverged()
+                    ? new Status.Role(role.name(), "diverged", role.restarts())
+                    : role)
+        .toList();
   }
 
   private Status.Peer peer(Settings.Member member) {
@@ -278,6 +298,10 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   private void withBackups(Consumer<Backups> use, Consumer<CopyResult> then) {
+    if (parts.checks().isDiverged()) {
+      then.accept(new CopyResult.Refused("the state of this replica is wrong: ask another one"));
+      return;
+    }
     storage
         .disk()
         .backups()
@@ -320,6 +344,17 @@ final class ReplicaService implements Replica, AutoCloseable {
   public void crash(RoleName role) {
     ticker.wake();
     roles.crash(role, "crashed on purpose");
+  }
+
+  @Override
+  public void repair(Runnable then) {
+    storage
+        .disk()
+        .askForRepair(
+            () -> {
+              then.run();
+              parts.fatal().accept("ends for its repair: start it again, and it takes a new state");
+            });
   }
 
   @Override

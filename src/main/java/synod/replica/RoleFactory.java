@@ -22,6 +22,7 @@ import synod.paxos.ProposerSettings;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.paxos.admission.AdmittedAcceptor;
+import synod.paxos.admission.StateComparison.Verdict;
 import synod.paxos.catchup.CatchUpLearner;
 import synod.ring.Elector;
 import synod.ring.ElectorSettings;
@@ -165,6 +166,11 @@ final class RoleFactory {
           @Override
           public int level() {
             return machine.level();
+          }
+
+          @Override
+          public Verdict compared(ReplicaId replica) {
+            return parts.checks().verdict(replica);
           }
 
           @Override

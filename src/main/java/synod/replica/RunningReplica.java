@@ -94,8 +94,7 @@ public final class RunningReplica implements AutoCloseable {
     Events events = new Events(board, recorder);
     TraceRecorder trace = new TraceRecorder(parts.self(), parts.storage().incarnation());
     MessageRouter router =
-        new MessageRouter(
-            parts.self(), parts.membership().gate(), parts.storage().cluster(), trace);
+        new MessageRouter(parts.self(), parts.membership().gate(), parts.checks(), trace);
     router.connectState(parts.storage().machine()::applied);
     this.tls = tls(settings, parts.self());
     this.network = TcpNetwork.open(transportSettings(parts, tls), new WireCodec(), loop, router);
@@ -202,6 +201,7 @@ public final class RunningReplica implements AutoCloseable {
     if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {
       resourcesCheckedAt = now;
       health.checkResources();
+      parts.checks().report();
     }
     if (now - learnedSyncedAt > LEARNED_SYNC_MS) {
       learnedSyncedAt = now;

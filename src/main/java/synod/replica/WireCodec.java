@@ -43,6 +43,7 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   private static final int CONFIRMED = 8;
   private static final int PING = 9;
   private static final int PONG = 10;
+  private static final int CHECKED_PING = 11;
 
   private static final int BALLOT = Long.BYTES + Integer.BYTES;
 
@@ -83,7 +84,7 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   @Override
   public Message decode(byte[] bytes) {
     try {
-      boolean compact = bytes.length > 0 && bytes[0] >= ACCEPT && bytes[0] <= PONG;
+      boolean compact = bytes.length > 0 && bytes[0] >= ACCEPT && bytes[0] <= CHECKED_PING;
       return compact ? decodeCompact(bytes) : decodeCbor(bytes);
     } catch (IllegalArgumentException e) {
       throw new UncheckedIOException("not a message", new IOException(e));
@@ -141,6 +142,10 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
     if (message instanceof Message.Ping ping) {
       return done(begin(PING, Long.BYTES).putLong(ping.at()));
     }
+    if (message instanceof Message.CheckedPing ping) {
+      ByteBuffer to = begin(CHECKED_PING, 3 * Long.BYTES);
+      return done(to.putLong(ping.at()).putLong(ping.slot()).putLong(ping.checksum()));
+    }
     return message instanceof Message.Pong pong
         ? done(begin(PONG, 2 * Long.BYTES).putLong(pong.at()).putLong(pong.timeOfDay()))
         : Optional.empty();
@@ -197,6 +202,7 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
       case CONFIRMED -> new Message.Confirmed(ballot(from), from.getLong());
       case PING -> new Message.Ping(from.getLong());
       case PONG -> new Message.Pong(from.getLong(), from.getLong());
+      case CHECKED_PING -> new Message.CheckedPing(from.getLong(), from.getLong(), from.getLong());
       default -> throw new IllegalArgumentException("unknown message type: " + type);
     };
   }

@@ -170,6 +170,14 @@ final class Metrics {
               "1 while this replica is behind and fetches slots or a snapshot, else 0",
               now -> flag(now.isCatchingUp())),
           gauge(
+              "synod_diverged",
+              "1 if this replica has stopped because its state differs from a majority, else 0",
+              now -> flag(!now.status.comparison().diverged().isEmpty())),
+          gauge(
+              "synod_differing_replicas",
+              "Other replicas that have another state than this one at the same slot",
+              now -> now.status.comparison().differsFrom().size()),
+          gauge(
               "synod_open_slots",
               "Slots that this replica has proposed and that are not chosen yet",
               now -> now.status.openSlots()),

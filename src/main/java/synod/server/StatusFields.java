@@ -38,6 +38,8 @@ import synod.paxos.ReplicaId;
  *   disk           right                        or the problem of the replica's disk
  *   full                                        memory or disk, if it refuses to store more
  *   pauses                                      how often and how long it did not run, if so
+ *   diverged                                    why it has stopped, if its state is wrong
+ *   differs_from                                the replicas that have another state
  *   busy                                        the client that takes much of its time, if any
  *   learners       6                            the members that do not vote
  *   refused.4      it has the replicas 1 2 3, …  one field for each replica that it refuses
@@ -77,18 +79,23 @@ public final class StatusFields {
     fields.put("uptime_ms", Long.toString(status.uptimeMs()));
     fields.put("commands", Long.toString(status.commands()));
     fields.put("quorums", status.quorums().phase1() + " " + status.quorums().phase2());
-    fields.put(
-        "cut", status.cut().stream().map(ReplicaId::toString).collect(Collectors.joining(" ")));
+    fields.put("cut", line(status.cut()));
     fields.put("clock", status.clock());
     fields.put("memory", Long.toString(status.resources().memory()));
     fields.put("maxmemory", Long.toString(status.resources().maxMemory()));
     fields.put("disk", status.resources().disk());
     fields.put("full", status.resources().full());
     fields.put("pauses", status.resources().pauses());
+    fields.put("diverged", status.comparison().diverged());
+    fields.put("differs_from", line(status.comparison().differsFrom()));
     status.refused().forEach((replica, why) -> fields.put(REFUSED + replica, why));
     status.roles().forEach(role -> fields.put(ROLE + role.name(), line(role)));
     status.ring().forEach(peer -> fields.put(PEER + peer.id(), line(peer)));
     return fields;
+  }
+
+  private static String line(List<ReplicaId> replicas) {
+    return replicas.stream().map(ReplicaId::toString).collect(Collectors.joining(" "));
   }
 
   private static String line(Status.Role role) {
@@ -136,11 +143,13 @@ public final class StatusFields {
         number("uptime_ms"),
         number("commands"),
         quorums(),
-        cut(),
+        ids(value("cut")),
         value("clock"),
         new Status.Resources(
             number("memory"), number("maxmemory"), value("disk"), value("full"), value("pauses")),
-        refused());
+        refused(),
+        new Status.Comparison(
+            fields.getOrDefault("diverged", ""), ids(fields.getOrDefault("differs_from", ""))));
   }
 
   private Map<ReplicaId, String> refused() {
@@ -181,8 +190,8 @@ public final class StatusFields {
     return new Quorums(Integer.parseInt(sizes[0]), Integer.parseInt(sizes[sizes.length - 1]));
   }
 
-  private List<ReplicaId> cut() {
-    return Stream.of(value("cut").split(" ", -1))
+  private static List<ReplicaId> ids(String line) {
+    return Stream.of(line.split(" ", -1))
         .filter(id -> !id.isEmpty())
         .map(StatusFields::id)
         .collect(Collectors.toList());

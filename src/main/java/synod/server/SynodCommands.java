@@ -263,6 +263,10 @@ final class SynodCommands {
     if (!call.is(2, "get")) {
       throw CommandError.of("SYNOD STALE GET key is all that may be stale");
     }
+    if (!replica.status().comparison().diverged().isEmpty()) {
+      call.answer(Outcomes.notDone(Replica.DIVERGED));
+      return;
+    }
     call.answer(new Reply.Deferred(() -> readStale(call)));
   }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import synod.paxos.Incarnation;
@@ -15,6 +16,7 @@ import synod.paxos.Journal;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.paxos.StoreException;
+import synod.paxos.admission.StateComparison.Divergence;
 import synod.storage.DurableFiles.CloseStack;
 import synod.storage.FailureLatch.BackgroundThread;
 import synod.store.KvStateMachine;
@@ -33,6 +35,7 @@ public final class DataDirectory implements AutoCloseable {
   private final Log log;
   private final Backups backups;
   private final List<String> notes = new ArrayList<>();
+  private final Optional<Divergence> divergence;
   private Identity identity;
 
   /**
@@ -45,6 +48,10 @@ public final class DataDirectory implements AutoCloseable {
     /** A replica that belongs to its cluster from the beginning. */
     public Owner(String cluster, ReplicaId replica, Members members) {
       this(cluster, replica, members, false);
+    }
+
+    Owner joining() {
+      return new Owner(cluster, replica, members, true);
     }
   }
 
@@ -83,6 +90,7 @@ public final class DataDirectory implements AutoCloseable {
     this.path = path;
     this.closing = resources.closing();
     this.identity = check.identity();
+    this.divergence = DivergedDirectory.read(path);
     this.notes.addAll(check.notes());
     this.notes.addAll(FileNames.repair(path));
     if (check.isNew()) {
@@ -148,11 +156,13 @@ public final class DataDirectory implements AutoCloseable {
       closing.push(DirectoryLock.take(path));
       DiskReserve reserve = new DiskReserve(path, options.reserveMebibytes());
       reserve.makeRoom();
+      Optional<String> repaired = DivergedDirectory.repair(path);
       DirectoryCheck check = DirectoryCheck.run(path, owner);
       FailureLatch latch = new FailureLatch(reserve::release, options.fatal());
       DataDirectory directory =
           new DataDirectory(
               path, check, options, new Resources(closing, latch, options.warn(), segmentBytes));
+      repaired.ifPresent(directory.notes::add);
       reserve.create().ifPresent(directory.notes::add);
       return directory;
     } catch (RuntimeException e) {
@@ -164,6 +174,11 @@ public final class DataDirectory implements AutoCloseable {
   /** Opens the directory with sync, without a reserve, and without a receiver of fatal failures. */
   public static DataDirectory open(Path path, Owner owner) {
     return open(path, owner, new Options(true, 0, why -> {}));
+  }
+
+  /** Whether a replica has ever opened this directory. */
+  public static boolean exists(Path path) {
+    return Files.exists(path.resolve(Identity.FILE));
   }
 
   /** Where a migration prepares the directory that takes the place of an old one. */
@@ -185,7 +200,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Whether the directory was made by a replica that was started to join a cluster. */
-  public boolean joins() {
+  public synchronized boolean joins() {
     return identity.owner().joins();
   }
 
@@ -217,6 +232,29 @@ public final class DataDirectory implements AutoCloseable {
       next.write(path);
       identity = next;
     }
+  }
+
+  /** Records that the replica is a newcomer of this cluster. It is durable when this returns. */
+  public synchronized void join(long clusterId) {
+    Invariant.check(identity.clusterId() == 0, "a directory of a cluster joins another one");
+    Identity next = new Identity(identity.owner().joining(), clusterId, identity.history());
+    next.write(path);
+    identity = next;
+  }
+
+  /** What {@link #markDiverged} has recorded before this process. */
+  public Optional<Divergence> divergence() {
+    return divergence;
+  }
+
+  /** Records that the state differs from those of the others. It is durable when this returns. */
+  public void markDiverged(Divergence found) {
+    DivergedDirectory.mark(path, found);
+  }
+
+  /** The next process sets the store aside, and begins as a newcomer of the same cluster. */
+  public void askForRepair() {
+    DivergedDirectory.askForRepair(path);
   }
 
   /** The free bytes on the disk. May wait for the disk. */

@@ -20,7 +20,7 @@ import synod.paxos.StoreException;
  *   missing   missing missing  new: write the identity, then the bounds, then the stores
  *   missing   any other        refused
  *   whole     whole   any      opened; without a log it has lost what it had
- *   whole     missing missing  new: the last process died after it had written the identity
+ *   whole     missing missing  new; a newcomer if the identity has a cluster id
  *   whole     missing some     refused
  * </pre>
  *
@@ -79,7 +79,8 @@ record DirectoryCheck(
               + " fence.1 or fence.2 as it was when this replica ran last"
               + START_EMPTY);
     }
-    Identity next = last.next(owner);
+    // Without its store, a replica of a cluster must not begin that cluster's history again.
+    Identity next = last.next(last.clusterId() == 0 ? owner : owner.joining());
     return new DirectoryCheck(next, freshBounds(next), true, Optional.empty(), List.of());
   }
 

@@ -30,6 +30,7 @@ public final class OtherFiles {
           "incoming",
           "reserve",
           "restoring",
+          "diverged",
           "lost+found");
 
   /** Smaller ones do not explain a full disk. */

@@ -388,6 +388,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return history.from(from, count);
   }
 
+  /** The summary after this slot; empty if it is not among the {@link #summaries}. */
+  public Optional<StateSummary> summary(long slot) {
+    return history.from(slot, 1).stream().filter(found -> found.applied() == slot).findFirst();
+  }
+
   /** Verifies the state while it changes. Reads every record. */
   public Audit audit() {
     return Audit.of(storage.tables());

@@ -31,6 +31,7 @@ import synod.paxos.ProposerSettings;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.paxos.admission.AdmittedAcceptor;
+import synod.paxos.admission.StateComparison.Verdict;
 import synod.paxos.catchup.CatchUpLearner;
 import synod.ring.Elector;
 import synod.ring.ElectorSettings;
@@ -192,6 +193,11 @@ final class ReplicaProcess implements MemberView {
   @Override
   public int level() {
     return machine.level();
+  }
+
+  @Override
+  public Verdict compared(ReplicaId replica) {
+    return Verdict.UNKNOWN;
   }
 
   @Override

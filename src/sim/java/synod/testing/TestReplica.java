@@ -149,7 +149,8 @@ final class TestReplica implements Replica {
         List.copyOf(process.cut()),
         board.clock(),
         new Status.Resources(machine().memory(), Runtime.getRuntime().maxMemory(), "right", "", ""),
-        Map.of());
+        Map.of(),
+        Status.Comparison.EQUAL);
   }
 
   private Status.Peer peer(Epoch.Member member) {
@@ -234,6 +235,11 @@ final class TestReplica implements Replica {
   @Override
   public void crash(RoleName role) {
     network.later(() -> process.crash(role));
+  }
+
+  @Override
+  public void repair(Runnable then) {
+    throw new IllegalStateException(FIXED);
   }
 
   @Override

@@ -15,6 +15,7 @@ import synod.paxos.Incarnation;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.admission.StateComparison.Verdict;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
@@ -37,6 +38,7 @@ abstract class GatewayFixture {
 
   /** Five replicas in their first epoch, until a test says otherwise. */
   static final class Members implements MemberView {
+    final Map<ReplicaId, Verdict> verdicts = new TreeMap<>();
     final Map<ReplicaId, List<Epoch.Address>> announced = new TreeMap<>();
     Map<ReplicaId, Epoch.Address> askedAt = Map.of();
     Epoch epoch =
@@ -51,6 +53,11 @@ abstract class GatewayFixture {
     @Override
     public int level() {
       return epoch.level();
+    }
+
+    @Override
+    public Verdict compared(ReplicaId replica) {
+      return verdicts.getOrDefault(replica, Verdict.EQUAL);
     }
 
     @Override

@@ -70,10 +70,7 @@ class GuardianTest {
 
   private MessageRouter router() {
     return new MessageRouter(
-        ONE,
-        new EpochGate(settings.firstEpoch()),
-        new ClusterId(0, number -> {}),
-        new TraceRecorder(ONE, 1));
+        ONE, new EpochGate(settings.firstEpoch()), parts().checks(), new TraceRecorder(ONE, 1));
   }
 
   private ReplicaParts parts() {
@@ -81,12 +78,7 @@ class GuardianTest {
         ONE,
         settings,
         new ReplicaParts.Storage(
-            journal,
-            KvStateMachine.open(state),
-            1,
-            new ClusterId(0, number -> {}),
-            Clocks.standing(),
-            Runnable::run),
+            journal, KvStateMachine.open(state), 1, Clocks.standing(), Runnable::run),
         faults.of(1),
         fatal::add);
   }

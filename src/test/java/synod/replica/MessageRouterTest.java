@@ -7,13 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.EpochGate;
+import synod.paxos.Incarnation;
 import synod.paxos.Members;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.store.KvStateMachine;
+import synod.testing.Clocks;
+import synod.tools.memory.MemoryJournal;
+import synod.tools.memory.MemoryState;
 
 /** The admission of election messages, which bypass the check of the TCP greeting. */
 class MessageRouterTest {
@@ -23,11 +29,15 @@ class MessageRouterTest {
   private static final Members MEMBERS = Members.of(THREE);
 
   private final MessageRouter router =
-      new MessageRouter(
-          ONE,
-          new EpochGate(Epoch.of(MEMBERS)),
-          new ClusterId(0, number -> {}),
-          new TraceRecorder(ONE, 1));
+      new MessageRouter(ONE, new EpochGate(Epoch.of(MEMBERS)), checks(), new TraceRecorder(ONE, 1));
+
+  private static PeerChecks checks() {
+    var journal = new MemoryJournal(new Incarnation(1, 1), DiskStatus.of(DiskStatus.Kind.VOTING));
+    var storage =
+        new ReplicaParts.Storage(
+            journal, KvStateMachine.open(new MemoryState()), 1, Clocks.standing(), Runnable::run);
+    return new PeerChecks(ONE, storage, new Membership(ONE, TestSettings.of(3, ""), storage));
+  }
 
   private static Envelope<?> coordinator(ReplicaId from, Members members) {
     return new Envelope<>(from, ONE, new Message.Coordinator(7, from, from, List.of()))

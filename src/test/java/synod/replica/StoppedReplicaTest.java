@@ -108,7 +108,6 @@ class StoppedReplicaTest {
             watched,
             machine,
             1,
-            new ClusterId(0, number -> {}),
             ReplicaParts.machineClock(),
             new ReplicaParts.Disk() {
               @Override

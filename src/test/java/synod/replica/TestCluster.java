@@ -125,7 +125,6 @@ final class TestCluster implements AutoCloseable {
                 disk.journal,
                 KvStateMachine.open(disk.state),
                 disk.incarnation,
-                new ClusterId(0, number -> {}),
                 ReplicaParts.machineClock(),
                 Runnable::run,
                 joins),

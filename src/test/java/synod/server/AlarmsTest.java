@@ -41,6 +41,8 @@ class AlarmsTest {
         }
       }
       series.put(of("catching_up", id), constant(0));
+      series.put(of("diverged", id), constant(0));
+      series.put(of("differing_replicas", id), constant(0));
       series.put(of("disk_free_bytes", id), constant(1000));
       series.put(of("disk_reserve_bytes", id), constant(64));
       series.put(of("data_memory_bytes", id), constant(79));
@@ -145,6 +147,8 @@ class AlarmsTest {
     Map<String, String> unwatched = gone(3);
     unwatched.putAll(Map.of(reached(1, 3), constant(1), reached(2, 3), constant(1)));
     expect("one has no metrics", unwatched, "SynodNoMetrics");
+    expect("one has stopped", Map.of(of("diverged", 2), constant(1)), "SynodStatesDiffer");
+    expect("two differ", Map.of(of("differing_replicas", 2), constant(1)), "SynodStatesDiffer");
     expect("one is behind", Map.of(of("catching_up", 2), constant(1)), "SynodReplicaBehind");
     expect("a disk is full", Map.of(of("disk_free_bytes", 2), "90x120"), "SynodDiskAlmostFull");
     expect("much data", Map.of(of("data_memory_bytes", 2), "81x120"), "SynodMemoryAlmostFull");

@@ -334,7 +334,8 @@ public final class MemoryReplica implements Replica {
         List.copyOf(cut),
         "right",
         new Status.Resources(machine.memory(), 1 << 20, "right", "", ""),
-        Map.of());
+        Map.of(),
+        Status.Comparison.EQUAL);
   }
 
   @Override
@@ -392,6 +393,12 @@ public final class MemoryReplica implements Replica {
   @Override
   public void crash(RoleName role) {
     emit("role-crashed " + role);
+  }
+
+  @Override
+  public void repair(Runnable then) {
+    emit("repair");
+    then.run();
   }
 
   @Override

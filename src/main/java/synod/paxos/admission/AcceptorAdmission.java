@@ -27,7 +27,7 @@ import synod.paxos.ReplicaId;
  *
  * <ol>
  *   <li>A new disk may go on as one that returns when {@code n - n / 2} others have never met its
- *       replica. It gives the rest of them time to object.
+ *       replica. It gives the rest of them time to object, and waits while one does.
  *   <li>A disk that returns votes at once when {@code n - n / 2} others vouch for it ({@link
  *       Message.Opinion}). Each such set meets each set of {@code n / 2}, so one of them would know
  *       of a later incarnation. It also votes at once when all others trust it.
@@ -152,9 +152,19 @@ final class AcceptorAdmission {
     }
     opinions.put(from, met.opinion());
     switch (met.opinion()) {
-      case OBJECTS -> stand(Kind.QUARANTINED, out);
+      case OBJECTS -> objected(kind, out);
       case DOUBTS -> patience = PATIENCE;
       case ABSTAINS, TRUSTS, VOUCHES -> conclude(kind, false, out);
+    }
+  }
+
+  /**
+   * A new disk that has learned nothing stays new, and asks on. The replica that objects may be the
+   * one with the wrong disk, left over from another cluster.
+   */
+  private void objected(Kind kind, Outbox out) {
+    if (kind != Kind.FRESH || journal.applied() > 0) {
+      stand(Kind.QUARANTINED, out);
     }
   }
 
@@ -165,7 +175,8 @@ final class AcceptorAdmission {
     long trusting = opinions.values().stream().filter(AcceptorAdmission::isTrust).count();
     boolean all = trusting >= replicas - 1;
     if (kind == Kind.FRESH) {
-      if (all || (patient && trusting >= replicas - half)) {
+      boolean isOpposed = opinions.containsValue(Opinion.OBJECTS);
+      if (all || (patient && !isOpposed && trusting >= replicas - half)) {
         stand(Kind.RETURNING, out);
       }
     } else if (kind != Kind.VOTING && kind != Kind.QUARANTINED) {

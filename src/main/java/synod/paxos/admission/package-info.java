@@ -3,6 +3,9 @@
  * that has forgotten a promise or an acceptance ends agreement, so it asks the other replicas
  * first.
  *
+ * <p>{@link synod.paxos.admission.ClusterId} keeps two histories apart, and {@link
+ * synod.paxos.admission.StateComparison} stops a replica whose state differs from the others.
+ *
  * <p>{@link synod.paxos.admission.AdmittedAcceptor} wraps the plain acceptor, and passes messages
  * on while it may vote. {@code replica} hosts it; {@code synod.paxos} does not know it.
  */

@@ -61,6 +61,11 @@ public record StateSummary(
     return Hash64.mix(digest, sessions);
   }
 
+  /** One hash over the state and all slots so far. */
+  public long checksum() {
+    return Hash64.mix(Hash64.mix(chain, keys), wholeDigest());
+  }
+
   /** The summary after the next slot, which contains this batch. */
   public StateSummary next(Batch batch, long newKeys, long newDigest, long newSessions) {
     long slot = applied + 1;

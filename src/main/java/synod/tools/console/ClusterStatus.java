@@ -52,6 +52,11 @@ final class ClusterStatus {
     return ReplicaStatus.learners(statuses).contains(id);
   }
 
+  /** Whether the leader lists this replica. */
+  boolean isMember(int id) {
+    return leader().filter(leader -> fields(leader).has("peer." + id)).isPresent();
+  }
+
   boolean areAllDown() {
     return statuses.values().stream()
         .allMatch(status -> status.presence() == ReplicaStatus.Presence.DOWN);
@@ -84,7 +89,13 @@ final class ClusterStatus {
 
   /** Whether all replicas are up and store what clients send. */
   boolean isWhole() {
-    return up.size() == replicas.size() && up.keySet().stream().noneMatch(this::isFull);
+    return up.size() == replicas.size()
+        && up.keySet().stream().noneMatch(id -> isFull(id) || differs(id))
+        && refusals.lines().isEmpty();
+  }
+
+  private boolean differs(int id) {
+    return fields(id).has("diverged") || fields(id).has("differs_from");
   }
 
   private boolean isFull(int id) {
@@ -132,6 +143,9 @@ final class ClusterStatus {
   private String state(int id) {
     if (up.containsKey(id) && 2 * refusals.countAgainst(id) >= Math.max(2, up.size())) {
       return "refused";
+    }
+    if (fields(id).has("diverged")) {
+      return "diverged";
     }
     ReplicaStatus status = Objects.requireNonNull(statuses.get(id));
     String state = isFull(id) ? "read-only" : status.presence().toString().toLowerCase(Locale.ROOT);

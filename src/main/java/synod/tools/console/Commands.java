@@ -46,6 +46,9 @@ final class Commands {
     add(new ExportCommand(client, screen, launcher).command());
     new ClusterCommands(client, screen, launcher).all().forEach(this::add);
     new MemberCommands(client, screen).all().forEach(this::add);
+    add(
+        new RepairCommand(client, screen, launcher, run, words -> find("member").run(words))
+            .command());
     add(new UpgradeCommand(client, screen).command());
     add(
         "events",

@@ -68,6 +68,7 @@ public final class Main {
       }
       case "start" -> start(words);
       case "join" -> join(words);
+      case "bootstrap" -> Bootstrap.run(settings(), replicas().member(first).id());
       case "stop" -> stop(first);
       case "restart" -> {
         if (first.equals("--rolling")) {

@@ -168,6 +168,10 @@ final class Replicas {
               "replica " + id + " runs, and only learns: 'member add' in the console adds it");
           open.remove(id);
           learners.add(id);
+        } else if (answer == Serving.Answer.DIVERGED) {
+          throw new Refused(
+              Refused.FAILED,
+              "the state of replica " + id + " is wrong: type 'repair " + id + "' in the console");
         } else if (!entry.getValue().process().isAlive()) {
           tellLastWords(id, entry.getValue().log());
           allServe = false;

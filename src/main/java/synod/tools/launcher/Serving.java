@@ -26,7 +26,8 @@ record Serving(Duration limit) {
   enum Answer {
     NONE,
     SERVES,
-    LEARNS
+    LEARNS,
+    DIVERGED
   }
 
   boolean isTooLate(long began) {
@@ -45,6 +46,9 @@ record Serving(Duration limit) {
       socket.getOutputStream().write(QUESTION);
       String line =
           new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+      if (("-" + Replica.DIVERGED).equals(line)) {
+        return Answer.DIVERGED;
+      }
       if (line == null || !line.startsWith(YES)) {
         return ("-" + Replica.NO_MEMBER).equals(line) ? Answer.LEARNS : Answer.NONE;
       }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * Something that is wrong with a replica although it answers.
  *
- * @param kind one word: clock, disk, memory, pauses or busy
+ * @param kind one word: state, clock, disk, memory, pauses or busy
  */
 public record Problem(String kind, int replica, String text) {
   private static final long MEBIBYTE = 1 << 20;
@@ -18,17 +18,35 @@ public record Problem(String kind, int replica, String text) {
   /** The problems that the replicas report, in the order of kinds and replicas. */
   public static List<Problem> of(Map<Integer, ReplicaStatus> statuses) {
     List<Problem> problems = new ArrayList<>();
-    for (String kind : List.of("clock", "disk", "memory", "pauses", "busy")) {
+    for (String kind : List.of("state", "clock", "disk", "memory", "pauses", "busy")) {
       new TreeMap<>(statuses)
           .forEach(
               (id, status) -> {
-                String text = text(kind, status);
+                String text = kind.equals("state") ? state(status, statuses) : text(kind, status);
                 if (!List.of("", "right").contains(text)) {
                   problems.add(new Problem(kind, id, text));
                 }
               });
     }
     return problems;
+  }
+
+  /** A difference from a replica that has stopped is no problem of the others. */
+  private static String state(ReplicaStatus status, Map<Integer, ReplicaStatus> all) {
+    if (!status.field("diverged").isEmpty()) {
+      return status.field("diverged");
+    }
+    List<String> others = new ArrayList<>(List.of(status.field("differs_from").split(" ", -1)));
+    others.remove("");
+    all.forEach(
+        (id, other) -> {
+          if (!other.field("diverged").isEmpty()) {
+            others.remove(String.valueOf(id));
+          }
+        });
+    return others.isEmpty()
+        ? ""
+        : "its state differs from that of replica " + String.join(" ", others) + ": see 'verify'";
   }
 
   private static String text(String kind, ReplicaStatus status) {

@@ -40,6 +40,7 @@ import synod.store.tables.StateSummary;
  *   <li>I15: a leader has no more open slots than its window.
  *   <li>I16: see {@link VoterCheck}.
  *   <li>I18: see {@link LogTimeCheck}.
+ *   <li>I31: no replica with the right state takes it for wrong. See also {@link HistoryCheck}.
  * </ol>
  */
 final class Invariants implements Observer {
@@ -253,6 +254,12 @@ final class Invariants implements Observer {
   @Override
   public void roleCrashed(SimulatedReplica at, RoleName role) {
     voters.roleCrashed(at, role);
+  }
+
+  /** I7 has found all states equal. */
+  @Override
+  public void diverged(SimulatedReplica at) {
+    Invariant.check(false, "I31: %s stops, and its state is right", at.self());
   }
 
   @Override

@@ -79,6 +79,9 @@ enum Knob {
   /** The number of a replica that breaks the rule of adoption, see {@link RunWithoutAdoption}. */
   WITHOUT_ADOPTION(0),
 
+  /** 1: an operator errs, in place of the actions of the script: see {@link MistakesRun}. */
+  MISTAKES(0),
+
   /** 1: at the end the store is lost, and a backup from the middle of the run is restored. */
   RESTORE(0),
 

@@ -89,6 +89,7 @@ final class Network {
     }
     world.publish(observer -> observer.sent(world.replica(envelope.from()), envelope, number));
     if (!world.has(envelope.to())
+        || !world.replica(envelope.from()).checks().maySend(envelope)
         || cuts.contains(new Link(envelope.from(), envelope.to()))
         || !world.addresses().leadToReceiver(envelope)) {
       world.publish(observer -> observer.lost(envelope, number));
@@ -138,13 +139,15 @@ final class Network {
       world.publish(observer -> observer.lost(envelope, number));
       return;
     }
-    byte[] frame = CODEC.encode(envelope.message());
+    PeerChecks checks = world.replica(envelope.from()).checks();
+    byte[] frame = CODEC.encode(checks.withChecksum(envelope).message());
     if (chance(Knob.OLD)) {
       checkThatAMissingFieldIsRefused(frame);
       world.publish(observer -> observer.lost(envelope, number));
       return;
     }
     SimulatedReplica sender = world.replica(envelope.from());
+    long cluster = checks.clusterId();
     long members = sender.mark();
     int erasures = sender.erasures();
     Runnable arrival =
@@ -156,7 +159,9 @@ final class Network {
           Message message = CODEC.decode(frame);
           world
               .replica(envelope.to())
-              .receive(new Envelope<>(envelope.from(), envelope.to(), 0, members, message), number);
+              .receive(
+                  new Envelope<>(envelope.from(), envelope.to(), cluster, members, message),
+                  number);
         };
     world.timeline().at(calm ? inOrder(envelope) : world.timeline().now() + delay(), arrival);
     if (chance(Knob.DOUBLE)) {

@@ -56,6 +56,9 @@ interface Observer {
   /** A snapshot has replaced the state that had applied the slot {@code before}. */
   default void installed(SimulatedReplica at, long before) {}
 
+  /** The replica has found that its state differs from those of the others, and stops. */
+  default void diverged(SimulatedReplica at) {}
+
   /** The disk was replaced by an empty one. */
   default void diskWiped(SimulatedReplica at) {}
 

@@ -94,6 +94,9 @@ final class Run {
     if (settings.is(Knob.WITHOUT_ADOPTION)) {
       return new RunWithoutAdoption(script, hosts, observers).go();
     }
+    if (settings.is(Knob.MISTAKES)) {
+      return new MistakesRun(script, hosts, observers).go();
+    }
     Invariants invariants = new Invariants(settings);
     SlotOrderCheck order = new SlotOrderCheck();
     EventCounter events = new EventCounter();

@@ -21,6 +21,7 @@ import synod.paxos.Incarnation;
 import synod.paxos.LogClock;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
+import synod.paxos.admission.StateComparison.Verdict;
 import synod.ring.Elector;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest.Execute;
@@ -47,6 +48,7 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
   private LogClock.Levels levels = LogClock.Levels.SPOKEN;
   private Members members;
   private EpochGate gate;
+  private PeerChecks checks;
 
   /** Whom the replica asks for the log when it starts without one; empty in the first epoch. */
   private Optional<Epoch> joins = Optional.empty();
@@ -71,6 +73,7 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
     this.clock = new SkewedClock(world.timeline(), settings, random);
     this.logClock = new LogClock(clock);
     this.storage = new Storage(self, settings, random, this);
+    this.checks = new PeerChecks(this, storage, world);
     this.roles = new RoleFactory(this, settings, random);
   }
 
@@ -100,6 +103,11 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
   @Override
   public int level() {
     return state().level();
+  }
+
+  @Override
+  public Verdict compared(ReplicaId replica) {
+    return checks.verdict(replica);
   }
 
   @Override
@@ -195,9 +203,12 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
     }
     members = with;
     storage.open(world.incarnationAbove(disk().incarnation().number()));
-    gate =
-        new EpochGate(
-            state().epoch().or(() -> joins).orElseGet(() -> settings.firstEpoch(self, with)));
+    Epoch first = settings.firstEpoch(self, with);
+    Epoch configured =
+        storage.identity().joins() ? Epoch.unknown(first.members(), first.quorums()) : first;
+    gate = new EpochGate(state().epoch().or(() -> joins).orElse(configured));
+    checks = new PeerChecks(this, storage, world);
+    checks.applied(1);
     leadsNext = false;
     levels = world.versions().next(starts++);
     logClock = new LogClock(clock, levels);
@@ -263,6 +274,14 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
 
   /** Replicas with other members do not talk to each other: the links refuse their messages. */
   void receive(Envelope<?> envelope, long number) {
+    boolean isChecked = isUp() && !envelope.from().equals(self);
+    Optional<Envelope<?>> heard = isChecked ? checks.hear(envelope) : Optional.of(envelope);
+    heard.ifPresentOrElse(
+        plain -> receiveInEpoch(plain, number),
+        () -> world.publish(observer -> observer.lost(envelope, number)));
+  }
+
+  private void receiveInEpoch(Envelope<?> envelope, long number) {
     EpochGate.Verdict verdict =
         envelope.from().equals(self) ? EpochGate.Verdict.PASSES : gate.judge(envelope);
     if (process.isPresent() && verdict == EpochGate.Verdict.PASSES) {
@@ -284,7 +303,21 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
     process.ifPresent(running -> running.rebuild(() -> early.ifPresent(running::receiveEarly)));
   }
 
+  /** The checks of the present process, or of the last one. */
+  PeerChecks checks() {
+    return checks;
+  }
+
+  /** The first epoch is over, and this replica has none of its slots. */
+  void becomeNewcomer() {
+    gate.enter(Epoch.unknown(epoch().members(), epoch().quorums()));
+    process.ifPresent(running -> running.rebuild(() -> {}));
+  }
+
   void happened(Event event) {
+    if (event instanceof Event.Applied applied) {
+      checks.applied(applied.slot());
+    }
     if (event instanceof Event.Stands stands && stands.status().is(DiskStatus.Kind.VOTING)) {
       storage.repaired();
     }
@@ -312,6 +345,11 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
     wipe();
     joins = Optional.of(Epoch.unknown(without.members(), without.quorums()));
     start();
+  }
+
+  /** The next start is none of a newcomer, although the machine was erased. */
+  void forgetJoining() {
+    joins = Optional.empty();
   }
 
   /** How often the machine was erased. */

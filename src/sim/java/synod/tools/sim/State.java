@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import synod.paxos.Batch;
+import synod.paxos.Bytes;
 import synod.paxos.CommandResult;
 import synod.paxos.Epoch;
 import synod.paxos.Snapshots;
@@ -40,6 +41,7 @@ final class State implements StateMachine {
 
   private boolean making;
   private boolean cutAtCommit;
+  private long misapplied;
 
   interface Listener {
     void applied(long slot, Batch batch, List<CommandResult> results);
@@ -115,7 +117,11 @@ final class State implements StateMachine {
 
   @Override
   public List<CommandResult> apply(long slot, Batch batch) {
-    List<CommandResult> results = locale.call(() -> machine.apply(slot, batch));
+    Batch taken =
+        slot == misapplied
+            ? new Batch(batch.level(), batch.time() + 1, batch.timeOfDay(), Bytes.EMPTY)
+            : batch;
+    List<CommandResult> results = locale.call(() -> machine.apply(slot, taken));
     listener.applied(slot, batch, results);
     if (cutAtCommit) {
       throw new Disk.PowerCut("at a commit");
@@ -191,6 +197,12 @@ final class State implements StateMachine {
     listener.installed(before);
   }
 
+  /** The next slot loses its commands here, as by a fault of the memory. Returns that slot. */
+  long misapplyNext() {
+    misapplied = applied() + 1;
+    return misapplied;
+  }
+
   /** From now on the newest snapshot is read with a flipped bit. */
   void rot() {
     store.snapshots().rot();
@@ -227,6 +239,11 @@ final class State implements StateMachine {
 
   StateSummary summary() {
     return machine.summary();
+  }
+
+  /** See {@link KvStateMachine#summary(long)}. */
+  Optional<StateSummary> summary(long slot) {
+    return machine.summary(slot);
   }
 
   /** The summary, made from the records themselves. */

@@ -8,6 +8,7 @@ import synod.paxos.DiskStatus;
 import synod.paxos.Incarnation;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
+import synod.paxos.admission.StateComparison.Divergence;
 import synod.tools.memory.MemoryJournal;
 
 /** The disk of a replica with its journal and its state, and the faults that spoil the disk. */
@@ -19,10 +20,21 @@ final class Storage {
   private Disk disk;
   private State state;
   private Members members;
+  private Identity identity;
   private Optional<Backup> backup = Optional.empty();
   private boolean spoiled;
 
-  private record Backup(Disk disk, State state, Members members) {}
+  private record Backup(Disk disk, State state, Members members, Identity identity) {}
+
+  /**
+   * What a disk has beside its log and its state.
+   *
+   * @param clusterId 0 if it is not known yet
+   * @param joins whether the replica only learns until the log names it
+   */
+  record Identity(long clusterId, boolean joins, Optional<Divergence> divergence) {
+    static final Identity NEW = new Identity(0, false, Optional.empty());
+  }
 
   interface Listener extends State.Listener {
     /** The disk holds the acceptance, also after a power cut. */
@@ -36,6 +48,8 @@ final class Storage {
     this.listener = listener;
     this.members = settings.members();
     this.disk = newDisk(settings.is(Knob.VOTED) ? DiskStatus.Kind.VOTING : DiskStatus.Kind.FRESH);
+    boolean hasHistory = settings.is(Knob.VOTED) || settings.is(Knob.SLOT);
+    this.identity = hasHistory ? new Identity(1, false, Optional.empty()) : Identity.NEW;
     this.state = new State(disk, listener, random.split(), MachineLocale.of(self));
     if (settings.is(Knob.SLOT)) {
       state.skip(settings.get(Knob.SLOT));
@@ -75,6 +89,14 @@ final class Storage {
   void open(long incarnation) {
     disk.reopen(incarnation);
     state.catchUpJournal();
+  }
+
+  Identity identity() {
+    return identity;
+  }
+
+  void store(Identity next) {
+    identity = next;
   }
 
   Disk disk() {
@@ -118,6 +140,7 @@ final class Storage {
   void wipe() {
     disk = newDisk(DiskStatus.Kind.FRESH);
     state = new State(disk, listener, random.split(), MachineLocale.of(self));
+    identity = Identity.NEW;
     spoiled = true;
   }
 
@@ -130,7 +153,7 @@ final class Storage {
 
   void backUp() {
     Disk copy = disk.copy();
-    backup = Optional.of(new Backup(copy, state.copy(copy), members));
+    backup = Optional.of(new Backup(copy, state.copy(copy), members, identity));
   }
 
   /** Replaces the disk by its copy. False if there is none: a copy is used once. */
@@ -145,6 +168,7 @@ final class Storage {
     disk = old.disk();
     state = old.state();
     members = old.members();
+    identity = old.identity();
     spoiled = true;
   }
 }

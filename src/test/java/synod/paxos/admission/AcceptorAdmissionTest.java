@@ -160,8 +160,27 @@ class AcceptorAdmissionTest {
   }
 
   @Test
+  void aNewDiskThatHasLearnedNothingWaitsUntilTheObjectionIsWithdrawn() {
+    given(NEW, Kind.FRESH);
+
+    met(2, Kind.FRESH, Opinion.TRUSTS);
+    met(3, Kind.FRESH, Opinion.OBJECTS);
+    met(4, Kind.FRESH, Opinion.TRUSTS);
+    met(5, Kind.FRESH, Opinion.TRUSTS);
+    asks(3 * AcceptorAdmission.PATIENCE);
+    assertEquals(Kind.FRESH, status());
+    assertFalse(promises());
+
+    met(3, Kind.FRESH, Opinion.TRUSTS);
+
+    assertEquals(Kind.RETURNING, status());
+  }
+
+  @Test
   void aWipedDiskIsRecognisedByAReplicaThatHasMetTheEarlierOne() {
     given(NEW, Kind.FRESH);
+    probe.journal().learn(1, batch("a"));
+    probe.journal().apply(1);
 
     met(2, Kind.FRESH, Opinion.TRUSTS);
     met(3, Kind.FRESH, Opinion.OBJECTS);

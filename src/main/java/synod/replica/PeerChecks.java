@@ -1,0 +1,235 @@
+package synod.replica;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.diagnostics.Status;
+import synod.paxos.DiskStatus;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.ReplicaId;
+import synod.paxos.admission.ClusterId;
+import synod.paxos.admission.StateComparison;
+import synod.paxos.admission.StateComparison.Divergence;
+import synod.store.KvStateMachine;
+
+/**
+ * Checks that this replica and its peers have one history. It connects {@link ClusterId} and {@link
+ * StateComparison} to the storage and the clock, and tells an operator what they find.
+ */
+final class PeerChecks implements ClusterId.Host, StateComparison.Host {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerChecks.class);
+
+  /** A replica with an empty disk hears the leader of its cluster within this time. */
+  private static final long LEADER_HEARD_MS = 2_000;
+
+  private final ReplicaId self;
+  private final ReplicaParts.Storage storage;
+  private final KvStateMachine machine;
+  private final Membership membership;
+  private final ClusterId cluster;
+  private final StateComparison comparison;
+  private volatile Runnable rebuildRoles = () -> {};
+
+  /** What the log has said last. Only {@link #report} uses these two. */
+  private Map<ReplicaId, String> toldRefusals = Map.of();
+
+  private List<ReplicaId> toldDiffering = List.of();
+
+  PeerChecks(ReplicaId self, ReplicaParts.Storage storage, Membership membership) {
+    this.self = self;
+    this.storage = storage;
+    this.machine = storage.machine();
+    this.membership = membership;
+    this.cluster = new ClusterId(storage.disk().clusterId(), this);
+    this.comparison = new StateComparison(self, storage.disk().divergence(), this);
+    // The last process may have ended between its first slot and the write of the id.
+    applied(1);
+    comparison.divergence().ifPresent(found -> LOG.error("{}", describe(found)));
+  }
+
+  void connectRoles(Runnable rebuild) {
+    rebuildRoles = rebuild;
+  }
+
+  long clusterId() {
+    return cluster.number();
+  }
+
+  /** The first slot differs between clusters, so its hash becomes the cluster id. */
+  void applied(long slot) {
+    if (slot == 1) {
+      machine.summary(1).ifPresent(first -> cluster.firstSlotApplied(first.chain()));
+    }
+  }
+
+  // ---------------------------------------------------------------- messages
+
+  /** See {@link StateComparison#maySend}. */
+  boolean maySend(Envelope<?> envelope) {
+    return comparison.maySend(envelope);
+  }
+
+  /** See {@link StateComparison#withChecksum}. */
+  Envelope<?> withChecksum(Envelope<?> envelope) {
+    return comparison.withChecksum(envelope);
+  }
+
+  /** A message has come over a link. Returns it as a role takes it; empty if no role may. */
+  Optional<Envelope<?>> hear(Envelope<?> envelope) {
+    long now = millis();
+    return cluster.hear(envelope, now) ? comparison.hear(envelope, now) : Optional.empty();
+  }
+
+  /** Whether a role may hear this message of another replica. */
+  boolean admits(Envelope<?> envelope) {
+    return cluster.admits(envelope) && comparison.divergence().isEmpty();
+  }
+
+  // ---------------------------------------------------------------- the replica
+
+  @Override
+  public Epoch epoch() {
+    return membership.epoch();
+  }
+
+  @Override
+  public DiskStatus diskStatus() {
+    return storage.journal().diskStatus();
+  }
+
+  @Override
+  public void store(long id) {
+    LOG.info("the cluster id is {}", text(id));
+    storage.disk().storeClusterId(id);
+  }
+
+  @Override
+  public void join(long id, Runnable stored) {
+    LOG.warn(
+        "the cluster id is {}, and that cluster has changed its members: this replica has none of"
+            + " its data, so it only learns. 'member replace {}' lets it vote on this disk",
+        text(id),
+        self);
+    membership.becomeNewcomer();
+    rebuildRoles.run();
+    storage.disk().storeJoined(id, stored);
+  }
+
+  @Override
+  public int level() {
+    return machine.level();
+  }
+
+  @Override
+  public long applied() {
+    return machine.applied();
+  }
+
+  @Override
+  public OptionalLong checksum(long slot) {
+    return machine.summary(slot).stream().mapToLong(state -> state.checksum()).findFirst();
+  }
+
+  @Override
+  public void diverged(Divergence divergence) {
+    LOG.error("{}", describe(divergence));
+    storage.disk().storeDivergence(divergence);
+  }
+
+  // ---------------------------------------------------------------- for the operator
+
+  StateComparison.Verdict verdict(ReplicaId other) {
+    return comparison.verdict(other, millis());
+  }
+
+  boolean isDiverged() {
+    return comparison.divergence().isPresent();
+  }
+
+  Status.Comparison status() {
+    return new Status.Comparison(
+        comparison.divergence().map(this::describe).orElse(""), comparison.differing(millis()));
+  }
+
+  private String describe(Divergence divergence) {
+    return String.format(
+        Locale.ROOT,
+        "at slot %d its state differs from that of replica %s, so it neither serves nor votes:"
+            + " 'repair %s' in the console replaces the state",
+        divergence.slot(),
+        join(divergence.from()),
+        self);
+  }
+
+  /** The replicas of other clusters that send messages, with the reason for a person. */
+  Map<ReplicaId, String> refusals() {
+    long own = cluster.number();
+    Map<ReplicaId, String> refusals = new TreeMap<>();
+    for (ClusterId.Stranger stranger : cluster.strangers(millis())) {
+      if (own != 0) {
+        refusals.put(stranger.replica(), ofAnotherCluster(stranger, own));
+      } else if (stranger.last() - stranger.since() >= LEADER_HEARD_MS) {
+        refusals.put(stranger.replica(), withoutLeader(stranger));
+      }
+    }
+    return refusals;
+  }
+
+  private static String ofAnotherCluster(ClusterId.Stranger stranger, long own) {
+    return String.format(
+        Locale.ROOT,
+        "its data directory is of the cluster %s, this one of %s: stop the replica that has the"
+            + " wrong data, move its directory aside, and start it with 'join'",
+        text(stranger.cluster()),
+        text(own));
+  }
+
+  private static String withoutLeader(ClusterId.Stranger stranger) {
+    return String.format(
+        Locale.ROOT,
+        "it has the data of the cluster %s, which has no leader, and this replica has none. If that"
+            + " was a trial: stop replica %s, move its data directory aside, and start it again."
+            + " If disks were lost: start the other members, or see 'recover'",
+        text(stranger.cluster()),
+        stranger.replica());
+  }
+
+  /** Logs what has changed since the last call. One thread at a time may call it. */
+  void report() {
+    Map<ReplicaId, String> refusals = refusals();
+    refusals.forEach(
+        (replica, why) -> {
+          if (!why.equals(toldRefusals.get(replica))) {
+            LOG.error("replica {} is refused: {}", replica, why);
+          }
+        });
+    toldRefusals = refusals;
+    List<ReplicaId> differing = comparison.differing(millis());
+    if (!toldDiffering.containsAll(differing) && !isDiverged()) {
+      LOG.error(
+          "the state of replica {} differs from this one: 'status' says which is wrong",
+          join(differing));
+    }
+    toldDiffering = differing;
+  }
+
+  private static String join(List<ReplicaId> replicas) {
+    return replicas.stream().map(ReplicaId::toString).collect(Collectors.joining(" "));
+  }
+
+  private static String text(long id) {
+    return String.format(Locale.ROOT, "%016x", id);
+  }
+
+  private static long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+}

@@ -1,0 +1,116 @@
+package synod.tools.sim;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.Event;
+import synod.paxos.Invariant;
+import synod.paxos.Message;
+import synod.paxos.ReplicaId;
+import synod.store.tables.StateSummary;
+
+/**
+ * The invariants of a world that can have several clusters, and replicas with a wrong state.
+ *
+ * <ol>
+ *   <li>I30: replicas with the same cluster id have the same history. A process without an id that
+ *       has heard of a later epoch begins no history.
+ *   <li>I31: only a replica with a wrong state stops for it. Afterwards only its pings leave it.
+ * </ol>
+ */
+final class HistoryCheck implements Observer {
+  private final Map<Long, Map<Long, Long>> checksums = new TreeMap<>();
+  private final Set<ReplicaId> warned = new TreeSet<>();
+  private final Set<ReplicaId> wrong = new TreeSet<>();
+
+  /** The last message of the world before each replica stopped. */
+  private final Map<ReplicaId, Long> stoppedAfter = new TreeMap<>();
+
+  private final World world;
+  private long messages;
+
+  HistoryCheck(World world) {
+    this.world = world;
+  }
+
+  /** From now on the state of this replica may be wrong. */
+  void excuse(SimulatedReplica replica) {
+    wrong.add(replica.self());
+  }
+
+  boolean isExcused(SimulatedReplica replica) {
+    return wrong.contains(replica.self());
+  }
+
+  @Override
+  public void happened(SimulatedReplica at, Event event) {
+    if (!(event instanceof Event.Applied) || at.state().applied() == 0 || isExcused(at)) {
+      return;
+    }
+    long cluster = at.checks().clusterId();
+    Invariant.check(
+        checksums.containsKey(cluster) || !warned.contains(at.self()),
+        "I30: %s has heard of a later epoch, and begins a history",
+        at.self());
+    StateSummary state = at.state().summary();
+    Map<Long, Long> history = checksums.computeIfAbsent(cluster, id -> new TreeMap<>());
+    Long before = history.putIfAbsent(state.applied(), state.checksum());
+    Invariant.check(
+        before == null || before == state.checksum(),
+        "I30: %s has the id of a cluster, and another slot %s",
+        at.self(),
+        state.applied());
+  }
+
+  @Override
+  public void sent(SimulatedReplica from, Envelope<?> envelope, long number) {
+    messages = number;
+  }
+
+  @Override
+  public void received(SimulatedReplica at, Envelope<?> envelope, long number) {
+    arrives(envelope);
+    boolean isLate = number > stoppedAfter.getOrDefault(envelope.from(), Long.MAX_VALUE);
+    Invariant.check(
+        !isLate || at.self().equals(envelope.from()) || envelope.message() instanceof Message.Ping,
+        "I31: its state is wrong, and it has sent %s",
+        envelope);
+  }
+
+  @Override
+  public void lost(Envelope<?> envelope, long number) {
+    arrives(envelope);
+  }
+
+  /** An envelope has the id of its cluster only at the end of its way. */
+  private void arrives(Envelope<?> envelope) {
+    if (envelope.cluster() != 0 && Epoch.numberIn(envelope.members()) > 0) {
+      SimulatedReplica at = world.replica(envelope.to());
+      if (at.isUp() && at.state().applied() == 0) {
+        warned.add(at.self());
+      }
+    }
+  }
+
+  @Override
+  public void diverged(SimulatedReplica at) {
+    Invariant.check(isExcused(at), "I31: %s stops, and its state is right", at.self());
+    stoppedAfter.put(at.self(), messages);
+  }
+
+  @Override
+  public void processStarted(SimulatedReplica at) {
+    warned.remove(at.self());
+    if (!at.checks().isDiverged()) {
+      stoppedAfter.remove(at.self());
+    }
+  }
+
+  @Override
+  public void diskWiped(SimulatedReplica at) {
+    wrong.remove(at.self());
+  }
+}

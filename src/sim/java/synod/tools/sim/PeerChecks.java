@@ -1,0 +1,123 @@
+package synod.tools.sim;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import synod.paxos.DiskStatus;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.ReplicaId;
+import synod.paxos.admission.ClusterId;
+import synod.paxos.admission.StateComparison;
+import synod.paxos.admission.StateComparison.Divergence;
+import synod.store.tables.StateSummary;
+import synod.tools.sim.Storage.Identity;
+
+/** The {@link ClusterId} and the {@link StateComparison} of one process, on a simulated disk. */
+final class PeerChecks implements ClusterId.Host, StateComparison.Host {
+  /** So long a write of the identity takes, in microseconds. A process may end meanwhile. */
+  private static final long WRITE = 20_000;
+
+  private final SimulatedReplica replica;
+  private final Storage storage;
+  private final World world;
+  private final ClusterId cluster;
+  private final StateComparison comparison;
+
+  PeerChecks(SimulatedReplica replica, Storage storage, World world) {
+    this.replica = replica;
+    this.storage = storage;
+    this.world = world;
+    this.cluster = new ClusterId(storage.identity().clusterId(), this);
+    this.comparison = new StateComparison(replica.self(), storage.identity().divergence(), this);
+  }
+
+  long clusterId() {
+    return cluster.number();
+  }
+
+  boolean isDiverged() {
+    return comparison.divergence().isPresent();
+  }
+
+  StateComparison.Verdict verdict(ReplicaId other) {
+    return comparison.verdict(other, replica.clock());
+  }
+
+  void applied(long slot) {
+    if (slot == 1) {
+      replica.state().summary(1).ifPresent(first -> cluster.firstSlotApplied(first.chain()));
+    }
+  }
+
+  boolean maySend(Envelope<?> envelope) {
+    return comparison.maySend(envelope);
+  }
+
+  Envelope<?> withChecksum(Envelope<?> envelope) {
+    return comparison.withChecksum(envelope);
+  }
+
+  /** Returns the message as a role takes it; empty if no role may. */
+  Optional<Envelope<?>> hear(Envelope<?> envelope) {
+    long now = replica.clock();
+    return cluster.hear(envelope, now) ? comparison.hear(envelope, now) : Optional.empty();
+  }
+
+  @Override
+  public Epoch epoch() {
+    return replica.epoch();
+  }
+
+  @Override
+  public DiskStatus diskStatus() {
+    return replica.disk().diskStatus();
+  }
+
+  @Override
+  public void store(long id) {
+    write(old -> new Identity(id, old.joins(), old.divergence()), () -> {});
+  }
+
+  @Override
+  public void join(long id, Runnable stored) {
+    world.log(() -> replica.self() + " hears of a later epoch, and becomes a newcomer");
+    replica.becomeNewcomer();
+    write(old -> new Identity(id, true, old.divergence()), stored);
+  }
+
+  @Override
+  public int level() {
+    return replica.level();
+  }
+
+  @Override
+  public long applied() {
+    return replica.state().applied();
+  }
+
+  @Override
+  public OptionalLong checksum(long slot) {
+    return replica.state().summary(slot).stream().mapToLong(StateSummary::checksum).findFirst();
+  }
+
+  @Override
+  public void diverged(Divergence divergence) {
+    world.log(() -> replica.self() + " stops: " + divergence);
+    world.publish(observer -> observer.diverged(replica));
+    write(old -> new Identity(old.clusterId(), old.joins(), Optional.of(divergence)), () -> {});
+  }
+
+  private void write(UnaryOperator<Identity> change, Runnable then) {
+    world
+        .timeline()
+        .in(
+            WRITE,
+            () -> {
+              if (replica.isUp() && replica.checks() == this) {
+                storage.store(change.apply(storage.identity()));
+                then.run();
+              }
+            });
+  }
+}
