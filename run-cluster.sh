@@ -98,10 +98,22 @@ become_owner() {
   if [ -z "${SYNOD_RUN:-}" ] && [ -h "$here/run" ] && [ "$(id -u)" = 0 ]; then
     owner=$(stat -L -c %U "$here/run")
     case ${1:-} in
-      '' | start | join | stop | restart | kill | pause | resume | logs | clean | replica | restore | demo | bench)
+      '' | start | join | bootstrap | stop | restart | kill | pause | resume | logs | clean | replica | restore | demo | bench)
         [ "$owner" = root ] || exec runuser -u "$owner" -- "$0" "$@"
         ;;
       *) [ "$owner" = root ] || SYNOD_RUN=/root/.local/state/synod && export SYNOD_RUN ;;
+    esac
+  fi
+}
+
+# As long as the units have no data, `synod start` is a trial, and keeps its own apart: a unit would
+# take it for that of its cluster.
+find_trial() {
+  if [ -z "${SYNOD_RUN:-}" ] && [ -h "$here/run" ] && [ -w "$here/run" ] &&
+    { [ ! -d "$here/run/data" ] || [ -d "$here/run/trial/pids" ]; }; then
+    case ${1:-} in
+      bootstrap | replica | restore | recover | migrate) ;;
+      *) export SYNOD_RUN="$here/run/trial" ;;
     esac
   fi
 }
@@ -123,6 +135,7 @@ main() {
     here=${here%/*}
     jar=$here/synod.jar
     become_owner "$@"
+    find_trial "$@"
     find_run
   fi
   help=$here/src/main/resources/synod/tools/launcher/help.txt

@@ -35,11 +35,17 @@ redis-cli -p 7002 get greeting
 synod status || echo "exit code $?"
 dpkg --purge synod
 ps -e -o args | grep -c '[s]ynod.Main' || echo 'nothing runs'
-ls -l /var/lib/synod/data
-ls /var/lib/synod/data/1
+ls /var/lib/synod/trial/data/1
+[ -e /var/lib/synod/data ] || echo 'the units have no data'
 dpkg --force-depends --install /tmp/new.deb </dev/null
 synod start
 redis-cli -p 7003 get greeting
+synod stop
+echo 'replicas = [{ id = 1, host = 127.0.0.1, artery-port = 2551, link-port = 2561, door-port = 7001 }]' >/etc/synod/synod.conf
+SYNOD_BOOTSTRAP=false synod replica 1 >/dev/null || echo "exit code $?"
+synod bootstrap 1
+SYNOD_BOOTSTRAP=false synod start
+redis-cli -p 7001 exists greeting | sed 's/^/keys of the trial: /'
 synod stop
 END
 chroot "$machine/root" sh /tmp/use

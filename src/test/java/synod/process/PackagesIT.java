@@ -91,8 +91,13 @@ class PackagesIT {
             "exit code 1",
             "synod: your data stay in /var/lib/synod",
             "nothing runs",
+            "the units have no data",
             "hello",
-            "stopped: 5 processes");
+            "stopped: 5 processes",
+            "replica 1 would begin a new cluster alone",
+            "exit code 3",
+            "replica 1 begins a new cluster in /var/lib/synod/data/1",
+            "keys of the trial: 0");
     int at = 0;
     for (String text : expected) {
       int found = said.indexOf(text, at);
