@@ -55,6 +55,9 @@ public interface Database {
    */
   long MAX_WORK = 5_000_000;
 
+  /** The greatest {@link #workingMemory}. */
+  long MAX_WORKING_MEMORY = 64 << 20;
+
   /** The work of all scans and calls so far, in steps of a script. */
   long work();
 
@@ -63,6 +66,9 @@ public interface Database {
 
   /** The {@link synod.paxos.Level} of the log, by whose rules commands run. */
   int level();
+
+  /** The bytes that a command may gather while it runs: fewer where the heaps are small. */
+  long workingMemory();
 
   /** No value may be longer, in bytes. */
   int maxValueBytes();

@@ -20,7 +20,6 @@ import synod.paxos.Level;
  * ends at the same step on every replica.
  */
 final class ScriptRun {
-  private static final long MEMORY = 64 << 20;
   private static final int DEPTH = 1000;
 
   /** What it costs to begin a hash. */
@@ -46,7 +45,7 @@ final class ScriptRun {
     this.readOnly = readOnly || (isNew && script.shebang().isReadOnly());
     this.run =
         new LuaRun(
-            new LuaRun.Limits(Math.max(0, steps), MEMORY, DEPTH),
+            new LuaRun.Limits(Math.max(0, steps), database.workingMemory(), DEPTH),
             database.random(Integer.MAX_VALUE),
             database.level());
     this.values = new ScriptValues(run, database.level());

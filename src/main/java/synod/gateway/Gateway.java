@@ -1,5 +1,6 @@
 package synod.gateway;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import synod.paxos.Ballot;
@@ -12,6 +13,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
 
 /**
@@ -42,6 +44,9 @@ import synod.store.log.Outcome;
  * <p><b>Reads.</b> If no slot arrives for a read, the gateway sends an empty command in its place
  * and answers the read once that command is applied.
  *
+ * <p><b>Limits.</b> Every command enters the log here, so the gateway refuses one that no link
+ * carries. It also announces what its replica can hold, ahead of the commands of its clients.
+ *
  * <p><b>After its replica has left the members</b>, no leader makes itself known here. The gateway
  * sends its last requests to the replica that should lead first, and soon gives up on them: its
  * clients have to find the new members before this replica is switched off.
@@ -69,6 +74,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   private final PendingReads reads;
   private final MemberView view;
   private final MemberChange members;
+  private final Capacities capacities;
   private final CongestionWindow window = new CongestionWindow();
   private Ballot leader = Ballot.NONE;
   private long applied;
@@ -85,6 +91,9 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   /** How often in a row the gateway has sent everything again. */
   private int retries;
+
+  /** No announcement begins before this time; the greatest one while one is pending. */
+  private long nextAnnouncement = Long.MIN_VALUE;
 
   /**
    * The configuration of a gateway.
@@ -115,6 +124,12 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   /** {@code view}: whose members an operator can change here. */
   public Gateway(Settings settings, MemberView view) {
+    this(settings, view, Capacities.UNLIMITED);
+  }
+
+  /** A gateway whose replica has limits. */
+  public Gateway(Settings settings, MemberView view, Capacities capacities) {
+    this.capacities = capacities;
     this.settings = settings;
     this.commands = new PendingCommands(settings.session(), settings.sessionLimits());
     this.reads = new PendingReads(settings.session());
@@ -135,7 +150,21 @@ public final class Gateway implements Role<Message.ToGateway> {
       then.accept(new Outcome.NotDone(busy()));
       return;
     }
-    commands.add(command, now + settings.timing().timeoutMs(), then);
+    int size = CommandCodec.size(command);
+    Optional<String> tooLarge = capacities.refusal(size);
+    if (tooLarge.isPresent()) {
+      refuse(command, tooLarge.get(), then);
+      return;
+    }
+    commands.add(command, size, now + settings.timing().timeoutMs(), then);
+  }
+
+  /** Only the log can refuse a numbered command: another replica may have sent a copy. */
+  private void refuse(Command command, String reason, Consumer<Outcome> then) {
+    SessionRequest.Refuse.inPlaceOf(command, "ERR " + reason)
+        .ifPresentOrElse(
+            refusal -> commands.add(refusal, now + settings.timing().timeoutMs(), then),
+            () -> then.accept(new Outcome.NotDone(reason)));
   }
 
   /**
@@ -181,11 +210,26 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (leader.equals(Ballot.NONE)) {
       return;
     }
+    announce(out);
     reads.ask().ifPresent(id -> out.send(leader.replica(), new Message.Read(id)));
     while (commands.hasUnsent() && window.maySend()) {
       out.send(leader.replica(), new Message.Submit(commands.takeUnsent(settings.submitBytes())));
       window.sent(commands.lastSent());
     }
+  }
+
+  /** Returns whether an announcement was added. */
+  private boolean announce(Outbox out) {
+    Optional<Command> due =
+        now < nextAnnouncement ? Optional.empty() : capacities.announcement(out.self(), view);
+    if (due.isPresent()) {
+      nextAnnouncement = Long.MAX_VALUE;
+      commands.addFirst(
+          due.get(),
+          now + settings.timing().timeoutMs(),
+          outcome -> nextAnnouncement = now + settings.timing().retryMs());
+    }
+    return due.isPresent();
   }
 
   /** Gives every pending command and read the outcome that is known now. */
@@ -281,6 +325,20 @@ public final class Gateway implements Role<Message.ToGateway> {
       }
       retries = Math.min(retries + 1, MAX_DOUBLINGS);
       sendAgain(out);
+    }
+    sendOwnCommands(out);
+  }
+
+  /** All replicas keep the last answers of a session until its next command acknowledges them. */
+  private void sendOwnCommands(Outbox out) {
+    if (leader.equals(Ballot.NONE)) {
+      return;
+    }
+    if (commands.isEmpty() && commands.hasLargeAnswers() && isMember(out)) {
+      commands.add(PendingCommands.EMPTY, now + settings.timing().timeoutMs(), outcome -> {});
+      flush(out);
+    } else if (announce(out)) {
+      flush(out);
     }
   }
 

@@ -40,6 +40,9 @@ final class PendingCommands {
   /** The size of a {@link SessionRequest.GiveUp}, with the objects that belong to it. */
   private static final int GIVE_UP_BYTES = 256;
 
+  /** Fewer bytes of saved answers are not worth a slot that frees them. */
+  private static final int LARGE_ANSWERS = 256 << 10;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   /** The number of the command that opens the session. */
@@ -66,6 +69,9 @@ final class PendingCommands {
   private long sendAgainFrom = OPENING;
   private long givenUpBelow = OPENING;
   private long bytes;
+
+  /** The bytes of all answers since a command was sent that acknowledged every earlier one. */
+  private long unacknowledged;
 
   PendingCommands(long session, SessionRequest.Limits limits) {
     this.session = SessionId.of(session);
@@ -99,9 +105,26 @@ final class PendingCommands {
   }
 
   void add(Command command, long deadline, Consumer<Outcome> then) {
-    int size = CommandCodec.size(command);
+    add(command, CommandCodec.size(command), deadline, then);
+  }
+
+  /** {@code size} is that of {@link CommandCodec#size(Command)}. */
+  void add(Command command, int size, long deadline, Consumer<Outcome> then) {
     unsent.add(new Pending(command, size, deadline, then));
     bytes += size;
+  }
+
+  /** Adds a command ahead of all that were not sent. Deadlines stay in their order. */
+  void addFirst(Command command, long deadline, Consumer<Outcome> then) {
+    int size = CommandCodec.size(command);
+    long first = unsent.isEmpty() ? deadline : unsent.element().deadline();
+    unsent.addFirst(new Pending(command, size, first, then));
+    bytes += size;
+  }
+
+  /** Whether the state may hold large answers that no command has acknowledged yet. */
+  boolean hasLargeAnswers() {
+    return unacknowledged > LARGE_ANSWERS;
   }
 
   // ---------------------------------------------------------------- sending
@@ -158,6 +181,7 @@ final class PendingCommands {
     boolean isRepeat = hasRepeats();
     long number = isRepeat ? sent.next(sendAgainFrom) : nextNumber++;
     if (!isRepeat) {
+      unacknowledged = sent.isEmpty() ? 0 : unacknowledged;
       sent.put(number, command);
       if (number == OPENING) {
         bytes += command.size();
@@ -182,6 +206,7 @@ final class PendingCommands {
     boolean expected =
         sent.contains(number) && sent.get(number).isGiveUp() == isOutcomeSaved(answer);
     if (expected) {
+      unacknowledged += result.answer().size();
       conclude(sent.remove(number), outcome(answer, result.tookLong()));
     }
     return expected;

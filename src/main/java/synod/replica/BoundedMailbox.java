@@ -28,7 +28,8 @@ import synod.paxos.Message;
  *       sender. Nor does it drop messages between roles of this replica, except {@link
  *       Message.Journaled} and {@link Message.Proposed}. These carry batches, which the journal or
  *       the peers still hold.
- *   <li>An empty mailbox takes one message of any size.
+ *   <li>A mailbox that is at most half full takes one message of any size, so a steady flow of
+ *       small ones cannot keep a large slot out.
  *   <li>A trace records dropped messages, except those of an election, which carry no identity.
  * </ol>
  */
@@ -65,7 +66,7 @@ public final class BoundedMailbox
     public void enqueue(ActorRef receiver, Envelope handle) {
       long size = size(handle.message());
       long before = bytes.getAndAdd(size);
-      if (before > 0 && before + size > bound && mayDrop(handle.message())) {
+      if (before > bound / 2 && before + size > bound && mayDrop(handle.message())) {
         bytes.addAndGet(-size);
         recordDrop(handle.message());
       } else {

@@ -21,22 +21,28 @@ import synod.paxos.Outbox;
 final class GatewayActor {
   private final ActorContext<Input<Message.ToGateway>> context;
   private final Gateway gateway;
+  private final AnswerBacklog backlog;
   private final Outbox outbox;
   private final RoleContext shared;
   private boolean flushing;
 
   private GatewayActor(
-      ActorContext<Input<Message.ToGateway>> context, Gateway gateway, RoleContext shared) {
+      ActorContext<Input<Message.ToGateway>> context,
+      Gateway gateway,
+      AnswerBacklog backlog,
+      RoleContext shared) {
+    this.backlog = backlog;
     this.context = context;
     this.gateway = gateway;
     this.shared = shared;
     this.outbox = Outbox.speaking(shared.owner());
   }
 
-  static Behavior<Input<Message.ToGateway>> hosting(Gateway gateway, RoleContext shared) {
+  static Behavior<Input<Message.ToGateway>> hosting(
+      Gateway gateway, AnswerBacklog backlog, RoleContext shared) {
     return Behaviors.setup(
         context -> {
-          GatewayActor actor = new GatewayActor(context, gateway, shared);
+          GatewayActor actor = new GatewayActor(context, gateway, backlog, shared);
           return Behaviors.receive(
               (same, input) -> {
                 actor.handle(input);
@@ -64,6 +70,7 @@ final class GatewayActor {
       flushing = false;
       gateway.flush(outbox);
     } else if (input instanceof ControlMessage.Tick) {
+      backlog.reset();
       gateway.tick(shared.clock().getAsLong(), outbox);
     } else if (input instanceof ControlMessage.Start) {
       gateway.start(shared.clock().getAsLong(), outbox);
@@ -79,6 +86,9 @@ final class GatewayActor {
   private void receive(Envelope<Message.ToGateway> envelope) {
     boolean understood = ((Envelope<?>) envelope).message() instanceof Message.ToGateway;
     if (understood && shared.filters().admits().test(envelope)) {
+      if (envelope.message() instanceof Message.Applied applied) {
+        backlog.taken(applied.results());
+      }
       gateway.receive(envelope, outbox);
     } else {
       context.getLog().warn("dropped {}: not for the gateway here", envelope);

@@ -146,7 +146,9 @@ final class Guardian {
             role(RoleName.ELECTOR, Message.ToElector.class, factory::elector),
             watched(
                 context.spawn(
-                    GatewayActor.hosting(factory.gateway(), shared), "gateway", ON_EVENT_LOOP)));
+                    GatewayActor.hosting(factory.gateway(), factory.backlog(), shared),
+                    "gateway",
+                    ON_EVENT_LOOP)));
     roles = Optional.of(spawned);
     router.connectRoles(spawned);
     return spawned;

@@ -12,6 +12,7 @@ import synod.diagnostics.FlightRecorder;
 import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
+import synod.gateway.Capacities;
 import synod.storage.Backups;
 
 /** Watches the memory, the disk and the pauses of a replica, for its log and its status. */
@@ -32,11 +33,10 @@ final class ReplicaHealth {
     this.disk = parts.storage().disk();
     this.recorder = recorder;
     this.certificateEnds = certificateEnds;
+    Capacities capacities = parts.capacities();
     this.resources =
         new ResourceGuard(
-            parts.storage().machine()::memory,
-            Runtime.getRuntime().maxMemory() / 100 * parts.settings().store().maxMemoryPercent(),
-            disk);
+            parts.storage().machine()::memory, () -> capacities.least().maxMemory(), disk);
     this.pauses =
         new Pauses(
             parts.settings().liveness().suspect().toMillis() / 2, millis(), ReplicaHealth::log);

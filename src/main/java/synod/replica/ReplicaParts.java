@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import synod.config.Settings;
 import synod.diagnostics.RoleName;
+import synod.gateway.Capacities;
 import synod.paxos.Journal;
 import synod.paxos.LogClock;
 import synod.paxos.Message;
@@ -15,6 +16,7 @@ import synod.paxos.Role;
 import synod.paxos.admission.StateComparison.Divergence;
 import synod.storage.Backups;
 import synod.store.KvStateMachine;
+import synod.store.log.Command;
 
 /**
  * The parts that a replica is built from. In production the storage is a data directory; tests use
@@ -42,6 +44,16 @@ record ReplicaParts(
   /** The configuration with the present members. */
   Settings settings() {
     return membership.settings();
+  }
+
+  /** What this process can hold, and what the members have announced. */
+  Capacities capacities() {
+    Settings settings = settings();
+    long heap = Runtime.getRuntime().maxMemory();
+    long maxMemory = heap / 100 * settings.store().maxMemoryPercent();
+    return new Capacities(
+        new Command.Capacity(maxMemory, heap, settings.links().maxMessage()),
+        storage.machine()::capacities);
   }
 
   /**

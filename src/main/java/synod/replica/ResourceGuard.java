@@ -14,9 +14,10 @@ import synod.store.log.Command.SessionRequest;
  * Refuses commands that make the state grow while memory or disk space is short, so that the disks
  * of all replicas do not fill up in the same second. Deletes still work.
  *
- * <p>Each replica checks its own memory and disk, and refuses only the commands of its own clients.
- * It must apply all commands that other replicas have accepted. For a numbered command, the log has
- * the last word: see {@link SessionRequest.Refuse}.
+ * <p>Each replica checks its own disk, and refuses only the commands of its own clients. The limit
+ * of memory is decided where a command is applied ({@link synod.store.keys.AgreedLimit}). Here it
+ * only keeps commands out of the log that would be refused there. For a numbered command, the log
+ * has the last word: see {@link SessionRequest.Refuse}.
  */
 final class ResourceGuard {
   /** Space for the log. The next snapshot needs as much again as the state. */
@@ -34,7 +35,7 @@ final class ResourceGuard {
   private static final int CHECKS_PER_SEARCH = 100;
 
   private final LongSupplier used;
-  private final long limit;
+  private final LongSupplier limit;
   private final ReplicaParts.Disk disk;
   private volatile long lastFree = Long.MAX_VALUE;
   private volatile long lastReclaimable;
@@ -53,7 +54,7 @@ final class ResourceGuard {
    * @param used the memory that the state takes
    * @param limit the memory that it may take
    */
-  ResourceGuard(LongSupplier used, long limit, ReplicaParts.Disk disk) {
+  ResourceGuard(LongSupplier used, LongSupplier limit, ReplicaParts.Disk disk) {
     this.used = used;
     this.limit = limit;
     this.disk = disk;
@@ -101,7 +102,7 @@ final class ResourceGuard {
   }
 
   long limit() {
-    return limit;
+    return limit.getAsLong();
   }
 
   /** The free space at the last check, in bytes; empty if there was none, or no disk. */
@@ -141,33 +142,31 @@ final class ResourceGuard {
 
   /** Whether the disk suffices, and the state exceeds its limit by at most an eighth. */
   boolean hasReserve() {
-    return used() - limit <= limit / 8 && shortOfDisk().isEmpty();
+    return used() - limit() <= limit() / 8 && shortOfDisk().isEmpty();
   }
 
   /**
    * A store is overfull only above its reserve, so scripts alone cannot make it refuse consumers.
    */
   Command.Room roomWhileShort() {
-    if (used() - limit > limit / 6) {
-      return Command.Room.OVERFULL;
-    }
-    return hasReserve() ? Command.Room.RESERVE : Command.Room.FULL;
+    return Command.Room.of(used(), limit())
+        .tighter(hasReserve() ? Command.Room.RESERVE : Command.Room.FULL);
   }
 
   /** The resource that is too short for commands that add data; empty if both suffice. */
   String full() {
-    return used() > limit ? "memory" : shortOfDisk().isPresent() ? "disk" : "";
+    return used() > limit() ? "memory" : shortOfDisk().isPresent() ? "disk" : "";
   }
 
   /** Why this replica refuses commands that add data, for its log; empty if it does not. */
   Optional<String> shortage() {
-    return used() > limit
+    return used() > limit()
         ? Optional.of(
             String.format(
                 Locale.ROOT,
                 "its keys take %d MiB of memory, and %d are allowed (store.max-memory)",
                 used() / MEBIBYTE,
-                limit / MEBIBYTE))
+                limit() / MEBIBYTE))
         : shortOfDiskAt().map(why -> "its disk is almost full: " + why);
   }
 
@@ -180,7 +179,7 @@ final class ResourceGuard {
   }
 
   private Optional<String> refusal() {
-    return used() > limit
+    return used() > limit()
         ? Optional.of("OOM command not allowed when used memory > 'maxmemory'.")
         : shortOfDisk().map(why -> "MISCONF the disk of this replica is almost full: " + why);
   }

@@ -147,6 +147,14 @@ final class RoleFactory {
     return in(epoch, new Elector(origin, ring, options, new SplittableRandom()));
   }
 
+  /** Connects a new one to the state machine. */
+  AnswerBacklog backlog() {
+    SessionId session = new SessionId(parts.self(), parts.storage().incarnation());
+    AnswerBacklog backlog = new AnswerBacklog(session, parts.capacities().own().heap() / 6);
+    machine.handOverWith(backlog::admit);
+    return backlog;
+  }
+
   Gateway gateway() {
     SessionId session = new SessionId(parts.self(), parts.storage().incarnation());
     return new Gateway(
@@ -187,7 +195,8 @@ final class RoleFactory {
           public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
             parts.membership().askAt(addresses);
           }
-        });
+        },
+        parts.capacities());
   }
 
   private static long ms(Duration duration) {

@@ -23,6 +23,7 @@ final class Client {
   private final String localAddress;
   private final String host;
   private final boolean isLocal;
+  private final MemoryBudget.Share memory;
   private final Transaction transaction;
   private final LongCommands longCommands = new LongCommands();
   private final ModeProbe modeProbe = new ModeProbe();
@@ -42,6 +43,7 @@ final class Client {
   private volatile Optional<Invalidations> invalidations = Optional.empty();
 
   Client(long id, SocketAddress address, SocketAddress localAddress, MemoryBudget.Share memory) {
+    this.memory = memory;
     this.transaction = new Transaction(memory);
     this.id = id;
     this.address = hostAndPort(address);
@@ -103,6 +105,10 @@ final class Client {
         address,
         user().map(User::name).orElse("(none)"),
         name.isEmpty() ? "" : " name=" + name);
+  }
+
+  MemoryBudget.Share memory() {
+    return memory;
   }
 
   Transaction transaction() {

@@ -10,8 +10,17 @@ final class MemoryBudget {
   private final AtomicLong used = new AtomicLong();
   private final long max;
 
+  /**
+   * Large replies of writes that wait for their turn. They count apart from the rest: it must be
+   * possible to send them while they take all of the budget.
+   */
+  private final AtomicLong waiting = new AtomicLong();
+
+  private final long maxWaiting;
+
   MemoryBudget(long max) {
     this.max = max;
+    this.maxWaiting = Math.max(max, Runtime.getRuntime().maxMemory() / 6);
   }
 
   private boolean tryReserve(long bytes) {
@@ -32,7 +41,7 @@ final class MemoryBudget {
 
   /** Half of the budget is used: each connection runs one request at a time. */
   boolean isCrowded() {
-    return used.get() >= max / 2;
+    return used.get() + waiting.get() >= max / 2;
   }
 
   /** No large request or reply begins. */
@@ -48,6 +57,9 @@ final class MemoryBudget {
   final class Share {
     private long held;
     private boolean closed;
+
+    /** Its part of {@link #waiting}, or -1 once it is closed. */
+    private long replies;
 
     MemoryBudget budget() {
       return MemoryBudget.this;
@@ -79,8 +91,27 @@ final class MemoryBudget {
       }
     }
 
+    /** Counts a reply that waits, or returns false if too many do. Thread-safe. */
+    synchronized boolean tryHoldReply(long bytes) {
+      boolean room = replies >= 0 && waiting.get() < maxWaiting;
+      if (room) {
+        replies += bytes;
+        waiting.addAndGet(bytes);
+      }
+      return room;
+    }
+
+    synchronized void releaseReply(long bytes) {
+      if (replies >= 0) {
+        replies -= bytes;
+        waiting.addAndGet(-bytes);
+      }
+    }
+
     /** Releases everything. Later calls have no effect. */
-    void close() {
+    synchronized void close() {
+      releaseReply(replies);
+      replies = -1;
       release(held);
       closed = true;
     }

@@ -19,9 +19,19 @@ import synod.replica.Replica;
 import synod.store.StoreReader;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.ReplyCodec;
+import synod.store.tables.ByteSink;
 
 /** Runs the commands of the replicated store. */
 final class StoreAccess {
+  /** A connection has at most a MiB of smaller replies that wait. */
+  private static final int LARGE_REPLY = 2048;
+
+  private static final Reply DROPPED =
+      new Reply.Failure(
+          "ANSWERLOST it was done; too many large replies wait for their clients, so this one was"
+              + " dropped");
+
   private final Replica replica;
   private final AccessControl access;
   private final ServerSettings.Limits limits;
@@ -166,13 +176,32 @@ final class StoreAccess {
 
   /** {@code done} converts the reply of the command. */
   void write(Call call, Command command, UnaryOperator<Reply> done) {
+    UnaryOperator<Reply> held = reply -> done.apply(held(call, reply));
     call.writes(command);
     call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
     if (call.commandId().isPresent()) {
-      new NumberedCommand(replica, access, call, done)
+      new NumberedCommand(replica, access, call, held)
           .execute(new Command.Numbered(call.commandId().get(), command));
     } else {
-      replica.write(command, Outcomes.to(call, done));
+      replica.write(command, Outcomes.to(call, held));
     }
+  }
+
+  /** Unlike that of a read, the reply of a write is in memory until its client takes it. */
+  private static Reply held(Call call, Reply reply) {
+    if (reply instanceof Reply.Simple || reply instanceof Reply.Int) {
+      return reply;
+    }
+    ByteSink.Counter size = new ByteSink.Counter();
+    ReplyCodec.encode(reply, size);
+    if (size.size() <= LARGE_REPLY) {
+      return reply;
+    }
+    MemoryBudget.Share memory = call.client().memory();
+    if (!memory.tryHoldReply(size.size())) {
+      return DROPPED;
+    }
+    call.outermost().afterAnswer(() -> memory.releaseReply(size.size()));
+    return reply;
   }
 }

@@ -19,6 +19,12 @@ final class Transaction {
   /** The memory of a queued command besides its bytes. */
   private static final int OVERHEAD = 256;
 
+  /** The same for a watched key. */
+  private static final int WATCH_OVERHEAD = 96;
+
+  /** So many bytes of keys can be watched under any load. */
+  private static final int SMALL_WATCH = 16 << 10;
+
   private final MemoryBudget.Share memory;
   private final Map<Bytes, Long> watched = new LinkedHashMap<>();
   private List<List<Bytes>> calls = new ArrayList<>();
@@ -26,6 +32,12 @@ final class Transaction {
 
   /** The memory that is counted for queued commands, until {@link #release}. */
   private long held;
+
+  /** The memory that is counted for watched keys. */
+  private long watching;
+
+  /** A {@code WATCH} was refused. A client that has not waited for its reply relies on it. */
+  private boolean lacksWatch;
 
   private boolean hasFailed;
 
@@ -68,7 +80,27 @@ final class Transaction {
   }
 
   boolean hasFailed() {
-    return hasFailed;
+    return hasFailed || lacksWatch;
+  }
+
+  /**
+   * Counts the memory for keys that are about to be watched. If there is none, the next transaction
+   * is refused. A connection can have a third of the memory of all.
+   */
+  boolean reserveWatch(List<Bytes> keys) {
+    long bytes = 0;
+    for (Bytes key : keys) {
+      bytes += watched.containsKey(key) ? 0 : WATCH_OVERHEAD + key.size();
+    }
+    boolean isSmall = watching + bytes <= SMALL_WATCH;
+    boolean room = watching + bytes <= memory.budget().max() / 3 && !memory.budget().isFull();
+    if (!isSmall && !room) {
+      lacksWatch = true;
+      return false;
+    }
+    memory.charge(bytes);
+    watching += bytes;
+    return true;
   }
 
   /** The first version counts if a key is watched twice. */
@@ -78,6 +110,9 @@ final class Transaction {
 
   void unwatch() {
     watched.clear();
+    memory.release(watching);
+    watching = 0;
+    lacksWatch = false;
   }
 
   Command.Transaction command(CallLimits limits) {
@@ -94,7 +129,7 @@ final class Transaction {
 
   /** Forgets the queued commands and the watched keys. */
   void end() {
-    watched.clear();
+    unwatch();
     calls = new ArrayList<>();
     bytes = 0;
     hasFailed = false;

@@ -138,6 +138,10 @@ final class TransactionCommands {
       throw CommandError.of("WATCH inside MULTI is not allowed");
     }
     List<Bytes> keys = call.arguments();
+    if (!transaction.reserveWatch(keys)) {
+      throw CommandError.of(
+          "the watched keys take too much memory (door.max-memory); EXEC is refused until UNWATCH");
+    }
     replica.read(
         Outcomes.to(
             call,

@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import synod.paxos.Acceptance;
+import synod.paxos.Batch;
 import synod.paxos.Snapshot;
 import synod.paxos.StoreException;
 import synod.storage.DurableFiles.From;
@@ -109,6 +111,21 @@ final class DurableState implements KvStateMachine.Storage {
               + DirectoryCheck.START_EMPTY,
           e);
     }
+  }
+
+  @Override
+  public long heap() {
+    return Heap.BYTES;
+  }
+
+  @Override
+  public boolean hasHeapFor(long bytes) {
+    return Heap.hasRoomFor(bytes);
+  }
+
+  @Override
+  public Optional<Batch> batch(long slot) {
+    return log.flatMap(opened -> opened.accepted(slot)).map(Acceptance::batch);
   }
 
   /** Whether the operator has asked to count the sums anew. */

@@ -14,6 +14,7 @@ import synod.paxos.StoreException;
 import synod.storage.RecordGroup.BatchLocation;
 import synod.storage.RecordGroup.Header;
 import synod.storage.Segments.Segment;
+import synod.store.HeapTooSmall;
 
 /**
  * Reads the log when a process starts, and applies its applied slots to the state machine.
@@ -35,6 +36,11 @@ final class LogReader {
   private LogState state = LogState.NONE;
   private long groups;
   private long firstSegment;
+
+  /** Once a slot does not fit into the heap, the later ones are only counted. */
+  private Optional<HeapTooSmall> tooSmall = Optional.empty();
+
+  private long lastCounted;
 
   /**
    * How a log is opened.
@@ -74,6 +80,10 @@ final class LogReader {
   private void read() {
     openSegments();
     readSegments();
+    if (tooSmall.isPresent()) {
+      applyUpTo(Long.MAX_VALUE);
+      throw tooSmall.get();
+    }
     if (groups > 0 && firstSegment > state.oldest()) {
       throw damaged(Segment.path(directory, state.oldest()) + " is missing or empty");
     }
@@ -218,14 +228,28 @@ final class LogReader {
 
   /** Applies the applied slots whose batches were read, then drops the truncated ones. */
   private void apply() {
-    boolean more = true;
-    for (long slot = machine.applied() + 1; more && slot <= state.applied(); slot++) {
-      Optional<Batch> batch = batch(slot);
-      batch.ifPresent(found -> machine.apply(machine.applied() + 1, found));
-      more = batch.isPresent();
-    }
+    applyUpTo(state.applied());
     accepted.headMap(state.truncated(), true).clear();
     learned.headMap(state.truncated(), true).clear();
+  }
+
+  private void applyUpTo(long last) {
+    for (long slot = Math.max(machine.applied(), lastCounted) + 1; slot <= last; slot++) {
+      Optional<Batch> batch = batch(slot);
+      if (batch.isEmpty()) {
+        return;
+      }
+      apply(slot, batch.get());
+    }
+  }
+
+  private void apply(long slot, Batch batch) {
+    lastCounted = slot;
+    try {
+      tooSmall.ifPresentOrElse(end -> end.add(batch), () -> machine.apply(slot, batch));
+    } catch (HeapTooSmall end) {
+      tooSmall = Optional.of(end);
+    }
   }
 
   private Optional<Batch> batch(long slot) {

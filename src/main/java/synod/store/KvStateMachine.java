@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Database.Cursors;
@@ -22,6 +23,7 @@ import synod.store.keys.ChangeHistory;
 import synod.store.keys.Keyspace;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.SlotEvents;
+import synod.store.keys.StoredCapacities;
 import synod.store.keys.StoredEpoch;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -33,6 +35,7 @@ import synod.store.sessions.ExactlyOnce;
 import synod.store.sessions.SessionRecount;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
+import synod.store.tables.SlotBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
@@ -64,10 +67,12 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   private final StoreReader reads = reader(state -> 0);
   private volatile List<Follower> followers = List.of();
   private volatile Meter meter = new Meter() {};
+  private volatile UnaryOperator<CommandResult> handOver = UnaryOperator.identity();
   private ExactlyOnce exactlyOnce;
   private ExpiryIndex expiry;
   private volatile StateSummary summary;
   private volatile Optional<Epoch> epoch;
+  private volatile StoredCapacities capacities;
 
   /** Stays true after a failure, and then prevents every further apply. */
   private boolean isApplying;
@@ -77,6 +82,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     this.summary = StateSummary.read(storage.tables());
     Level.require(summary.level(), summary.applied());
     this.epoch = StoredEpoch.read(storage.tables());
+    this.capacities = StoredCapacities.read(storage.tables());
     this.exactlyOnce = ExactlyOnce.load(storage.tables());
     this.expiry = new ExpiryIndex(storage.tables());
     this.history = new StateSummary.History(summary);
@@ -95,6 +101,21 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
     /** A slot was applied, with so many commands or changed records, whichever are more. */
     default void applied(int operations) {}
+
+    /** The greatest size of the heap, in bytes. */
+    default long heap() {
+      return Long.MAX_VALUE;
+    }
+
+    /** Whether the heap has room for so many bytes more. It may collect garbage to find out. */
+    default boolean hasHeapFor(long bytes) {
+      return true;
+    }
+
+    /** The batch that the log holds for a slot, chosen or not. */
+    default Optional<Batch> batch(long slot) {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -141,12 +162,22 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Invariant.check(slot == applied + 1, "%s applied after %s", slot, applied);
     Level.require(summary.levelWith(batch), slot);
     isApplying = true;
+    try {
+      return applyNext(batch);
+    } catch (HeapEstimate.NoRoom full) {
+      throw tooSmall(slot, batch);
+    }
+  }
+
+  private List<CommandResult> applyNext(Batch batch) {
     StateSummary before = atLevelOf(batch);
     List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
-    Keyspace keys = new Keyspace(storage.tables(), helpers(Cursors.NONE), before, batch);
+    Keyspace keys = keyspace(before, batch);
     keys.removeExpired(commands.size());
+    exactlyOnce.limitTo(capacities.agreed());
     exactlyOnce.beginSlot(keys.now(), before.levelWith(batch));
     List<CommandResult> results = runAll(commands, keys);
+    requireHeap(keys.budget());
     Changes committed = commit(keys);
     storage.applied(Math.max(commands.size(), committed.size()));
     if (batch.endsEpoch()) {
@@ -155,6 +186,32 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     isApplying = false;
     tellFollowers(keys.events().all());
     return results;
+  }
+
+  private Keyspace keyspace(StateSummary before, Batch batch) {
+    Keyspace keys = new Keyspace(storage.tables(), helpers(Cursors.NONE), before, batch);
+    keys.limit().begin(capacities);
+    keys.budget().watchWith(this::requireHeap);
+    return keys;
+  }
+
+  /** The agreed limit protects a heap that is as large as agreed. Others have to be watched. */
+  private void requireHeap(SlotBudget slot) {
+    long heap = storage.heap();
+    boolean isAtRisk =
+        heap < capacities.agreed().heap() && storage.tables().memory() + slot.needed() > heap / 3;
+    if (isAtRisk && slot.needed() > 0 && !storage.hasHeapFor(Math.max(0, slot.growth()))) {
+      throw new HeapEstimate.NoRoom();
+    }
+  }
+
+  private HeapTooSmall tooSmall(long slot, Batch batch) {
+    var estimate = new HeapEstimate(next -> keyspace(summary, next), memory());
+    Optional<Batch> next = Optional.of(batch);
+    for (long at = slot; next.isPresent(); next = storage.batch(++at)) {
+      estimate.add(next.get());
+    }
+    return new HeapTooSmall(slot, storage.heap(), estimate);
   }
 
   private List<CommandResult> runAll(List<Command.Numbered> commands, Keyspace keys) {
@@ -167,7 +224,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
       Optional<CommandResult> result = exactlyOnce.apply(command, run);
       if (result.isPresent()) {
         boolean tookLong = keys.work() - workBefore > LONG_WORK;
-        results.add(tookLong ? afterLong(result.get()) : result.get());
+        results.add(handOver.apply(tookLong ? afterLong(result.get()) : result.get()));
       }
       measured.applied(command);
     }
@@ -217,6 +274,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     exactlyOnce.stage(summary.applied() + 1, changes);
     StateSummary after = keys.stage(changes);
     storage.tables().commit(changes);
+    capacities = keys.limit().capacities();
     summary = after;
     history.add(after);
     return changes;
@@ -289,6 +347,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     expiry = new ExpiryIndex(storage.tables());
     summary = StateSummary.read(storage.tables());
     epoch = StoredEpoch.read(storage.tables());
+    capacities = StoredCapacities.read(storage.tables());
     history.add(summary);
     changes.restart(StoredValue.versionBefore(summary.applied() + 1));
   }
@@ -313,6 +372,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   /** Replaces the meter. */
   public void measureWith(Meter other) {
     meter = other;
+  }
+
+  /** Each result passes this function before {@link #apply} returns it. The state does not. */
+  public void handOverWith(UnaryOperator<CommandResult> other) {
+    handOver = other;
   }
 
   /** The last changes of keys. */
@@ -370,9 +434,18 @@ public final class KvStateMachine implements StateMachine, StoreReader {
         : Optional.empty();
   }
 
-  /** The heap memory that the state takes, with the compiled scripts, in bytes. */
+  /**
+   * The heap memory that the state takes, in bytes: as all replicas count it, unless this one needs
+   * more, for its compiled scripts or for leaves that deletions have thinned out.
+   */
   public long memory() {
-    return storage.tables().memory() + compiled.memory();
+    Tables tables = storage.tables();
+    return Math.max(tables.footprint(), tables.memory() + compiled.memory());
+  }
+
+  /** What the members have announced that they can hold. */
+  public StoredCapacities capacities() {
+    return capacities;
   }
 
   /** The summary after the last applied slot. */

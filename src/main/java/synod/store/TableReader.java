@@ -50,8 +50,11 @@ final class TableReader implements StoreReader {
     return machine
         .tables()
         .readAtomically(
-            state ->
-                look.apply(Keyspace.readOnly(state, machine.helpers(cursors), limits, reading)));
+            state -> {
+              Keyspace keys = Keyspace.readOnly(state, machine.helpers(cursors), limits, reading);
+              keys.limit().begin(machine.capacities());
+              return look.apply(keys);
+            });
   }
 
   @Override

@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
+import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 
 /**
@@ -59,6 +60,13 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
    */
   private static final int MESSAGE_OVERHEAD = 1 << 20;
 
+  /**
+   * A slot that was accepted must reach every replica, whatever the limits were when it was
+   * proposed. So only the heap bounds a message of a peer. It takes memory as its bytes arrive.
+   */
+  private static final int LARGEST_FRAME =
+      (int) Math.min(Runtime.getRuntime().maxMemory() / 3, 1 << 30);
+
   /** Splits a stream into frames of at most {@code maxLength} bytes. */
   static LengthFieldBasedFrameDecoder framing(int maxLength) {
     return new LengthFieldBasedFrameDecoder(maxLength + Integer.BYTES, 0, Integer.BYTES, 0, 4);
@@ -75,8 +83,18 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       greeted(context, Greeting.read(frame));
     } else {
       FrameCodec.Frame decoded = network.frames().decode(frame);
+      requireAllowed(decoded.message());
       frames++;
       network.listener().received(envelope(from, decoded), connection, frames);
+    }
+  }
+
+  /** A gateway of version 0.1 sends commands of any size, which its own version cannot receive. */
+  private void requireAllowed(Message message) {
+    if (message instanceof Message.Submit submit
+        && submit.commands().size() > network.maxMessage() + MESSAGE_OVERHEAD / 2) {
+      throw new IllegalArgumentException(
+          "a command of " + submit.commands().size() + " bytes exceeds links.max-message");
     }
   }
 
@@ -102,7 +120,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
         .replace(
             LengthFieldBasedFrameDecoder.class,
             "frames",
-            framing(network.maxMessage() + MESSAGE_OVERHEAD));
+            framing(Math.max(LARGEST_FRAME, network.maxMessage() + MESSAGE_OVERHEAD)));
     check();
   }
 

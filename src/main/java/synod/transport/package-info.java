@@ -14,7 +14,7 @@
  *
  * <pre>
  *   greeting   4 bytes  length         {@link synod.transport.Greeting}
- *   frame      4 bytes  length, at most links.max-message
+ *   frame      4 bytes  length, at most a third of the heap
  *              4 bytes  CRC-32C of the rest
  *              8 bytes  id of the cluster
  *              8 bytes  mark of the sender's epoch

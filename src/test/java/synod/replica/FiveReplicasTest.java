@@ -62,6 +62,7 @@ class FiveReplicasTest {
   void anIdleClusterHasSlotsForDueKeysAndDeletedItemsAndForNothingElse() {
     try (TestCluster cluster = TestCluster.ofFive("liveness.heartbeat = 60 s")) {
       int id = cluster.awaitLeader();
+      cluster.awaitAnnouncements();
       cluster.put(id, "stays", "1");
       TestCluster.await(write(cluster, id, Command.Call.of("pexpire", "stays", "600000")));
       cluster.put(id, "goes", "1");
@@ -232,6 +233,7 @@ class FiveReplicasTest {
       int leader = cluster.awaitLeader();
       List<Integer> others =
           IntStream.rangeClosed(1, 5).filter(id -> id != leader).boxed().toList();
+      cluster.awaitAnnouncements();
       cluster.put(leader, "a", "1");
 
       for (int other : others) {
@@ -242,7 +244,9 @@ class FiveReplicasTest {
 
       assertEquals(4, cluster.replica(leader).status().cut().size());
       assertEquals(
-          2, cluster.replica(leader).status().commands(), "a session was opened, and a put");
+          2 * 5 + 1,
+          cluster.replica(leader).status().commands(),
+          "each has opened a session and announced its capacity, and a put");
 
       cluster.replica(leader).healAll();
       cluster.awaitLeader();

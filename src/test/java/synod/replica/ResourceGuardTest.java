@@ -22,7 +22,7 @@ class ResourceGuardTest {
   private final ResourceGuard guard =
       new ResourceGuard(
           () -> used,
-          100,
+          () -> 100,
           new ReplicaParts.Disk() {
             @Override
             public void run(Runnable task) {

@@ -28,6 +28,7 @@ import synod.paxos.Network;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.store.KvStateMachine;
+import synod.store.keys.StoredCapacities;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -322,6 +323,16 @@ final class TestCluster implements AutoCloseable {
     return leaders.size() == 1
         ? leaders.get(0).map(ReplicaId::number).filter(among::contains)
         : Optional.empty();
+  }
+
+  /** Waits until every running replica knows what each of them can hold. */
+  void awaitAnnouncements() {
+    awaitUntil("all have announced", () -> alive().stream().allMatch(this::knowsAllCapacities));
+  }
+
+  private boolean knowsAllCapacities(int id) {
+    StoredCapacities known = StoredCapacities.read(state(id).tables());
+    return alive().stream().allMatch(other -> known.of(new ReplicaId(other)).isPresent());
   }
 
   /** Waits until the states of all running replicas are equal. */

@@ -24,7 +24,9 @@ final class CallRights {
 
   private final Supplier<StagedTable> users;
   private CallLimits limits = NO_CALLS;
+  private Room room = NO_CALLS.room();
   private boolean usesReserve;
+  private boolean adds;
 
   /** The user that {@link #limits} name, once it was asked for. */
   private @Nullable User user;
@@ -33,9 +35,11 @@ final class CallRights {
     this.users = users;
   }
 
-  /** The next command begins. */
-  void use(CallLimits ofCommand) {
+  /** The next command begins. It has the room of its replica or of the state, whichever is less. */
+  void use(CallLimits ofCommand, Room ofState) {
     limits = ofCommand;
+    room = ofCommand.room().tighter(ofState);
+    adds = false;
     user = null;
     usesReserve = false;
   }
@@ -46,14 +50,28 @@ final class CallRights {
    */
   void called(Usage usage, int level) {
     usesReserve |=
-        limits.room() == Room.RESERVE
+        room == Room.RESERVE
             && level >= Level.LISTS
             && usage.kind() == Usage.Kind.REMOVE
             && !usage.isIn(Category.SCRIPTING);
   }
 
   boolean mayGrow() {
-    return limits.room() == Room.FREE || usesReserve;
+    return room == Room.FREE || usesReserve;
+  }
+
+  Room room() {
+    return room;
+  }
+
+  /** The command, or a call within it, begins to run. */
+  void runs(Usage usage) {
+    adds |= usage.kind() == Usage.Kind.ADD;
+  }
+
+  /** Whether the command has run anything that adds data. */
+  boolean adds() {
+    return adds;
   }
 
   CallLimits limits() {

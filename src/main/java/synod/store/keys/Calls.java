@@ -18,6 +18,7 @@ import synod.commands.Usage.Kind;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.paxos.StoreException;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
@@ -39,6 +40,8 @@ public final class Calls {
   private static final int WORK_PER_WORD = 20;
   private static final int BYTES_PER_STEP = 16;
 
+  private static final String NO_ROOM = "OOM command not allowed when used memory > 'maxmemory'.";
+
   private Calls() {}
 
   /** Returns the encoded answer. */
@@ -59,13 +62,28 @@ public final class Calls {
     if (command instanceof Command.OldCall old) {
       return call(old, keys);
     }
+    if (command instanceof Command.Announce announce) {
+      keys.limit().announce(announce);
+      return AnswerCodec.DONE;
+    }
     return command instanceof Command.ChangeUser change
-        ? OldAnswer.AMOUNT.encode(StoredUsers.change(change, keys))
+        ? changeUser(change, keys)
         : transaction((Transaction) command, keys);
   }
 
+  private static Bytes changeUser(Command.ChangeUser change, Keyspace keys) {
+    long used = keys.limit().used();
+    return keys.undo()
+        .atomically(
+            () -> {
+              Reply reply = StoredUsers.change(change, keys);
+              keys.limit().check(used, false);
+              return OldAnswer.AMOUNT.encode(reply);
+            });
+  }
+
   private static Bytes call(Command.Call call, Keyspace keys) {
-    keys.rights().use(call.limits());
+    keys.begin(call.limits());
     return attempt(() -> run(new Words(call.words()), keys), keys);
   }
 
@@ -73,7 +91,7 @@ public final class Calls {
   private static Bytes call(Command.OldCall old, Keyspace keys) {
     Words words = new Words(old.call().words());
     RedisCommand command = RedisCommands.find(words).orElseThrow();
-    keys.rights().use(old.call().limits());
+    keys.begin(old.call().limits());
     return old.form().encode(run(command, words, keys));
   }
 
@@ -84,15 +102,17 @@ public final class Calls {
    * <p>All answers of a slot are in memory at once, and for a while every replica keeps them.
    */
   private static Bytes attempt(Supplier<Reply> effect, Keyspace keys) {
+    long used = keys.limit().used();
     try {
       return keys.undo()
           .atomically(
               () -> {
                 Bytes answer = AnswerCodec.encode(effect.get());
-                keys.memory().take(answer.size() - 1);
+                keys.limit().check(used, keys.rights().adds());
+                keys.memory().takeAnswer(answer);
                 return answer;
               });
-    } catch (CommandError | LimitExceeded | MalformedException known) {
+    } catch (CommandError | LimitExceeded | MalformedException | StoreException known) {
       throw known;
     } catch (RuntimeException fault) {
       keys.log("a fault of Synod, please report it: " + describe(fault));
@@ -146,10 +166,14 @@ public final class Calls {
     if (!command.usage().accepts(words.size())) {
       throw command.usage().wrongArity();
     }
+    if (command.usage().kind() == Kind.ADD && keys.limit().room() != Command.Room.FREE) {
+      throw new CommandError(NO_ROOM);
+    }
     return run(command, words, keys);
   }
 
   private static Reply run(RedisCommand command, Words words, Keyspace keys) {
+    keys.rights().runs(command.usage());
     Reply reply = command.function().run(words, keys);
     keys.endCall(command.usage().event());
     return reply;
@@ -162,11 +186,11 @@ public final class Calls {
   private static Bytes transaction(Transaction transaction, Keyspace keys) {
     boolean isUnchanged =
         transaction.watched().stream()
-            .allMatch(watched -> keys.key(watched.key()).version() == watched.version());
+            .allMatch(watched -> keys.versionOf(watched.key()) == watched.version());
     if (!isUnchanged) {
       return AnswerCodec.encode(Reply.NIL);
     }
-    keys.rights().use(transaction.limits());
+    keys.begin(transaction.limits());
     return attempt(() -> runAll(transaction.calls(), keys), keys);
   }
 
@@ -229,7 +253,7 @@ public final class Calls {
       throw CommandError.of("Write commands are not allowed from read-only scripts.");
     }
     if (usage.kind() == Kind.ADD && !rights.mayGrow()) {
-      throw new CommandError("OOM command not allowed when used memory > 'maxmemory'.");
+      throw new CommandError(NO_ROOM);
     }
     for (Bytes word : words.all()) {
       if (word.size() > limits.maxValueBytes()) {

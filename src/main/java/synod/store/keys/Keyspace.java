@@ -14,6 +14,7 @@ import synod.commands.Database;
 import synod.commands.Reply;
 import synod.paxos.Batch;
 import synod.paxos.Bytes;
+import synod.paxos.Epoch;
 import synod.paxos.Level;
 import synod.paxos.LogClock;
 import synod.store.log.Command;
@@ -22,6 +23,7 @@ import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
 import synod.store.tables.LimitExceeded;
+import synod.store.tables.SlotBudget;
 import synod.store.tables.StagedTable;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
@@ -41,6 +43,12 @@ public final class Keyspace implements Database {
   /** What a changed key costs a scan, in steps of a script. */
   private static final int WORK_PER_CHANGED_KEY = 8;
 
+  /** A slot that holds fewer bytes keeps the records of a command that has failed. */
+  private static final long SMALL_SLOT = 1 << 20;
+
+  /** A read keeps the records that it has seen up to so many bytes. */
+  private static final long KEPT_BY_READ = 8 << 20;
+
   private final Tables tables;
   private final StateSummary before;
   private final Batch batch;
@@ -49,6 +57,8 @@ public final class Keyspace implements Database {
   private final Undo undo = new Undo();
   private final SlotMemory memory = new SlotMemory(undo);
   private final SlotEvents.Collector events = new SlotEvents.Collector(undo, memory);
+  private final AgreedLimit limit;
+  private boolean isReadOnly;
 
   /** These are there once a command has asked for them. */
   private @Nullable StoredScripts scripts;
@@ -89,6 +99,7 @@ public final class Keyspace implements Database {
     this.before = before;
     this.batch = batch;
     this.time = new SlotTime(before, batch, age);
+    this.limit = new AgreedLimit(tables, undo.budget());
     this.count = before.keys();
     this.random = before.chain();
   }
@@ -109,7 +120,8 @@ public final class Keyspace implements Database {
     int level = last.applied() == 0 ? Level.NEWEST : last.level();
     Batch none = new Batch(level, last.time(), last.timeOfDay(), Bytes.EMPTY);
     Keyspace keys = new Keyspace(tables, helpers, last, none, reading.age());
-    keys.rights.use(limits);
+    keys.isReadOnly = true;
+    keys.begin(limits);
     keys.random = reading.seed();
     return keys;
   }
@@ -131,6 +143,11 @@ public final class Keyspace implements Database {
       elements.deleteGarbageForWrites();
     }
     return answer;
+  }
+
+  /** A command begins that has these limits. */
+  void begin(CallLimits limits) {
+    rights.use(limits, limit.room());
   }
 
   /** A command ends, which may be a part of another one. Its changes have this event. */
@@ -183,6 +200,15 @@ public final class Keyspace implements Database {
     return memory;
   }
 
+  public AgreedLimit limit() {
+    return limit;
+  }
+
+  /** All that the slot holds in memory. */
+  public SlotBudget budget() {
+    return undo.budget();
+  }
+
   ElementTables elements() {
     if (elements == null) {
       elements = new ElementTables(tables, undo, isCleared, level());
@@ -204,9 +230,33 @@ public final class Keyspace implements Database {
     StagedKey known = keys.get(name);
     if (known == null) {
       known = new StagedKey(this, name, isCleared ? Optional.empty() : stored(name));
-      keys.put(name, known);
+      keep(known);
     }
     return known;
+  }
+
+  /** Keeps no record, since a transaction may watch the whole state. */
+  long versionOf(Bytes name) {
+    boolean isKept = level() < Level.APPLIED_LIMITS || isCleared || keys.containsKey(name);
+    return (isKept ? key(name) : new StagedKey(this, name, stored(name))).version();
+  }
+
+  /** The record is a copy. Commands that only look at keys could copy the whole state. */
+  private void keep(StagedKey key) {
+    SlotBudget budget = budget();
+    if (isReadOnly && budget.needed() > KEPT_BY_READ) {
+      return;
+    }
+    keys.put(key.name(), key);
+    long bytes = budget.load(key.name(), key.record());
+    if (budget.needed() > SMALL_SLOT && undo.isActive() && level() >= Level.APPLIED_LIMITS) {
+      undo.add(
+          0,
+          () -> {
+            keys.remove(key.name());
+            budget.unload(bytes);
+          });
+    }
   }
 
   private Optional<Bytes> stored(Bytes name) {
@@ -365,7 +415,12 @@ public final class Keyspace implements Database {
 
   @Override
   public boolean isOverfull() {
-    return rights.limits().room() == Command.Room.OVERFULL && level() >= Level.BOUNDED_WORKERS;
+    return rights.room() == Command.Room.OVERFULL && level() >= Level.BOUNDED_WORKERS;
+  }
+
+  @Override
+  public long workingMemory() {
+    return Math.min(MAX_WORKING_MEMORY, budget().room());
   }
 
   @Override
@@ -424,7 +479,9 @@ public final class Keyspace implements Database {
     sessions += users == null ? 0 : users.stage(changes);
     if (batch.endsEpoch()) {
       sessions += StoredEpoch.stage(batch, before.applied() + 1, tables, changes);
+      limit.enter(Epoch.decode(batch.commands()));
     }
+    sessions += limit.stage(changes);
     StateSummary after = before.next(batch, count(), digest, sessions).withLastTime(time.last());
     after.stage(changes);
     return after;

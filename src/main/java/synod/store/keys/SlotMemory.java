@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import synod.paxos.Bytes;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.Undo;
 
@@ -19,9 +20,16 @@ final class SlotMemory {
     this.undo = undo;
   }
 
+  /** The gateway decodes an answer while the slot still holds it, so the heap has it twice. */
+  void takeAnswer(Bytes answer) {
+    undo.budget().hold(answer.size());
+    take(answer.size() - 1);
+  }
+
   /** Counts some bytes, before they are allocated if possible. */
   void take(long bytes) {
     used += bytes;
+    undo.budget().hold(bytes);
     if (undo.isActive()) {
       undo.add(0, () -> used -= bytes);
       if (used > MAX_BYTES) {

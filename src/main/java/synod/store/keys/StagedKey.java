@@ -11,6 +11,7 @@ import synod.commands.Lifetime;
 import synod.paxos.Bytes;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
+import synod.store.tables.SlotBudget;
 import synod.store.tables.StagedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
@@ -23,6 +24,8 @@ import synod.store.tables.Tables.Table;
  * <p>The version of a key is 0, and its expiry {@link Lifetime#NEVER}, while it does not exist.
  */
 final class StagedKey implements Database.Key {
+  private static final Optional<Bytes> EMPTY_RECORD = Optional.of(Bytes.EMPTY);
+
   private final Keyspace keys;
   private final Bytes name;
 
@@ -86,6 +89,7 @@ final class StagedKey implements Database.Key {
     Optional<Bytes> last = record;
     int difference = count(next) - count(last);
     keys.changed(this, difference);
+    countMemory(last, next);
     if (keys.undo().isActive()) {
       keys.undo()
           .add(
@@ -101,6 +105,26 @@ final class StagedKey implements Database.Key {
       keys.copied(next.get());
     }
     keys.events().touched(this);
+  }
+
+  /** A key that expires has a second record, with its name. */
+  private void countMemory(Optional<Bytes> last, Optional<Bytes> next) {
+    SlotBudget budget = keys.undo().budget();
+    budget.hold(sizeIfNew(next) - sizeIfNew(last));
+    budget.grow(name.size(), last, next);
+    budget.grow(Long.BYTES + name.size(), inExpiryIndex(last), inExpiryIndex(next));
+  }
+
+  @SuppressWarnings({
+    "OptionalEquality",
+    "ReferenceEquality"
+  }) // it asks for the copy, not the value
+  private int sizeIfNew(Optional<Bytes> some) {
+    return some == recordBefore ? 0 : StagedTable.sizeOf(some);
+  }
+
+  private static Optional<Bytes> inExpiryIndex(Optional<Bytes> record) {
+    return expiresAt(record) == Lifetime.NEVER ? Optional.empty() : EMPTY_RECORD;
   }
 
   private static int count(Optional<Bytes> record) {

@@ -24,6 +24,7 @@ public final class StoredEpoch {
   public static long forget(Tables tables, Changes changes) {
     StagedTable members = new StagedTable(tables, Table.MEMBERS, new Undo(), false);
     members.delete(KEY);
+    StoredCapacities.NONE.write(members);
     return members.stage(changes);
   }
 

@@ -3,6 +3,7 @@ package synod.store.log;
 import java.util.List;
 import java.util.Optional;
 import synod.paxos.Bytes;
+import synod.paxos.ReplicaId;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Room;
 import synod.store.log.Command.Transaction;
@@ -11,7 +12,7 @@ import synod.store.tables.ByteSink;
 import synod.store.tables.MalformedException;
 
 /**
- * The encodings of commands that come as words, and of changes of users.
+ * The encodings of commands that come as words, of changes of users, and of announcements.
  *
  * <pre>
  *   call          limits, words
@@ -23,6 +24,7 @@ import synod.store.tables.MalformedException;
  *   words         count (varint), then each word
  *   change of a user   name, rules before, rules after
  *   rules              0 if there are none, else 1 and their text
+ *   announcement       replica, memory of the state, heap, size of a command (varints)
  * </pre>
  */
 final class CallCodec {
@@ -67,6 +69,22 @@ final class CallCodec {
 
   static Command.ChangeUser changeOfUser(ByteReader from) {
     return new Command.ChangeUser(from.readBytes(), rules(from), rules(from));
+  }
+
+  static void encode(Command.Announce announce, ByteSink to) {
+    Command.Capacity capacity = announce.capacity();
+    to.varint(announce.replica().number());
+    to.varint(capacity.maxMemory()).varint(capacity.heap()).varint(capacity.maxCommand());
+  }
+
+  static Command.Announce announce(ByteReader from) {
+    long replica = from.readVarint();
+    if (replica < 1 || replica > Integer.MAX_VALUE) {
+      throw new MalformedException("an announcement of replica " + replica);
+    }
+    return new Command.Announce(
+        new ReplicaId((int) replica),
+        new Command.Capacity(from.readVarint(), from.readVarint(), from.readVarint()));
   }
 
   private static void encode(Optional<Bytes> rules, ByteSink to) {

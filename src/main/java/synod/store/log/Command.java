@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import synod.commands.RedisCommands;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.paxos.ReplicaId;
 import synod.store.log.Answer.SessionAnswer;
 
 /**
@@ -63,7 +64,21 @@ public sealed interface Command {
     /** Only the commands that take jobs may add data, such as pending entries. */
     FULL,
     /** A group gets no new consumer, and a consumer only a limited number of pending entries. */
-    OVERFULL
+    OVERFULL;
+
+    /** The room of a state that takes so many bytes. Scripts alone cannot make it overfull. */
+    public static Room of(long used, long limit) {
+      long beyond = used - limit;
+      if (beyond <= limit / 8) {
+        return beyond <= 0 ? FREE : RESERVE;
+      }
+      return beyond <= limit / 6 ? FULL : OVERFULL;
+    }
+
+    /** The one that refuses more. */
+    public Room tighter(Room other) {
+      return compareTo(other) >= 0 ? this : other;
+    }
   }
 
   /** The same in the encoding of a log below {@link Level#WORDS}: see {@link OldCommands}. */
@@ -85,6 +100,32 @@ public sealed interface Command {
    * there is no such user. Answer: {@link Answer.Replied}, 1 if the rules were replaced, else 0.
    */
   record ChangeUser(Bytes name, Optional<Bytes> before, Optional<Bytes> after) implements Command {}
+
+  /**
+   * What a replica can hold, in bytes.
+   *
+   * @param maxMemory the memory that the state may take
+   * @param heap the memory of the whole process
+   * @param maxCommand the size of one command in the log
+   */
+  record Capacity(long maxMemory, long heap, long maxCommand) {
+    public static final Capacity UNLIMITED =
+        new Capacity(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+
+    /** What both replicas can hold. */
+    public Capacity min(Capacity other) {
+      return new Capacity(
+          Math.min(maxMemory, other.maxMemory),
+          Math.min(heap, other.heap),
+          Math.min(maxCommand, other.maxCommand));
+    }
+  }
+
+  /**
+   * Tells all replicas what this one can hold, since {@link Level#APPLIED_LIMITS}. Answer: {@link
+   * AnswerCodec#DONE}.
+   */
+  record Announce(ReplicaId replica, Capacity capacity) implements Command {}
 
   // ---------------------------------------------------------------- sessions
 

@@ -18,7 +18,7 @@ import synod.store.tables.MalformedException;
  *   length    varint   of all bytes that follow
  *   code      1 byte   1 to 8: {@link OldCommands}, 9 session request: {@link
  *                      SessionRequestCodec}, 10 call, 11 transaction,
- *                      12 change of a user: {@link CallCodec}
+ *                      12 change of a user, 13 announcement: {@link CallCodec}
  *   id                 see {@link CommandId#encode}
  *   fields             see the class of the code
  * </pre>
@@ -30,6 +30,7 @@ public final class CommandCodec {
   private static final int CALL = 10;
   private static final int TRANSACTION = 11;
   private static final int CHANGE_OF_USER = 12;
+  private static final int ANNOUNCE = 13;
 
   private CommandCodec() {}
 
@@ -76,6 +77,8 @@ public final class CommandCodec {
       return TRANSACTION;
     } else if (command instanceof Command.OldCall old) {
       return old.code();
+    } else if (command instanceof Command.Announce) {
+      return ANNOUNCE;
     }
     return command instanceof Command.ChangeUser ? CHANGE_OF_USER : SESSION;
   }
@@ -91,6 +94,8 @@ public final class CommandCodec {
       CallCodec.encode(change, to);
     } else if (command instanceof SessionRequest request) {
       SessionRequestCodec.encode(request, to);
+    } else if (command instanceof Command.Announce announce) {
+      CallCodec.encode(announce, to);
     }
   }
 
@@ -104,6 +109,7 @@ public final class CommandCodec {
       case CALL -> CallCodec.call(from);
       case TRANSACTION -> CallCodec.transaction(from);
       case CHANGE_OF_USER -> CallCodec.changeOfUser(from);
+      case ANNOUNCE -> CallCodec.announce(from);
       default -> throw new MalformedException("unknown command code " + code);
     };
   }

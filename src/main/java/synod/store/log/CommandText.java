@@ -47,6 +47,9 @@ final class CommandText {
       word(shortened(change.name()));
     } else if (command instanceof SessionRequest request) {
       add(request);
+    } else if (command instanceof Command.Announce announce) {
+      text.append("replica ").append(announce.replica()).append(" holds ");
+      text.append(announce.capacity().maxMemory() >> 20).append(" MiB");
     }
   }
 

@@ -30,6 +30,7 @@ import synod.store.tables.Tables;
 public final class ExactlyOnce {
   private final GatewaySessions gateways;
   private final ClientSessions clients;
+  private Command.Capacity agreed = Command.Capacity.UNLIMITED;
 
   private ExactlyOnce(GatewaySessions gateways, ClientSessions clients) {
     this.gateways = gateways;
@@ -43,6 +44,11 @@ public final class ExactlyOnce {
   /** Begins a slot with the given time in the log and {@link synod.paxos.Level}. */
   public void beginSlot(long time, int level) {
     clients.beginSlot(time, level);
+  }
+
+  /** The answers that are saved from now on have to fit into this capacity. */
+  public void limitTo(Command.Capacity capacity) {
+    agreed = capacity;
   }
 
   /** Skips session ids for a restored store. {@code madeAt} is the time of day of the backup. */
@@ -82,7 +88,7 @@ public final class ExactlyOnce {
     Bytes first =
         session
             .answer(number)
-            .orElseGet(() -> session.remember(number, effect(numbered.command(), keys)));
+            .orElseGet(() -> session.remember(number, effect(numbered.command(), keys), agreed));
     if (numbered.command() instanceof SessionRequest.GiveUp giveUp) {
       clients.saveOutcome(numbered.id(), first, giveUp.limits());
       return AnswerCodec.encode(new SessionAnswer.OutcomeSaved());

@@ -6,6 +6,7 @@ import java.util.Optional;
 import synod.paxos.Bytes;
 import synod.paxos.Invariant;
 import synod.store.log.Answer.SessionAnswer.Reason;
+import synod.store.log.Command;
 import synod.store.log.SessionId;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
@@ -36,6 +37,9 @@ import synod.store.tables.Tables.Table;
 final class GatewaySession {
   /** Past this, no answer larger than {@link SavedAnswer#MAX_ANSWER_BYTES} is remembered. */
   private static final long MAX_BYTES = 16L << 20;
+
+  /** Where the members have agreed on a limit of memory, no larger one than this is. */
+  private static final int SHORT_ANSWER = 256;
 
   private final SessionId id;
   private final SequenceMap<Bytes> answers = new SequenceMap<>();
@@ -105,8 +109,14 @@ final class GatewaySession {
 
   /** Remembers an answer, and returns it. A repeat may learn only that the command was done. */
   Bytes remember(long number, Bytes answer) {
+    return remember(number, answer, Command.Capacity.UNLIMITED);
+  }
+
+  /** The answers of a session take at most a 64th of the smallest heap. */
+  Bytes remember(long number, Bytes answer, Command.Capacity agreed) {
+    int always = agreed.heap() == Long.MAX_VALUE ? SavedAnswer.MAX_ANSWER_BYTES : SHORT_ANSWER;
     boolean isTooMuch =
-        answer.size() > SavedAnswer.MAX_ANSWER_BYTES && bytes + answer.size() > MAX_BYTES;
+        answer.size() > always && bytes + answer.size() > Math.min(MAX_BYTES, agreed.heap() / 64);
     Bytes saved = isTooMuch ? SavedAnswer.refusal(Reason.ANSWER_NOT_SAVED) : answer;
     put(number, saved);
     newAnswers.put(number, saved);

@@ -21,7 +21,7 @@ public final class SlotBudget {
   private static final long STEP = 2L << 20;
 
   private long room = Long.MAX_VALUE;
-  private Watcher watcher = bytes -> {};
+  private Watcher watcher = slot -> {};
   private long nextReport = STEP;
 
   /** What stays in memory although its command fails. */
@@ -30,11 +30,11 @@ public final class SlotBudget {
   private long held;
   private long growth;
   private long beforeCommand;
+  private long mostNeeded;
 
   /** Sees a slot grow. It may end the replica, and decides nothing else. */
   public interface Watcher {
-    /** The commit of the slot will allocate so many bytes. */
-    void needs(long bytes);
+    void grown(SlotBudget slot);
   }
 
   /** From now on a command is refused if the slot needs more bytes. */
@@ -54,6 +54,11 @@ public final class SlotBudget {
   /** The bytes that the slot needs in addition to the state before it. */
   public long needed() {
     return loaded + held + Math.max(0, growth);
+  }
+
+  /** The most that the slot has needed at any time, with what {@link Undo} kept. */
+  public long mostNeeded() {
+    return mostNeeded;
   }
 
   /** The bytes that one command may need, if it is alone in its slot. */
@@ -120,13 +125,14 @@ public final class SlotBudget {
   /** Throws {@link LimitExceeded} if the slot and so many bytes for undoing are too much. */
   void check(long undoBytes) {
     long all = needed() + undoBytes;
+    mostNeeded = Math.max(mostNeeded, all);
     long own = all - beforeCommand;
     if (all > room && (own > SMALL_COMMAND || all - room > room / 8)) {
       throw own > room - room / 8 ? LimitExceeded.ofHeap(room) : LimitExceeded.ofSlot();
     }
     if (all >= nextReport) {
       nextReport = all + STEP;
-      watcher.needs(Math.max(0, growth));
+      watcher.grown(this);
     }
   }
 }

@@ -110,7 +110,8 @@ class CommandLimitsTest {
                 answer ->
                     answer instanceof Answer.Refused no && no.reason().startsWith("TRYAGAIN "))
             .count());
-    assertTrue(state.machine().memory() < 17 << 20, "memory " + state.machine().memory());
+    long saved = state.store.tables().memory();
+    assertTrue(saved < 17 << 20, "memory " + saved);
   }
 
   /** The changes of one slot keep the last value of each key, and not all of them. */

@@ -1,0 +1,48 @@
+package synod.gateway;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import synod.paxos.Level;
+import synod.paxos.ReplicaId;
+import synod.store.keys.StoredCapacities;
+import synod.store.log.Command;
+import synod.store.log.Command.Capacity;
+
+/**
+ * What this replica can hold, and what the log says that the members can.
+ *
+ * @param stored those in the state of this replica
+ */
+public record Capacities(Capacity own, Supplier<StoredCapacities> stored) {
+  /** For a replica that takes whatever it is given, and announces nothing. */
+  public static final Capacities UNLIMITED =
+      new Capacities(Capacity.UNLIMITED, () -> StoredCapacities.NONE);
+
+  /** What this replica and all members can hold. */
+  public Capacity least() {
+    return own.min(stored.get().agreed());
+  }
+
+  /** Why no link carries a command of so many bytes; empty if all do. */
+  Optional<String> refusal(int bytes) {
+    long most = Math.min(own.maxCommand(), stored.get().agreed().maxCommand());
+    return bytes <= most
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "the command takes %d bytes in the log, with its watched keys, and at most %d are"
+                    + " sent (links.max-message); nothing has changed",
+                bytes,
+                most));
+  }
+
+  /** Empty if the state knows the capacity of this replica, or cannot take it. */
+  Optional<Command> announcement(ReplicaId self, MemberView view) {
+    boolean isKnown = stored.get().of(self).orElse(Capacity.UNLIMITED).equals(own);
+    return isKnown || view.level() < Level.APPLIED_LIMITS || view.epoch().member(self).isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Command.Announce(self, own));
+  }
+}

@@ -1,0 +1,118 @@
+package synod.store.keys;
+
+import java.util.Optional;
+import synod.paxos.Epoch;
+import synod.store.log.Command;
+import synod.store.log.Command.Capacity;
+import synod.store.log.Command.Room;
+import synod.store.tables.Changes;
+import synod.store.tables.LimitExceeded;
+import synod.store.tables.SlotBudget;
+import synod.store.tables.StagedTable;
+import synod.store.tables.Tables;
+import synod.store.tables.Undo;
+
+/**
+ * The limit of memory while one slot is applied. The members have agreed on it through the log, and
+ * the state is counted by {@link Tables#footprint}, so all replicas refuse the same commands.
+ *
+ * <ol>
+ *   <li>A command that adds data begins only while the state is within the limit, and ends at most
+ *       a sixth above it.
+ *   <li>Other commands empty a full store, but some add a little on the way. They are refused only
+ *       if they make a state grow that endangers the heap.
+ *   <li>The slot itself fits into what the state leaves of the smallest heap.
+ * </ol>
+ *
+ * <p>Nothing is limited before the first announcement, and so below {@link
+ * synod.paxos.Level#APPLIED_LIMITS}.
+ */
+public final class AgreedLimit {
+  /** Of a heap, the state and a slot leave a quarter and so much to queues and connections. */
+  private static final long QUEUES = 64L << 20;
+
+  /** Enough for a request and a reply of the usual greatest sizes, however full the heap is. */
+  private static final long LEAST_ROOM = 24L << 20;
+
+  private final Tables tables;
+  private final SlotBudget budget;
+  private final long usedBefore;
+  private StoredCapacities capacities = StoredCapacities.NONE;
+  private boolean hasChanged;
+
+  AgreedLimit(Tables tables, SlotBudget budget) {
+    this.tables = tables;
+    this.budget = budget;
+    this.usedBefore = tables.footprint();
+  }
+
+  /** The capacities in the state before the slot. */
+  public void begin(StoredCapacities stored) {
+    capacities = stored;
+    long heap = agreed().heap();
+    budget.limitTo(Math.max(LEAST_ROOM, heap - heap / 4 - QUEUES - usedBefore));
+  }
+
+  /** The capacities after the commands so far. */
+  public StoredCapacities capacities() {
+    return capacities;
+  }
+
+  private Capacity agreed() {
+    return capacities.agreed();
+  }
+
+  /** The bytes that the state takes after the commands so far. */
+  long used() {
+    return usedBefore + budget.growth();
+  }
+
+  /** The room for a command that begins now. */
+  Room room() {
+    return Room.of(used(), agreed().maxMemory());
+  }
+
+  /**
+   * Refuses the command that ends now if it has made the state grow too far.
+   *
+   * @param usedAtStart {@link #used} before the command
+   * @param adds whether it has run a command that adds data
+   */
+  void check(long usedAtStart, boolean adds) {
+    long limit = agreed().maxMemory();
+    long beyond = used() - limit;
+    boolean isTooFar = adds ? beyond > limit / 6 : beyond > limit / 3 && used() > halfTheHeap();
+    if (isTooFar && used() > usedAtStart) {
+      throw LimitExceeded.ofState();
+    }
+  }
+
+  private long halfTheHeap() {
+    return agreed().heap() / 2;
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  /** An announcement may arrive after its replica has left, and must not bind the others then. */
+  void announce(Command.Announce announce) {
+    StoredCapacities more = capacities.with(announce.replica(), announce.capacity());
+    Optional<Epoch> epoch = StoredEpoch.read(tables);
+    begin(epoch.map(more::in).orElse(more));
+    hasChanged = true;
+  }
+
+  void enter(Epoch next) {
+    begin(capacities.in(next));
+    hasChanged = true;
+  }
+
+  /** Returns by how much the digest changes. */
+  long stage(Changes changes) {
+    if (!hasChanged) {
+      return 0;
+    }
+    StagedTable members = new StagedTable(tables, Tables.Table.MEMBERS, new Undo(), false);
+    capacities.write(members);
+    return members.stage(changes);
+  }
+}

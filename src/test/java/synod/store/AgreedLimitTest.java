@@ -1,0 +1,222 @@
+package synod.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.store.StateMachineFixture.shown;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.commands.Reply;
+import synod.paxos.Batch;
+import synod.paxos.Bytes;
+import synod.paxos.Epoch;
+import synod.paxos.Level;
+import synod.paxos.Members;
+import synod.paxos.ReplicaId;
+import synod.store.keys.StoredCapacities;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.Capacity;
+import synod.store.sessions.RestoreEpoch;
+
+/** No command here knows that the store is full: its replica has seen an empty one. */
+class AgreedLimitTest {
+  private static final long MIB = 1 << 20;
+  private static final long LIMIT = 6 * MIB;
+
+  private final StateMachineFixture state = new StateMachineFixture();
+
+  private void announce(int replica, long maxMemory, long heap) {
+    state.apply(new Command.Announce(new ReplicaId(replica), new Capacity(maxMemory, heap, MIB)));
+  }
+
+  private static Command call(String request) {
+    return new Command.Call(StateMachineFixture.wordsOf(request), CallLimits.NONE);
+  }
+
+  private List<String> slot(int commands, IntFunction<Command> command) {
+    return state
+        .apply(IntStream.range(0, commands).mapToObj(command).toArray(Command[]::new))
+        .stream()
+        .map(AgreedLimitTest::text)
+        .toList();
+  }
+
+  private static String text(Answer answer) {
+    return answer instanceof Answer.Refused refused
+        ? refused.reason()
+        : shown(((Answer.Replied) answer).reply());
+  }
+
+  private String run(String request) {
+    return text(state.applyOne(call(request)));
+  }
+
+  private long used() {
+    return state.store.tables().footprint();
+  }
+
+  private void fill() {
+    slot(200, i -> call("setrange fill" + i + " 50000 x"));
+    assertTrue(used() > LIMIT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "setrange k# 500000 x",
+        "append k# BIG",
+        "eval return~redis.call('setrange','k#',500000,'x') 0",
+        "eval redis.call('del','x')~return~redis.call('setrange','k#',500000,'x') 0",
+        "eval return~redis.call('restore','k#',0,redis.call('dump','set')) 0",
+        "eval return~redis.call('rpush','list',string.rep('x',90000)) 0",
+        "eval return~redis.call('xadd','stream','*','f',string.rep('x',90000)) 0",
+        "sunionstore k# set",
+        "sdiffstore k# set none",
+        "sinterstore k# set set",
+        "script load return~'#BIG'"
+      })
+  void oneSlotCannotTakeTheStateFarBeyondTheLimit(String request) {
+    announce(1, LIMIT, 1024 * MIB);
+    run("eval for~i=1,100~do~redis.call('sadd','set',string.rep('m',1000)..i)~end 0");
+    String big = "x".repeat(90_000);
+
+    List<String> answers = slot(100, i -> call(request.replace("#", "" + i).replace("BIG", big)));
+
+    assertTrue(answers.get(99).contains("OOM "), answers.get(99));
+    assertTrue(used() > LIMIT && used() < LIMIT + LIMIT / 5, "used " + used());
+  }
+
+  @Test
+  void aTransactionThatAddsTooMuchChangesNothing() {
+    announce(1, LIMIT, 1024 * MIB);
+    List<List<Bytes>> calls =
+        IntStream.range(0, 20)
+            .mapToObj(i -> StateMachineFixture.wordsOf("setrange k" + i + " 500000 x"))
+            .toList();
+
+    Answer answer = state.applyOne(new Command.Transaction(List.of(), calls, CallLimits.NONE));
+
+    assertTrue(text(answer).startsWith("OOM "), text(answer));
+    assertEquals(0, state.machine().summary().keys());
+  }
+
+  @Test
+  void aDeleteMakesRoomForTheNextCommandOfItsSlot() {
+    announce(1, LIMIT, 1024 * MIB);
+    fill();
+
+    List<Answer> answers = state.apply(call("set a 1"), call("del fill0 fill1"), call("set a 1"));
+
+    assertTrue(text(answers.get(0)).startsWith("OOM "));
+    assertEquals(new Answer.Replied(Reply.OK), answers.get(2));
+  }
+
+  @Test
+  void workersEmptyAStoreWhoseLimitHasFallen() {
+    run("rpush jobs a b");
+    fill();
+    announce(1, LIMIT / 4, 1024 * MIB);
+
+    assertEquals("a", run("lmove jobs taken left right"));
+    assertEquals("b", run("lpop jobs"));
+  }
+
+  @Test
+  void commandsThatRemoveCannotFillTheHeap() {
+    announce(1, MIB, 4 * MIB);
+    run("rpush jobs" + " j".repeat(2000));
+
+    List<String> answers =
+        slot(2000, i -> call("lmove jobs " + "k".repeat(3000) + i + " left left"));
+
+    assertTrue(answers.get(1999).startsWith("OOM "));
+    assertTrue(used() < 3 * MIB, "used " + used());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pexpire k# 100000", "getex k#", "rename k# other#", "setnx k# x"})
+  void aSlotHoldsNoMoreThanTheHeapHasLeft(String request) {
+    slot(40, i -> call("setrange k" + i + " 1000000 x"));
+    announce(1, 50 * MIB, 128 * MIB);
+
+    List<String> answers =
+        slot(41, i -> call(i == 40 ? "set small 1" : request.replace("#", "" + i)));
+
+    assertTrue(answers.get(39).startsWith("TRYAGAIN "));
+    assertEquals("OK", answers.get(40));
+  }
+
+  @Test
+  void aCommandThatNeverFitsIsNotToldToTryAgain() {
+    announce(1, 50 * MIB, 100 * MIB);
+
+    String answer = run("eval for~i=1,30~do~redis.call('setrange',i,1000000,'x')~end 0");
+
+    assertTrue(answer.startsWith("OOM the command needs more than the 24 MiB"), answer);
+  }
+
+  @Test
+  void aScriptHasLessMemoryInASmallHeap() {
+    String script = "eval return~#string.rep('x',30000000) 0";
+    assertEquals("30000000", run(script));
+
+    announce(1, 50 * MIB, 100 * MIB);
+
+    assertTrue(run(script).contains("nothing has changed"));
+  }
+
+  @Test
+  void savedAnswersTakeASmallPartOfTheHeap() {
+    announce(1, 50 * MIB, 128 * MIB);
+    run("setrange k 10000 x");
+
+    state.apply(
+        Collections.nCopies(50, call("eval return~string.rep('x',200000) 0"))
+            .toArray(Command[]::new));
+
+    assertTrue(state.store.tables().bytes() < 3 * MIB, "bytes " + state.store.tables().bytes());
+  }
+
+  // ---------------------------------------------------------------- agreement
+
+  @Test
+  void theSmallestMemberSetsTheLimitUntilItGrowsOrLeaves() {
+    announce(1, 30 * MIB, 100 * MIB);
+    announce(2, 20 * MIB, 200 * MIB);
+    announce(3, 10 * MIB, 300 * MIB);
+    state.reopen();
+    assertEquals(new Capacity(10 * MIB, 100 * MIB, MIB), state.machine().capacities().agreed());
+
+    announce(1, 40 * MIB, 400 * MIB);
+    Epoch two = Epoch.of(Members.of(Stream.of(1, 2).map(ReplicaId::new).toList()));
+    Bytes change = two.next(Level.NEWEST, two.members(), two.quorums()).encode();
+    state.apply(new Batch(StateMachineFixture.NOW, change));
+    announce(3, 10 * MIB, 300 * MIB);
+
+    assertEquals(new Capacity(20 * MIB, 200 * MIB, MIB), state.machine().capacities().agreed());
+    assertTrue(state.machine().audit().isConsistent());
+  }
+
+  @Test
+  void aRestoredStoreForgetsTheMachinesOfTheLostOne() {
+    announce(7, MIB, 100 * MIB);
+
+    StateRepair.startEpoch(new RestoreEpoch(1_000_000), state.store.tables());
+
+    assertEquals(Capacity.UNLIMITED, StoredCapacities.read(state.store.tables()).agreed());
+    assertTrue(Audit.of(state.store.tables()).isConsistent());
+  }
+
+  @Test
+  void aLogWithoutAnnouncementsHasNoLimit() {
+    assertEquals("50001", slot(200, i -> call("setrange k" + i + " 50000 x")).get(199));
+  }
+}
