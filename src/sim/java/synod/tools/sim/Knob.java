@@ -58,6 +58,11 @@ enum Knob {
    * and the configurations of the replicas differ between a command and its repeat, too.
    */
   REFUSED(0),
+  /**
+   * The bytes that the state may take at the smallest replica; 0: there are no limits. Otherwise
+   * links have a limit too, and a client tries both: see {@link LimitCheck}.
+   */
+  MEMORY(0),
 
   /**
    * A fault at the leader between the two phases. The others must take over if 1: its disk hangs,

@@ -134,7 +134,7 @@ final class Network {
   }
 
   private void sendOut(Envelope<?> envelope, long number) {
-    if (chance(Knob.LOSS)) {
+    if (chance(Knob.LOSS) || !LimitCheck.carries(settings, envelope)) {
       world.log(() -> "lost: " + Transcript.text(envelope));
       world.publish(observer -> observer.lost(envelope, number));
       return;

@@ -102,6 +102,9 @@ final class Run {
     EventCounter events = new EventCounter();
     List<Observer> all = new ArrayList<>(observers);
     all.addAll(List.of(invariants, order, events));
+    if (settings.is(Knob.MEMORY)) {
+      all.add(new LimitCheck());
+    }
     World world = new World(settings, hosts, all);
     SplittableRandom random = new SplittableRandom(settings.seed() + 1);
     Clients clients = new Clients(world, order, random.split());
@@ -135,6 +138,9 @@ final class Run {
     RestoreCheck restore = new RestoreCheck(world);
     world.start();
     clients.start();
+    if (settings.is(Knob.MEMORY)) {
+      new GreedyClient(world, script.ms() * 1_000).start();
+    }
     new FaultInjector(world).schedule(script.actions());
     if (settings.is(Knob.RESTORE)) {
       world.timeline().at(script.ms() * 500, restore::backUp);
@@ -148,6 +154,9 @@ final class Run {
     liveness.check();
     world.alive().forEach(invariants::recounts);
     clients.check();
+    if (settings.is(Knob.MEMORY)) {
+      LimitCheck.checkAgreement(world);
+    }
     restore.check();
   }
 

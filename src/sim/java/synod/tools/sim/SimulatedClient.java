@@ -301,7 +301,7 @@ final class SimulatedClient {
     }
   }
 
-  /** Only {@link #withOtherLimits} are so narrow. */
+  /** Only {@link #withOtherLimits} are so narrow, and a store that is full. */
   private static boolean isBeyondLimits(Answer answer) {
     return answer instanceof Answer.Refused refusal
         && LIMIT_ERRORS.stream().anyMatch(refusal.reason()::startsWith);
@@ -354,7 +354,11 @@ final class SimulatedClient {
     if (outcome instanceof Outcome.Done done
         && done.answer() instanceof SessionAnswer.Applied was) {
       clients.foundDone();
-      succeeded(one, was.answer());
+      if (isBeyondLimits(was.answer())) {
+        refused(one);
+      } else {
+        succeeded(one, was.answer());
+      }
     } else {
       one.mayTakeEffect = !isNever(outcome);
       if (!one.mayTakeEffect) {

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import synod.diagnostics.RoleName;
 import synod.gateway.ChangeOutcome;
+import synod.gateway.Capacities;
 import synod.gateway.Gateway;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -75,7 +76,11 @@ final class SimulatedProcess {
     this.world = world;
     this.random = random;
     SessionId session = new SessionId(replica.self(), replica.disk().incarnation().number());
-    this.gateway = new Gateway(world.settings().gateway(session.value()), replica);
+    var capacities =
+        new Capacities(
+            LimitCheck.capacity(world.settings(), replica.self()),
+            () -> replica.state().capacities());
+    this.gateway = new Gateway(world.settings().gateway(session.value()), replica, capacities);
     this.gatewayOutbox = Outbox.speaking(outboxOwner(this::sendOfGateway));
   }
 

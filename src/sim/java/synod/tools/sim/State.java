@@ -14,6 +14,7 @@ import synod.store.KvStateMachine;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
 import synod.store.StoreReader;
+import synod.store.keys.StoredCapacities;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.tools.memory.MemorySnapshots;
@@ -231,6 +232,14 @@ final class State implements StateMachine {
   /** Whether the power is cut when the next slot has been applied. */
   void cutAtCommit(boolean cut) {
     cutAtCommit = cut;
+  }
+
+  StoredCapacities capacities() {
+    return machine.capacities();
+  }
+
+  long footprint() {
+    return store.tables().footprint();
   }
 
   StoreReader reader() {

@@ -10,6 +10,9 @@ import java.util.SplittableRandom;
  * seeds stay as they are.
  */
 final class Swarm {
+  /** Tests and bugs name seeds up to this one, so these keep their worlds. */
+  private static final long LAST_RECORDED = 100_000;
+
   private final SplittableRandom random;
   private int replicas;
 
@@ -21,7 +24,14 @@ final class Swarm {
   }
 
   static Script draw(long seed) {
-    return new Swarm(seed).script(seed);
+    boolean hasLimits = seed > LAST_RECORDED && new SplittableRandom(seed + 41).nextInt(8) == 0;
+    return hasLimits ? drawWithLimits(seed) : new Swarm(seed).script(seed);
+  }
+
+  /** The faults of this seed in a world with limits of memory and of messages. */
+  static Script drawWithLimits(long seed) {
+    Script script = new Swarm(seed).script(seed);
+    return new Script(LimitCheck.limited(script.settings()), script.actions(), script.ms());
   }
 
   private Script script(long seed) {

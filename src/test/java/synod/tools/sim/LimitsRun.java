@@ -1,0 +1,12 @@
+package synod.tools.sim;
+
+import java.util.List;
+import java.util.function.LongFunction;
+
+/** Runs the faults of a seed in a world with limits: see {@link LimitCheck}. */
+public final class LimitsRun implements LongFunction<List<String>> {
+  @Override
+  public List<String> apply(long seed) {
+    return PatchedLoader.failure(Run.of(Swarm.drawWithLimits(seed)));
+  }
+}
