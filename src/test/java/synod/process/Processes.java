@@ -79,8 +79,13 @@ final class Processes implements AutoCloseable {
 
   /** Starts a cluster that has no other members than these. */
   void startOnly(Path home, List<Integer> these) {
+    startOnly(home, these, "");
+  }
+
+  /** As above, with more lines of configuration. */
+  void startOnly(Path home, List<Integer> these, String more) {
     members = these;
-    startIn(home, "", these);
+    startIn(home, more, these);
   }
 
   /** A port that was free may be another's when its replica comes to bind it: then on others. */

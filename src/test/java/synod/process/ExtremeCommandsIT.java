@@ -1,0 +1,212 @@
+package synod.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import synod.commands.RedisCommand;
+import synod.commands.RedisCommands;
+import synod.diagnostics.Status;
+import synod.paxos.Ballot;
+
+/**
+ * Three replicas with small heaps get what would fill them many times over. None may end, none may
+ * stand still until there is an election, and their states must stay equal.
+ *
+ * <p>{@code -Dextreme.seed=N} draws other commands, and {@code -Dextreme.rounds=N} more of each.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
+class ExtremeCommandsIT {
+  private static final List<Integer> THREE = List.of(1, 2, 3);
+  private static final long SEED = Long.getLong("extreme.seed", 1);
+  private static final int ROUNDS = Integer.getInteger("extreme.rounds", 1);
+
+  /** Other tests run beside this one. */
+  private static final String PATIENT = "liveness { suspect = 5 s, leader-timeout = 10 s }\n";
+
+  private final Processes cluster = new Processes("-Xmx256m");
+  private Ballot ballot = Ballot.NONE;
+  private int leader;
+
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    cluster.startOnly(directory, THREE, PATIENT);
+  }
+
+  @AfterAll
+  void end() {
+    cluster.close();
+  }
+
+  @BeforeEach
+  void beginEmpty() throws IOException {
+    leader = cluster.awaitLeader(THREE);
+    send(leader, List.of(List.of("flushall")));
+    ballot = cluster.status(leader).ballot();
+  }
+
+  @AfterEach
+  void allAreWell() {
+    assertWell("at the end");
+    Await.until("equal states", this::areEqual, cluster::lastLines);
+  }
+
+  private void assertWell(String when) {
+    for (int id : THREE) {
+      assertTrue(cluster.process(id).isAlive(), () -> when + "\n" + cluster.lastLines());
+    }
+    assertEquals(ballot, cluster.status(leader).ballot(), () -> when + "\n" + cluster.lastLines());
+  }
+
+  private boolean areEqual() {
+    return THREE.stream()
+            .map(cluster::status)
+            .map(status -> List.of(status.applied(), status.chain(), status.digest()))
+            .distinct()
+            .count()
+        == 1;
+  }
+
+  private List<String> send(int id, List<List<String>> pipeline) throws IOException {
+    return send(id, 1, pipeline);
+  }
+
+  /** Each connection sends all of its requests before the one before it has read its replies. */
+  private List<String> send(int id, int connections, List<List<String>> pipeline)
+      throws IOException {
+    List<PipeliningClient> clients = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
+    try {
+      for (int i = 0; i < connections; i++) {
+        clients.add(new PipeliningClient(cluster.clientPort(id), pipeline));
+      }
+      for (PipeliningClient client : clients) {
+        errors.addAll(client.errors());
+      }
+    } catch (IOException e) {
+      throw new IOException(describe(pipeline) + "\n" + cluster.lastLines(), e);
+    } finally {
+      for (PipeliningClient client : clients) {
+        client.close();
+      }
+    }
+    return errors;
+  }
+
+  private static String describe(List<List<String>> pipeline) {
+    List<String> words = pipeline.get(pipeline.size() / 2);
+    return pipeline.size()
+        + " times "
+        + words.stream()
+            .limit(12)
+            .map(word -> word.length() > 90 ? "(" + word.length() + " bytes)" : word)
+            .toList();
+  }
+
+  @Test
+  void noCommandOfTheTableEndsOrStallsAReplica() throws IOException {
+    ExtremeCommands generator = new ExtremeCommands(SEED);
+    Random random = new Random(SEED);
+    List<RedisCommand> commands = new ArrayList<>(RedisCommands.all());
+    Collections.shuffle(commands, random);
+    for (int i = 0; i < commands.size(); i++) {
+      if (i % 16 == 0) {
+        makeRoomAndData(random);
+      }
+      RedisCommand command = commands.get(i);
+      List<List<String>> forms = generator.forms(command);
+      for (int round = 0; round < ROUNDS; round++) {
+        List<String> form = forms.get(random.nextInt(forms.size()));
+        check(1 + random.nextInt(3), generator.pipeline(command.usage(), form));
+      }
+    }
+
+    cluster.killAllAtOnce();
+    THREE.forEach(cluster::start);
+    THREE.forEach(cluster::awaitServing);
+    Await.until("equal states after a kill", this::areEqual, cluster::lastLines);
+    leader = cluster.awaitLeader(THREE);
+    ballot = cluster.status(leader).ballot();
+  }
+
+  /** One time in three the store is nearly full. */
+  private void makeRoomAndData(Random random) throws IOException {
+    send(leader, List.of(List.of("flushall")));
+    boolean hasMany = random.nextBoolean();
+    send(leader, ExtremeCommands.setUp(hasMany ? 5_000 : 400, hasMany ? 20 : 2_500));
+    if (random.nextInt(3) == 0) {
+      send(leader, growing(80));
+    }
+  }
+
+  private void check(int id, List<List<String>> pipeline) throws IOException {
+    String what = "seed " + SEED + ", replica " + id + ": " + describe(pipeline);
+    long began = System.nanoTime();
+    List<String> errors = send(id, pipeline);
+    long ms = (System.nanoTime() - began) / 1_000_000;
+    if (ms > 1_000) {
+      System.out.println(what + " took " + ms + " ms");
+    }
+    assertWell(what);
+    for (String error : errors) {
+      assertFalse(error.contains("fault of Synod") || error.startsWith("UNKNOWN"), what + error);
+    }
+  }
+
+  private static List<List<String>> growing(int mebibytes) {
+    return IntStream.range(0, mebibytes)
+        .mapToObj(i -> List.of("setrange", "filter:" + i, "1048575", "x"))
+        .toList();
+  }
+
+  @Test
+  void aPipelineThatGrowsIsRefusedAtTheLimit() throws IOException {
+    for (int id : THREE) {
+      assertFalse(send(id, 2, growing(400)).isEmpty());
+    }
+
+    Status.Resources resources = cluster.status(leader).resources();
+    assertTrue(resources.memory() > resources.maxMemory() / 2, resources::toString);
+    assertTrue(resources.memory() < resources.maxMemory() / 5 * 6, resources::toString);
+  }
+
+  @Test
+  void largeRepliesOfWritesDoNotPileUp() throws IOException {
+    send(leader, growing(1));
+
+    send(leader % 3 + 1, 24, Collections.nCopies(500, List.of("getex", "filter:0")));
+  }
+
+  @Test
+  void aTransactionThatNoLinkCarriesIsRefused() throws IOException {
+    List<List<String>> pipeline = new ArrayList<>();
+    for (int start = 0; start < 20_000; start += 5_000) {
+      List<String> watch = new ArrayList<>(List.of("watch"));
+      IntStream.range(start, start + 5_000).forEach(i -> watch.add("k".repeat(495) + i));
+      pipeline.add(watch);
+    }
+    pipeline.addAll(List.of(List.of("multi"), List.of("set", "a", "1"), List.of("exec")));
+
+    List<String> errors = send(leader, pipeline);
+
+    assertEquals(1, errors.size(), errors::toString);
+    assertTrue(errors.get(0).matches("ERR the command takes .*links.max-message.*"), errors.get(0));
+    assertEquals("OK", cluster.set(leader, "b", "1"));
+  }
+}
