@@ -24,7 +24,9 @@ package synod.paxos;
  *   <tr><td>7</td><td>A store that is far above its limit of memory refuses new consumers, and
  *       long lists of pending entries.</td></tr>
  *   <tr><td>8</td><td>The rules of version 0.2. Ranks are searches, ranges are cut out whole, and
- *       writes delete the elements of deleted keys. A cursor tells where its scan goes on.</td></tr>
+ *       writes delete the elements of deleted keys. A cursor tells where its scan goes on.
+ *       Members announce what they can hold, and the smallest limit of memory holds where a
+ *       command is applied.</td></tr>
  * </table>
  *
  * <p>To change what a slot does: add a level here, and keep the old rule for the levels below.

@@ -100,6 +100,7 @@ final class DurableState implements KvStateMachine.Storage {
   }
 
   private static Tables records(SnapshotFile newest) {
+    Heap.requireRoomForSnapshot(newest.name().bytes());
     try {
       return newest.records(From.CACHE, () -> false);
     } catch (MalformedException e) {

@@ -1,6 +1,8 @@
 package synod.storage;
 
 import java.lang.ref.WeakReference;
+import java.util.Locale;
+import synod.paxos.StoreException;
 
 /**
  * The heap of this process. The launcher has the JVM exit at the first {@link OutOfMemoryError}, so
@@ -22,6 +24,20 @@ final class Heap {
     WeakReference<Object> garbage = new WeakReference<>(new Object());
     System.gc();
     return garbage.get() != null || isFree(bytes);
+  }
+
+  /** A state takes more than its snapshot, and should leave more than half of the heap. */
+  static void requireRoomForSnapshot(long bytes) {
+    if (!hasRoomFor(bytes)) {
+      throw new StoreException(
+          String.format(
+              Locale.ROOT,
+              "a snapshot of %d MiB does not fit into the heap of %d MiB, and nothing is lost: start"
+                  + " this replica with SYNOD_JAVA_OPTS=-Xmx%dm",
+              bytes >> 20,
+              BYTES >> 20,
+              3 * (bytes >> 20) + 256));
+    }
   }
 
   private static boolean isFree(long bytes) {

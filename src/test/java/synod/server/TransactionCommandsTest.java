@@ -53,6 +53,24 @@ final class TransactionCommandsTest extends ServerFixture {
     }
   }
 
+  /** A client that pipelines has not seen the error, and must not write without its guard. */
+  @Test
+  void aWatchBeyondTheMemoryOfAConnectionRefusesItsTransaction() throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      String reply = "+OK";
+      for (int i = 0; i < 6 && reply.equals("+OK"); i++) {
+        reply = client.call("WATCH", "k".repeat(MIB - 1) + i).reply();
+      }
+      assertTrue(reply.startsWith("-ERR the watched keys take too much memory"), reply);
+
+      for (String expected : List.of("-EXECABORT", "[+OK]")) {
+        client.call("MULTI").reply();
+        client.call("SET", "a", "1").reply();
+        assertTrue(client.call("EXEC").reply().startsWith(expected));
+      }
+    }
+  }
+
   /** The script runs while its reply is written, between the replies to other requests. */
   @Test
   void aReadPastALimitLosesNoOtherReply() throws IOException {

@@ -8,7 +8,9 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -18,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import synod.paxos.Batch;
 import synod.paxos.Bytes;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -79,17 +82,27 @@ abstract class NetworkFixture {
     }
   }
 
-  /** A submit is its commands. */
+  /** A submit is its commands. A slot that was learned is its commands behind a zero. */
   static final class Plain implements TcpNetwork.MessageCodec {
     @Override
     public byte[] encode(Message message) {
+      if (message instanceof Message.Learned learned) {
+        byte[] commands = learned.batches().get(0).commands().array();
+        return ByteBuffer.allocate(1 + commands.length).put((byte) 0).put(commands).array();
+      }
       return ((Message.Submit) message).commands().array();
     }
 
     @Override
     public Message decode(byte[] bytes) {
-      return new Message.Submit(Bytes.of(bytes));
+      return bytes.length > 0 && bytes[0] == 0
+          ? learned(Arrays.copyOfRange(bytes, 1, bytes.length))
+          : new Message.Submit(Bytes.of(bytes));
     }
+  }
+
+  static Message learned(byte[] commands) {
+    return new Message.Learned(1, List.of(new Batch(0, Bytes.of(commands))), 1);
   }
 
   @AfterEach

@@ -233,6 +233,17 @@ class TcpNetworkTest extends NetworkFixture {
             LogClock.Levels.SPOKEN));
   }
 
+  /** An earlier version, or a replica with other settings, may have put it into the log. */
+  @Test
+  void carriesASlotThatIsLargerThanAnyCommandMayBe() throws Exception {
+    Recorder recorder = new Recorder();
+    open(1, "c", recorder);
+    TcpNetwork two = open(2, "c", new Recorder());
+    var large = new Envelope<>(TWO, ONE, 9, MEMBERS.mark(), learned(new byte[5 * MAX_MESSAGE]));
+
+    assertEquals(large, sendUntilReceived(two, large, recorder));
+  }
+
   /** Invalid input affects only its own connection. */
   @Test
   void closesAConnectionAfterInvalidInput() throws Exception {

@@ -50,7 +50,9 @@ public final class AgreedLimit {
   public void begin(StoredCapacities stored) {
     capacities = stored;
     long heap = agreed().heap();
-    budget.limitTo(Math.max(LEAST_ROOM, heap - heap / 4 - QUEUES - usedBefore));
+    // A snapshot that is being written keeps a copy of the records that change meanwhile.
+    long left = heap - heap / 4 - QUEUES - usedBefore - usedBefore / 2;
+    budget.limitTo(Math.max(LEAST_ROOM, Math.min(heap / 2, left)));
   }
 
   /** The capacities after the commands so far. */
