@@ -98,7 +98,7 @@ become_owner() {
   if [ -z "${SYNOD_RUN:-}" ] && [ -h "$here/run" ] && [ "$(id -u)" = 0 ]; then
     owner=$(stat -L -c %U "$here/run")
     case ${1:-} in
-      '' | start | join | bootstrap | stop | restart | kill | pause | resume | logs | clean | replica | restore | demo | bench)
+      '' | start | join | bootstrap | stop | restart | kill | pause | resume | logs | clean | replica | restore | recover | demo | bench)
         [ "$owner" = root ] || exec runuser -u "$owner" -- "$0" "$@"
         ;;
       *) [ "$owner" = root ] || SYNOD_RUN=/root/.local/state/synod && export SYNOD_RUN ;;

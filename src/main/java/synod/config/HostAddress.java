@@ -66,7 +66,7 @@ public final class HostAddress {
   }
 
   /** Whether it is an address of this machine alone. Does not resolve names but localhost. */
-  static boolean isLoopback(String host) {
+  public static boolean isLoopback(String host) {
     return host.equals("localhost") || host.equals("::1") || host.matches("127(\\.[0-9]+){3}");
   }
 

@@ -13,8 +13,8 @@ import synod.store.tables.Tables;
 public final class BackupReader {
   private BackupReader() {}
 
-  /** A state that does not change. */
-  private record Unchanged(Tables tables) implements KvStateMachine.Storage {
+  /** A state without a disk. */
+  record InMemory(Tables tables) implements KvStateMachine.Storage {
     @Override
     public Snapshots snapshots() {
       throw new UnsupportedOperationException("a backup makes no snapshots");
@@ -34,7 +34,7 @@ public final class BackupReader {
   public static StoreReader open(Path file) {
     try {
       return KvStateMachine.open(
-          new Unchanged(SnapshotFile.ofBackup(file).load(From.CACHE, () -> false)));
+          new InMemory(SnapshotFile.ofBackup(file).load(From.CACHE, () -> false)));
     } catch (MalformedException e) {
       throw new StoreException("cannot read the backup " + file + ": " + e.getMessage(), e);
     }

@@ -75,12 +75,16 @@ public final class BackupRestore {
    *     then give versions and fencing tokens that an earlier one has given
    */
   public long newClusterId() {
+    return newClusterId(state);
+  }
+
+  static long newClusterId(StateSummary state) {
     long now = System.currentTimeMillis();
     if (now < state.timeOfDay()) {
       throw new StoreException(
           String.format(
               Locale.ROOT,
-              "this machine's clock says %s, but the backup is of %s: set the clock first",
+              "this machine's clock says %s, but the data is of %s: set the clock first",
               Instant.ofEpochMilli(now),
               Instant.ofEpochMilli(state.timeOfDay())));
     }

@@ -45,6 +45,7 @@ record DirectoryCheck(
           + " again after 'readmit'";
 
   static DirectoryCheck run(Path data, DataDirectory.Owner owner) {
+    DirectorySwap.requireNotInterrupted(data);
     Optional<Identity> last = Identity.read(data);
     LogBounds.Copies copies = LogBounds.read(data);
     if (last.isEmpty()) {

@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -35,16 +36,38 @@ final class DirectoryLock implements AutoCloseable {
     DirectoryLock lock = new DirectoryLock();
     try {
       if (!lock.takeShared(directory) || !lock.takeExclusive(directory.resolve("lock"))) {
-        throw new StoreException(
-            "the data directory "
-                + directory
-                + " is in use: the replica runs already, stop it first");
+        throw inUse(directory);
       }
       return lock;
     } catch (RuntimeException e) {
       lock.closing.closeAfter(e);
       throw e;
     }
+  }
+
+  /**
+   * Keeps replicas out of a directory that is only read. Writes nothing, so the disk may be
+   * read-only.
+   *
+   * @throws StoreException if it is in use
+   */
+  static DirectoryLock takeToRead(Path directory) {
+    DirectoryLock lock = new DirectoryLock();
+    Path file = directory.resolve("lock");
+    try {
+      if (!lock.takeShared(directory) || (Files.exists(file) && !lock.takeShared(file))) {
+        throw inUse(directory);
+      }
+      return lock;
+    } catch (RuntimeException e) {
+      lock.closing.closeAfter(e);
+      throw e;
+    }
+  }
+
+  private static StoreException inUse(Path directory) {
+    return new StoreException(
+        "the data directory " + directory + " is in use: the replica runs already, stop it first");
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import synod.paxos.Batch;
 import synod.paxos.StateMachine;
 import synod.paxos.StoreException;
+import synod.storage.DurableFiles.CloseStack;
 import synod.storage.RecordGroup.BatchLocation;
 import synod.storage.RecordGroup.Header;
 import synod.storage.Segments.Segment;
@@ -77,13 +78,56 @@ final class LogReader {
         reader.learned);
   }
 
+  /**
+   * What {@link #inspect} has found. The batches can be read until the segments are closed.
+   *
+   * @param isDamaged whether a replica would refuse the log. The rest describes the part before the
+   *     damage then
+   */
+  record Inspected(
+      LogState state,
+      long groups,
+      TreeMap<Long, BatchLocation> accepted,
+      TreeMap<Long, BatchLocation> learned,
+      boolean isDamaged) {}
+
+  /**
+   * Reads the log as far as it is whole, and writes nothing.
+   *
+   * @param closing receives the open files
+   */
+  static Inspected inspect(Path directory, StateMachine machine, long secret, CloseStack closing) {
+    LogReader reader = new LogReader(directory, machine, secret);
+    reader.segmentNumbers().stream()
+        .map(number -> closing.push(Segment.openToRead(directory, number)))
+        .forEach(reader.segments::add);
+    boolean isDamaged = false;
+    try {
+      reader.readSegments();
+      reader.requireAllSlots();
+    } catch (StoreException e) {
+      isDamaged = true;
+    }
+    reader.requireHeap();
+    return new Inspected(reader.state, reader.groups, reader.accepted, reader.learned, isDamaged);
+  }
+
   private void read() {
     openSegments();
     readSegments();
+    cutBehindLastGroup();
+    requireHeap();
+    requireAllSlots();
+  }
+
+  private void requireHeap() {
     if (tooSmall.isPresent()) {
       applyUpTo(Long.MAX_VALUE);
       throw tooSmall.get();
     }
+  }
+
+  private void requireAllSlots() {
     if (groups > 0 && firstSegment > state.oldest()) {
       throw damaged(Segment.path(directory, state.oldest()) + " is missing or empty");
     }
@@ -97,14 +141,17 @@ final class LogReader {
     }
   }
 
+  private List<Long> segmentNumbers() {
+    return DurableFiles.list(directory).stream()
+        .map(path -> String.valueOf(path.getFileName()))
+        .filter(Segment::isName)
+        .map(Long::valueOf)
+        .sorted()
+        .toList();
+  }
+
   private void openSegments() {
-    List<Long> numbers =
-        DurableFiles.list(directory).stream()
-            .map(path -> String.valueOf(path.getFileName()))
-            .filter(Segment::isName)
-            .map(Long::valueOf)
-            .sorted()
-            .toList();
+    List<Long> numbers = segmentNumbers();
     long expected = numbers.isEmpty() ? 1 : numbers.get(0);
     for (long number : numbers) {
       if (number != expected) {
@@ -119,20 +166,22 @@ final class LogReader {
     }
   }
 
-  /**
-   * Segments behind the last group are empty or hold bytes of an earlier use. They are deleted only
-   * after all segments were checked, so that a refused start changes nothing.
-   */
   private void readSegments() {
-    Segment last = segments.getFirst();
     boolean more = true;
     for (Segment segment : segments) {
       ByteBuffer bytes = segment.read(0, Math.toIntExact(segment.size()));
       int end = more ? readGroups(segment, bytes) : 0;
-      last = end > 0 ? segment : last;
       more = end > 0 || groups == 0;
       requireNoGroupBehind(segment, bytes, end);
     }
+  }
+
+  /**
+   * Segments behind the last group are empty or hold bytes of an earlier use. They are deleted only
+   * after all segments were checked, so that a refused start changes nothing.
+   */
+  private void cutBehindLastGroup() {
+    Segment last = lastWithGroups();
     while (segments.getLast() != last) {
       segments.removeLast().delete();
     }

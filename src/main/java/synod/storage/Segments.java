@@ -129,11 +129,22 @@ final class Segments implements AutoCloseable {
 
     /** Opens the file, and creates it if there is none. */
     static Segment open(Path directory, long number) {
+      return open(
+          directory,
+          number,
+          StandardOpenOption.CREATE,
+          StandardOpenOption.READ,
+          StandardOpenOption.WRITE);
+    }
+
+    static Segment openToRead(Path directory, long number) {
+      return open(directory, number, StandardOpenOption.READ);
+    }
+
+    private static Segment open(Path directory, long number, StandardOpenOption... options) {
       Path path = path(directory, number);
       try {
-        FileChannel file =
-            FileChannel.open(
-                path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        FileChannel file = FileChannel.open(path, options);
         Segment segment = new Segment(number, path, file, file.size());
         segment.isReopened = true;
         return segment;

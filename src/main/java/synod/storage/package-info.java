@@ -1,7 +1,8 @@
 /**
  * The data directory of a replica: one log on disk, and snapshots of the state in memory. The
  * replica package opens and closes {@link synod.storage.DataDirectory}, and restores backups by
- * {@link synod.storage.BackupRestore}. The other classes are internal.
+ * {@link synod.storage.BackupRestore}. {@link synod.storage.Recovery} and {@link
+ * synod.storage.DirectorySwap} make a new cluster from the directories of stopped replicas.
  *
  * <ol>
  *   <li>A directory belongs to one replica of one cluster. One process at a time has it open.

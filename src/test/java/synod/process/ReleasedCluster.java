@@ -80,6 +80,22 @@ final class ReleasedCluster {
             ports.get(10)));
   }
 
+  /** Configures replicas 1 to {@code count}, at most five, which have no data yet. */
+  void configure(int count) throws IOException {
+    StringBuilder text = new StringBuilder("replicas = [\n");
+    for (int id = 1; id <= count; id++) {
+      text.append(
+          String.format(
+              Locale.ROOT,
+              "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d, door-port = %d }%n",
+              id,
+              ports.get(id - 1),
+              ports.get(id + 4),
+              ports.get(id + 9)));
+    }
+    Files.writeString(directory.resolve("synod.conf"), text + "]\n");
+  }
+
   /** Runs the launcher, and returns what it says. */
   String launch(int exitCode, String... words) throws IOException, InterruptedException {
     List<String> line = new ArrayList<>(List.of(HOME.resolve("run-cluster.sh").toString()));

@@ -136,6 +136,7 @@ public final class Main {
         }
         yield programs.restore(words);
       }
+      case "recover" -> programs.recover(words);
       case "migrate" -> programs.migrate(words);
       case "certificates" -> {
         if (words.isEmpty()) {

@@ -77,6 +77,16 @@ record Programs(Installation installation) {
     }
   }
 
+  int recover(List<String> words) throws Refused, IOException {
+    FileChannel lock = installation.lock();
+    try (lock) {
+      needNoReplica("");
+      return Jvm.run(
+          installation,
+          withConfiguration(installation.classPath(), "synod.tools.recover.Main", words));
+    }
+  }
+
   private void needNoReplica(String then) throws Refused {
     if (!new Processes(installation.run()).all().isEmpty()) {
       throw new Refused(

@@ -1,0 +1,67 @@
+package synod.tools.recover;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import synod.config.BadSettings;
+import synod.paxos.ReplicaId;
+
+/**
+ * The command line of {@code recover}.
+ *
+ * @param replica the replica of this machine; empty if all run here
+ * @param directories further data directories to read
+ * @param to where to write the state for the other machines
+ * @param from where the first machine has written it
+ */
+record Arguments(
+    Optional<ReplicaId> replica,
+    List<Path> directories,
+    Optional<Path> to,
+    Optional<Path> from,
+    boolean isDryRun) {
+  private static final String USAGE =
+      "usage: recover [N] [DIRECTORY...] [--to DIR | --from DIR] [--dry-run]";
+
+  static Arguments parse(List<String> arguments) throws BadSettings {
+    List<String> rest = new ArrayList<>(arguments);
+    boolean isDryRun = rest.removeIf("--dry-run"::equals);
+    Optional<Path> to = option("--to", rest);
+    Optional<Path> from = option("--from", rest);
+    Optional<ReplicaId> replica =
+        !rest.isEmpty() && rest.get(0).matches("[0-9]{1,9}")
+            ? Optional.of(new ReplicaId(Integer.parseInt(rest.remove(0))))
+            : Optional.empty();
+    for (String argument : rest) {
+      if (argument.startsWith("-")) {
+        throw wrong("unexpected option " + argument);
+      }
+    }
+    if (from.isPresent() && (to.isPresent() || !rest.isEmpty())) {
+      throw wrong("--from takes the state as it is, without --to and further directories");
+    }
+    return new Arguments(replica, rest.stream().map(Arguments::path).toList(), to, from, isDryRun);
+  }
+
+  /** Removes the option from the arguments. */
+  private static Optional<Path> option(String name, List<String> arguments) throws BadSettings {
+    int at = arguments.indexOf(name);
+    if (at < 0) {
+      return Optional.empty();
+    }
+    if (at + 1 == arguments.size() || arguments.get(at + 1).startsWith("-")) {
+      throw wrong(name + " needs a directory");
+    }
+    arguments.remove(at);
+    return Optional.of(path(arguments.remove(at)));
+  }
+
+  private static Path path(String argument) {
+    return Path.of(argument).toAbsolutePath().normalize();
+  }
+
+  private static BadSettings wrong(String why) {
+    return new BadSettings(List.of(why + "; " + USAGE));
+  }
+}
