@@ -3,8 +3,8 @@ package synod.replica;
 import akka.actor.setup.Setup;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -15,13 +15,14 @@ import synod.transport.Tls;
 /**
  * Encrypts Akka remoting with the certificates of the links. Both ends show a certificate that
  * names the host of a replica, so a client's certificate opens no connection.
+ *
+ * @param settings has the present members, which change while the ActorSystem runs
  */
-record ArteryTls(Tls tls, List<String> hosts) implements SSLEngineProvider {
+record ArteryTls(Tls tls, Supplier<Settings> settings) implements SSLEngineProvider {
 
   /** For the ActorSystem of a replica. Akka ignores it if there is no TLS. */
-  static Setup setup(Settings settings, Optional<Tls> tls) {
-    List<String> hosts = settings.replicas().stream().map(Settings.Member::host).toList();
-    return SSLEngineProviderSetup.create(system -> new ArteryTls(tls.orElseThrow(), hosts));
+  static Setup setup(Supplier<Settings> settings, Optional<Tls> tls) {
+    return SSLEngineProviderSetup.create(system -> new ArteryTls(tls.orElseThrow(), settings));
   }
 
   @Override
@@ -47,7 +48,7 @@ record ArteryTls(Tls tls, List<String> hosts) implements SSLEngineProvider {
   }
 
   private Option<Throwable> verify(SSLSession session) {
-    return hosts.stream().anyMatch(known -> Tls.isFrom(session, known))
+    return settings.get().replicas().stream().anyMatch(member -> Tls.isFrom(session, member.host()))
         ? Option.empty()
         : Option.apply(new SSLException("the certificate names no replica"));
   }

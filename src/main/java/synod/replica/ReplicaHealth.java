@@ -9,13 +9,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.diagnostics.FlightRecorder;
+import synod.diagnostics.LeaderlessWarning;
 import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
 import synod.gateway.Capacities;
 import synod.storage.Backups;
 
-/** Watches the memory, the disk and the pauses of a replica, for its log and its status. */
+/** Watches the memory, disk, pauses and leader of a replica, for its log and its status. */
 final class ReplicaHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaHealth.class);
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -26,6 +27,7 @@ final class ReplicaHealth {
   private final ResourceGuard resources;
   private final RefusalLog refusals = new RefusalLog(ReplicaHealth::log);
   private final Pauses pauses;
+  private final LeaderlessWarning leaderless;
 
   /** {@code certificateEnds}: see {@link Upkeep}. */
   ReplicaHealth(
@@ -37,6 +39,8 @@ final class ReplicaHealth {
     this.resources =
         new ResourceGuard(
             parts.storage().machine()::memory, () -> capacities.least().maxMemory(), disk);
+    this.leaderless =
+        new LeaderlessWarning(parts.settings().liveness().suspect(), millis(), LOG::warn);
     this.pauses =
         new Pauses(
             parts.settings().liveness().suspect().toMillis() / 2, millis(), ReplicaHealth::log);
@@ -54,6 +58,11 @@ final class ReplicaHealth {
   /** Runs with each tick. */
   void checkPauses() {
     pauses.check(millis(), THREADS.getCurrentThreadCpuTime());
+  }
+
+  /** Runs with each tick. */
+  void checkLeader(boolean lacksLeader) {
+    leaderless.check(millis(), lacksLeader);
   }
 
   private static long millis() {

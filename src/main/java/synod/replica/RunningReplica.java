@@ -96,7 +96,7 @@ public final class RunningReplica implements AutoCloseable {
     MessageRouter router =
         new MessageRouter(parts.self(), parts.membership().gate(), parts.checks(), trace);
     router.connectState(parts.storage().machine()::applied);
-    this.tls = tls(settings, parts.self());
+    this.tls = tls(parts);
     this.network = TcpNetwork.open(transportSettings(parts, tls), new WireCodec(), loop, router);
     router.connectPeers(network);
     parts.membership().connectLinks(network);
@@ -107,7 +107,7 @@ public final class RunningReplica implements AutoCloseable {
                 AkkaCluster.config(parts.membership().configured(), parts.self())),
             new EventLoopExecutor.On(loop),
             new AcceptorThreads(loop, settings.links().maxMailbox()),
-            ArteryTls.setup(settings, tls));
+            ArteryTls.setup(parts::settings, tls));
     this.system = ActorSystem.create(guardian, settings.cluster(), setup);
     this.roles =
         lifecycle.started().orTimeout(START_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
@@ -155,11 +155,17 @@ public final class RunningReplica implements AutoCloseable {
     return service;
   }
 
-  private static Optional<Tls> tls(Settings settings, ReplicaId self) {
-    return settings
+  private static Optional<Tls> tls(ReplicaParts parts) {
+    Membership members = parts.membership();
+    return parts
+        .settings()
         .security()
         .certificates()
-        .map(directory -> Tls.load(PemFiles.ofReplica(directory, self.number())));
+        .map(directory -> PemFiles.ofReplica(directory, parts.self().number()))
+        .map(
+            files ->
+                Tls.forReplicas(
+                    files, members.address().host(), () -> !members.others().isEmpty()));
   }
 
   private static TransportSettings transportSettings(ReplicaParts parts, Optional<Tls> tls) {
@@ -198,6 +204,7 @@ public final class RunningReplica implements AutoCloseable {
     long now = millis();
     roles.tick();
     health.checkPauses();
+    health.checkLeader(board.leader().isEmpty() && parts.storage().machine().applied() > 0);
     if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {
       resourcesCheckedAt = now;
       health.checkResources();

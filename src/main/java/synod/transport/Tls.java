@@ -13,8 +13,10 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -27,7 +29,8 @@ import synod.tls.PemFiles;
 
 /**
  * Encrypts the connections of one port. It reads the certificates again when their files change;
- * connections that are open go on with the old ones.
+ * connections that are open go on with the old ones. It keeps the old certificates if the other end
+ * would refuse the new ones: open connections would hide that until the next restart.
  *
  * <p>The costly part of a handshake runs on a thread of its own. Strangers who begin many
  * handshakes therefore do not delay the open connections.
@@ -44,14 +47,21 @@ public final class Tls implements AutoCloseable {
   private static final int IP_ADDRESS = 7;
 
   private final PemFiles files;
+  private final Check check;
   private final ScheduledThreadPoolExecutor thread;
   private volatile SSLContext context;
   private volatile Instant expires;
   private List<FileTime> used;
   private List<FileTime> seen;
 
-  private Tls(PemFiles files, SSLContext context) {
+  /** Tells why the other end would refuse these certificates; empty if it would accept them. */
+  private interface Check {
+    Optional<String> refusal(SSLContext context);
+  }
+
+  private Tls(PemFiles files, SSLContext context, Check check) {
     this.files = files;
+    this.check = check;
     this.context = context;
     this.expires = files.expires();
     this.used = timesOf(files);
@@ -68,14 +78,63 @@ public final class Tls implements AutoCloseable {
   }
 
   /**
-   * Reads the certificates.
+   * Reads the certificates for the connections between replicas.
+   *
+   * @param host that of this replica
+   * @param hasPeers whether there are other replicas, which have to accept the certificates
+   * @throws CertificateFileException if they cannot be used, or a peer would refuse them
+   */
+  public static Tls forReplicas(PemFiles files, String host, BooleanSupplier hasPeers) {
+    Check check =
+        context -> hasPeers.getAsBoolean() ? refusalByPeer(context, host) : Optional.empty();
+    SSLContext context = files.load();
+    require(check, context, files);
+    warn(files);
+    return new Tls(files, context, check);
+  }
+
+  /**
+   * Reads the certificates for the client port. Clients may know other authorities and names than
+   * the replica, so only a renewal has to pass the checks that these files pass.
    *
    * @throws CertificateFileException if they cannot be used
    */
-  public static Tls load(PemFiles files) {
-    Tls tls = new Tls(files, files.load());
+  public static Tls forClients(PemFiles files, String host) {
+    SSLContext context = files.load();
+    boolean canCheck = refusalByClient(context, host).isEmpty();
     warn(files);
-    return tls;
+    return new Tls(
+        files, context, next -> canCheck ? refusalByClient(next, host) : Optional.empty());
+  }
+
+  private static void require(Check check, SSLContext context, PemFiles files) {
+    Optional<String> refusal = check.refusal(context);
+    if (refusal.isPresent()) {
+      Path file = files.identity().map(PemFiles.Identity::certificate).orElse(files.authorities());
+      throw new CertificateFileException(file, refusal.get());
+    }
+  }
+
+  /** A peer has the same authorities. It sees this replica as a server and as a client. */
+  private static Optional<String> refusalByPeer(SSLContext context, String host) {
+    SSLEngine server = fromReplica(context);
+    return TrialHandshake.failure(toReplica(context, host, 0), server)
+        .or(
+            () ->
+                Optional.of("it does not name the host")
+                    .filter(why -> !isFrom(server.getSession(), host)))
+        .map(
+            why ->
+                "would be refused by the other replicas ("
+                    + why
+                    + "): it must come from an authority in ca.pem, name "
+                    + host
+                    + ", and allow both serverAuth and clientAuth");
+  }
+
+  private static Optional<String> refusalByClient(SSLContext context, String host) {
+    return TrialHandshake.failure(toReplica(context, host, 0), fromClient(context))
+        .map(why -> "would be refused by clients (" + why + ")");
   }
 
   private static void warn(PemFiles files) {
@@ -86,6 +145,10 @@ public final class Tls implements AutoCloseable {
 
   /** For a connection to a replica. Its certificate must name the host. */
   public SSLEngine toReplica(String host, int port) {
+    return toReplica(context, host, port);
+  }
+
+  private static SSLEngine toReplica(SSLContext context, String host, int port) {
     SSLEngine engine = context.createSSLEngine(host, port);
     engine.setUseClientMode(true);
     SSLParameters parameters = engine.getSSLParameters();
@@ -97,13 +160,22 @@ public final class Tls implements AutoCloseable {
 
   /** For a connection from a replica. */
   public SSLEngine fromReplica() {
-    SSLEngine engine = fromKnownClient();
+    return fromReplica(context);
+  }
+
+  private static SSLEngine fromReplica(SSLContext context) {
+    SSLEngine engine = fromClient(context);
+    engine.setNeedClientAuth(true);
     engine.setEnabledProtocols(NEWEST);
     return engine;
   }
 
   /** For a connection from a client, which may be as old as TLS 1.2. */
   public SSLEngine fromClient() {
+    return fromClient(context);
+  }
+
+  private static SSLEngine fromClient(SSLContext context) {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);
     return engine;
@@ -172,7 +244,7 @@ public final class Tls implements AutoCloseable {
   // ---------------------------------------------------------------- reload
 
   /** Waits for a round without a change, since somebody may be copying one file after the other. */
-  private void reload() {
+  synchronized void reload() {
     List<FileTime> now = timesOf(files);
     boolean areComplete = now.equals(seen);
     seen = now;
@@ -180,8 +252,10 @@ public final class Tls implements AutoCloseable {
       return;
     }
     try {
-      context = files.load();
+      SSLContext next = files.load();
+      require(check, next, files);
       expires = files.expires();
+      context = next;
       LOG.info("new connections use the new certificates: {}", files.all());
       warn(files);
     } catch (CertificateFileException e) {

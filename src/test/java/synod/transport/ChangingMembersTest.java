@@ -236,7 +236,7 @@ class ChangingMembersTest extends NetworkFixture {
   @Test
   void theCertificateOfAGuestNamesTheHostOfItsGreeting(@TempDir Path directory) throws Exception {
     Path certificates = Certificates.in(directory, 3);
-    Tls tls = Tls.load(PemFiles.ofReplica(certificates, 1));
+    Tls tls = Tls.forReplicas(PemFiles.ofReplica(certificates, 1), "127.0.0.1", () -> true);
     Replica one = new Replica(1, epoch(0, MAJORITY, 1, 2), Optional.of(tls));
     PemFiles own = PemFiles.ofReplica(certificates, 3);
 

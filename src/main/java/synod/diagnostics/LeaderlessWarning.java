@@ -1,0 +1,40 @@
+package synod.diagnostics;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * Tells the log the way back when a replica has had no leader for much longer than an election
+ * takes. It warns once in each such time.
+ */
+public final class LeaderlessWarning {
+  /** In suspect timeouts. */
+  private static final int PATIENCE = 10;
+
+  private final long patienceMs;
+  private final Consumer<String> warn;
+  private long fineAt;
+  private boolean hasWarned;
+
+  /** {@code now}: in ms; never falls. */
+  public LeaderlessWarning(Duration suspect, long now, Consumer<String> warn) {
+    this.patienceMs = PATIENCE * suspect.toMillis();
+    this.warn = warn;
+    this.fineAt = now;
+  }
+
+  /** {@code lacksLeader}: whether the replica has data, and knows no leader. */
+  public void check(long now, boolean lacksLeader) {
+    if (!lacksLeader) {
+      fineAt = now;
+      hasWarned = false;
+    } else if (!hasWarned && now - fineAt >= patienceMs) {
+      hasWarned = true;
+      warn.accept(
+          "no leader for "
+              + Outages.duration(now - fineAt)
+              + ": 'status' tells which replicas are missing. If no quorum can come back, 'recover'"
+              + " makes a cluster of the survivors (docs/recovery.md)");
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package synod.diagnostics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LeaderlessWarningTest {
+  private final List<String> log = new ArrayList<>();
+  private final LeaderlessWarning warning =
+      new LeaderlessWarning(Duration.ofSeconds(1), 0, log::add);
+
+  @Test
+  void warnsOnceInEachLongTimeWithoutALeader() {
+    warning.check(9_000, true);
+    warning.check(9_500, false);
+    warning.check(19_000, true);
+    assertEquals(List.of(), log);
+
+    warning.check(19_500, true);
+    warning.check(60_000, true);
+    assertEquals(1, log.size());
+    assertTrue(log.get(0).matches("no leader for 10 s: .*'recover'.*"), log::toString);
+
+    warning.check(61_000, false);
+    warning.check(71_000, true);
+    assertEquals(2, log.size());
+  }
+}
