@@ -83,6 +83,18 @@ public record Status(
    *
    * @param reachable whether it has answered within the suspect timeout
    * @param member its state in Akka Cluster, for display only: up, joining, unreachable, absent…
+   * @param blocksToken whether it is reachable, but not at the port for the ring's token
    */
-  public record Peer(ReplicaId id, String host, int clientPort, boolean reachable, String member) {}
+  public record Peer(
+      ReplicaId id,
+      String host,
+      int clientPort,
+      boolean reachable,
+      String member,
+      boolean blocksToken) {
+    /** A replica that gets the token if it is reachable. */
+    public Peer(ReplicaId id, String host, int clientPort, boolean reachable, String member) {
+      this(id, host, clientPort, reachable, member, false);
+    }
+  }
 }

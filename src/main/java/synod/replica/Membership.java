@@ -61,7 +61,7 @@ final class Membership {
     } else if (!known.get().equals(address())) {
       LOG.warn(
           "the others look for this replica at {}, and it listens at {}: correct its configuration,"
-              + " or type 'member move'",
+              + " or type 'member move'. If so many have moved that no quorum is left, use 'recover'",
           known.get(),
           address());
     }

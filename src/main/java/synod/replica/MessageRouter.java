@@ -3,10 +3,9 @@ package synod.replica;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   private final EpochGate gate;
   private final PeerChecks checks;
   private final TraceRecorder trace;
-  private final Set<ReplicaId> akkaConnected = ConcurrentHashMap.newKeySet();
+  private final TokenPaths tokenPaths = new TokenPaths();
   private volatile List<ReplicaId> cutPeers = List.of();
   private volatile Map<ReplicaId, ActorRef<Input<Message.ToElector>>> electors = Map.of();
   private volatile Consumer<Input<?>> roles = input -> {};
@@ -102,7 +101,6 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
       trace.sentByAkka(envelope);
       sendByAkka(envelope);
     } else {
-      connectAkka(envelope);
       sendByTcp(envelope);
     }
   }
@@ -118,16 +116,6 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
     ActorRef<Input<Message.ToElector>> elector = electors.get(envelope.to());
     if (elector != null) {
       elector.tell(Roles.as(envelope.of(checks.clusterId(), gate.mark())));
-    }
-  }
-
-  /**
-   * Sends the first ping to a peer by Akka as well. The first message between two ActorSystems is
-   * slow, and it must not be the token of an election.
-   */
-  private void connectAkka(Envelope<?> envelope) {
-    if (envelope.message() instanceof Message.Ping && akkaConnected.add(envelope.to())) {
-      sendByAkka(envelope);
     }
   }
 
@@ -168,10 +156,31 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
       if (!isIdleTraffic(envelope.message())) {
         wakeTicker.run();
       }
-      roles.accept(trace.arrived(envelope, connection, position));
+      Input<?> arrived = trace.arrived(envelope, connection, position);
+      if (!(envelope.message() instanceof Message.Pong pong && endsProbe(envelope.from(), pong))) {
+        roles.accept(arrived);
+      }
     } else {
       LOG.warn("dropped {}: not for this replica", envelope);
     }
+  }
+
+  /** Whether the pong answers a probe of {@link TokenPaths}. Any other may cause the next probe. */
+  private boolean endsProbe(ReplicaId peer, Message.Pong pong) {
+    long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    if (pong.at() == TokenPaths.PROBE.at()) {
+      tokenPaths.answered(peer, now);
+      return true;
+    }
+    if (electors.containsKey(peer) && tokenPaths.takeProbe(peer, now)) {
+      sendByAkka(new Envelope<>(self, peer, TokenPaths.PROBE));
+    }
+    return false;
+  }
+
+  /** Whether the peer answers over its link, and the ring's token would not reach it. */
+  boolean blocksToken(ReplicaId peer) {
+    return tokenPaths.isBlocked(peer);
   }
 
   /** Whether a role may hear the message. If not, the replica that is behind is helped. */

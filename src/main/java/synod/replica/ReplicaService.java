@@ -242,7 +242,12 @@ final class ReplicaService implements Replica, AutoCloseable {
   private Status.Peer peer(Settings.Member member) {
     ReplicaId id = member.id();
     return new Status.Peer(
-        id, member.host(), member.clientPort(), board.reaches(id), board.member(id));
+        id,
+        member.host(),
+        member.clientPort(),
+        board.reaches(id),
+        board.member(id),
+        board.reaches(id) && router.blocksToken(id));
   }
 
   @Override

@@ -45,7 +45,8 @@ import synod.paxos.ReplicaId;
  *   refused.4      it has the replicas 1 2 3, …  one field for each replica that it refuses
  *   role.proposer  idle restarts=0              one field for each role
  *   peer.2         host=127.0.0.1 door=7002 reachable=yes member=up
- *                                               one field for each replica, in ring order
+ *                                               one field for each replica, in ring order; with
+ *                                               token=blocked if its artery-port does not answer
  * </pre>
  *
  * The states of roles and members are single words. Later versions may add fields between {@code
@@ -55,6 +56,7 @@ public final class StatusFields {
   private static final String ROLE = "role.";
   private static final String PEER = "peer.";
   private static final String REFUSED = "refused.";
+  private static final String TOKEN_BLOCKED = " token=blocked";
 
   private final Map<String, String> fields;
 
@@ -105,11 +107,12 @@ public final class StatusFields {
   private static String line(Status.Peer peer) {
     return String.format(
         Locale.ROOT,
-        "host=%s door=%d reachable=%s member=%s",
+        "host=%s door=%d reachable=%s member=%s%s",
         peer.host(),
         peer.clientPort(),
         peer.reachable() ? "yes" : "no",
-        peer.member());
+        peer.member(),
+        peer.blocksToken() ? TOKEN_BLOCKED : "");
   }
 
   private static String hex(long value) {
@@ -182,7 +185,8 @@ public final class StatusFields {
         part(line, "host"),
         Integer.parseInt(part(line, "door")),
         part(line, "reachable").equals("yes"),
-        part(line, "member"));
+        part(line, "member"),
+        line.contains(TOKEN_BLOCKED));
   }
 
   private Quorums quorums() {

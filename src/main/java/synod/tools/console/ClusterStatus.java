@@ -178,6 +178,11 @@ final class ClusterStatus {
     if (!missing.get().remedies().isEmpty()) {
       lines.add("  type in the console: " + String.join(", ", missing.get().remedies()));
     }
+    if (!up.isEmpty() && missing.get().cut().isEmpty()) {
+      lines.add(
+          "  if no quorum can come back: 'recover' makes a cluster of the survivors"
+              + " (docs/recovery.md)");
+    }
     return lines;
   }
 
@@ -215,6 +220,19 @@ final class ClusterStatus {
               .toList();
       if (!unreached.isEmpty()) {
         lines.add("  " + replica.id() + " does not reach " + String.join(" ", unreached));
+      }
+      List<String> blocked =
+          replicas.stream()
+              .map(peer -> String.valueOf(peer.id()))
+              .filter(peer -> replica.text("peer." + peer).contains("token=blocked"))
+              .toList();
+      if (!blocked.isEmpty()) {
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "  the token of %d does not reach %s: check artery-port, firewall and certificates",
+                replica.id(),
+                String.join(" ", blocked)));
       }
     }
     return lines;

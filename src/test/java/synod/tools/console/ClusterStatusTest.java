@@ -88,8 +88,23 @@ final class ClusterStatusTest {
           List.of(
               "the store does not serve: 1 of 2 replicas reach each other, 2 are needed",
               "  down: 2",
-              "  type in the console: start 2"),
+              "  type in the console: start 2",
+              "  if no quorum can come back: 'recover' makes a cluster of the survivors"
+                  + " (docs/recovery.md)"),
           status.serviceLines());
+    }
+  }
+
+  @Test
+  void saysWhereTheTokenDoesNotPass() throws IOException {
+    String blocked = "host=h door=2 reachable=yes member=absent token=blocked";
+    try (FakeReplica one = new FakeReplica(words -> status(1, 1, "peer.2", blocked));
+        FakeReplica two = new FakeReplica(words -> status(2, 1))) {
+      assertEquals(
+          List.of(
+              "ring: 1 > 2 > 1",
+              "  the token of 1 does not reach 2: check artery-port, firewall and certificates"),
+          ClusterStatus.query(List.of(one.address(1), two.address(2))).ringLines());
     }
   }
 

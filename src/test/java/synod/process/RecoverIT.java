@@ -1,0 +1,189 @@
+package synod.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.SafeEncoder;
+import synod.Synod;
+
+/** Types the commands of {@code docs/recovery.md}. */
+@Tag("full")
+class RecoverIT {
+  private static final Path PAGE =
+      Path.of(System.getProperty("synod.home", "."), "docs", "recovery.md");
+  private static final int ENOUGH = 300;
+  private static final int NOT_SERVING = 2;
+
+  @TempDir Path directory = Path.of("");
+  private ReleasedCluster cluster = new ReleasedCluster(directory);
+
+  @BeforeEach
+  void begin() throws IOException {
+    cluster = new ReleasedCluster(directory);
+    cluster.configure(3);
+  }
+
+  @AfterEach
+  void stop() throws IOException, InterruptedException {
+    cluster.launch(0, "stop");
+  }
+
+  /** The client is at the survivor, which has applied every write that it acknowledges. */
+  @Test
+  void twoOfThreeDisksAreDestroyedUnderLoad() throws Exception {
+    cluster.launch(0, "start");
+    cluster.launch(0, "exec", "lead 1");
+    long token = lock(1, "before");
+    AtomicLong acknowledged = new AtomicLong();
+    CompletableFuture<Void> load = CompletableFuture.runAsync(() -> push(acknowledged));
+    Await.until("writes go on", () -> acknowledged.get() > ENOUGH, load::toString);
+    cluster.type("kill -9 $(cat run/pids/2.pid run/pids/3.pid)");
+    cluster.type("rm -r run/data/2 && mv run/data/3 lost");
+    assertTrue(cluster.launch(NOT_SERVING, "status").contains("'recover'"));
+    Await.until("the log names the command", () -> log(1).contains("'recover'"), () -> log(1));
+    load.join();
+
+    String said = type(commands("On one machine"));
+
+    assertTrue(said.contains("WRITES MAY BE LOST"), said);
+    for (int id = 1; id <= 3; id++) {
+      try (Jedis jedis = cluster.connect(id)) {
+        List<String> list = jedis.lrange("list", 0, -1);
+        assertTrue(list.size() >= acknowledged.get(), list.size() + " of " + acknowledged);
+        assertEquals(IntStream.range(0, list.size()).mapToObj(n -> "" + n).toList(), list);
+        assertTrue(jedis.exists("before"));
+      }
+    }
+    assertTrue(lock(2, "after") > token);
+    anOldMemberIsShutOut();
+  }
+
+  private void anOldMemberIsShutOut() throws Exception {
+    cluster.launch(0, "stop", "3");
+    cluster.type("rm -r run/data/3 && mv lost run/data/3");
+    cluster.launch(0, "start", "3", "--no-wait");
+
+    Await.until("replica 3 is refused", () -> status(1).contains("refused.3"), () -> status(1));
+    assertTrue(lock(1, "without the old member") > 0);
+  }
+
+  /** Replica 3 is lost, and the others have new addresses. A directory stands for each machine. */
+  @Test
+  void theSurvivorsAreOnSeveralMachines() throws Exception {
+    try (Synod one = start(1);
+        Synod two = start(2);
+        Synod three = start(3)) {
+      assertTrue(lock(3, "before") > 0);
+      assertFalse(Stream.of(one, two, three).anyMatch(replica -> replica.failure().isDone()));
+    }
+    cluster = new ReleasedCluster(directory);
+    cluster.configure(2);
+    cluster.type("mkdir -p host1/backups/synod host2/backups/synod");
+    List<String> commands = commands("On several machines");
+    int last = commands.size() - 1;
+
+    String said = type(commands.subList(0, last).stream().map(line -> on(1, line)).toList());
+    type(List.of(on(2, commands.get(last))));
+
+    assertTrue(said.contains("no acknowledged write is lost"), said);
+    try (Synod one = start(1);
+        Synod two = start(2);
+        Jedis jedis = cluster.connect(2)) {
+      assertTrue(lock(1, "after") > 0);
+      assertTrue(jedis.exists("before"));
+      assertFalse(one.failure().isDone() || two.failure().isDone());
+    }
+  }
+
+  /** The line with the paths of a machine. All machines share one file system. */
+  private static String on(int machine, String line) {
+    return line.replace("scp ", "cp ")
+        .replaceAll("(host\\d):/var/", "$1/")
+        .replace("/var/", "host" + machine + "/");
+  }
+
+  private Synod start(int id) throws Exception {
+    String own = "store.data = \"" + directory.resolve("links") + "\"\n";
+    Path data = Files.createDirectories(directory.resolve("host" + id + "/lib/synod"));
+    Path link = Files.createDirectories(directory.resolve("links")).resolve("" + id);
+    if (!Files.exists(link)) {
+      Files.createSymbolicLink(link, data);
+    }
+    String shared = Files.readString(directory.resolve("synod.conf"));
+    return Synod.start(Files.writeString(directory.resolve("embedded.conf"), shared + own), id);
+  }
+
+  /** The commands below a heading, up to the next one. */
+  private static List<String> commands(String heading) throws IOException {
+    List<String> lines = Files.readAllLines(PAGE);
+    List<String> commands =
+        lines.stream()
+            .dropWhile(line -> !line.equals("## " + heading))
+            .skip(1)
+            .takeWhile(line -> !line.startsWith("#"))
+            .filter(line -> line.startsWith("    "))
+            .map(String::strip)
+            .toList();
+    assertFalse(commands.isEmpty(), heading);
+    return commands;
+  }
+
+  private String type(List<String> commands) throws IOException, InterruptedException {
+    StringBuilder said = new StringBuilder();
+    for (String command : commands) {
+      said.append(cluster.type(command));
+    }
+    return said.toString();
+  }
+
+  /** Appends 0, 1, 2 and so on to a list, until the store stops. */
+  private void push(AtomicLong acknowledged) {
+    try (Jedis jedis = cluster.connect(1)) {
+      while (true) {
+        acknowledged.set(jedis.rpush("list", "" + acknowledged.get()));
+      }
+    } catch (JedisException stopped) {
+      assertTrue(acknowledged.get() > ENOUGH, stopped::toString);
+    }
+  }
+
+  /** Returns the fencing token. */
+  private long lock(int id, String name) {
+    return (Long) synod(id, "LOCK", name, "me", "PX", "3600000");
+  }
+
+  private String status(int id) {
+    return String.valueOf(SafeEncoder.encodeObject(synod(id, "STATUS")));
+  }
+
+  private Object synod(int id, String... arguments) {
+    try (Jedis jedis = cluster.connect(id)) {
+      return jedis.sendCommand(() -> SafeEncoder.encode("SYNOD"), arguments);
+    }
+  }
+
+  private String log(int id) {
+    try {
+      return Files.readString(cluster.run().resolve("logs/replica-" + id + ".log"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
