@@ -95,7 +95,10 @@ public final class Server implements AutoCloseable {
    */
   public static Server open(ServerSettings settings, EventLoopThread loop, Replica replica) {
     Optional<Tls> tls =
-        settings.access().encryption().map(encryption -> Tls.forClients(encryption.files(), settings.host()));
+        settings
+            .access()
+            .encryption()
+            .map(encryption -> Tls.forClients(encryption.files(), settings.host()));
     ServerParts parts = new ServerParts(settings, replica, loop);
     ChannelFuture bound = bind(settings, loop.group(), parts, tls);
     if (!bound.isSuccess()) {
