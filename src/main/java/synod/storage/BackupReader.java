@@ -21,6 +21,16 @@ public final class BackupReader {
     }
 
     @Override
+    public long heap() {
+      return Heap.BYTES;
+    }
+
+    @Override
+    public boolean hasHeapFor(long bytes) {
+      return Heap.hasRoomFor(bytes);
+    }
+
+    @Override
     public void install() {
       throw new UnsupportedOperationException("a backup installs no snapshots");
     }

@@ -41,7 +41,9 @@ public final class DirectorySwap implements AutoCloseable {
           "log",
           "snapshots",
           "incoming",
-          DurableState.RECOUNT);
+          DurableState.RECOUNT,
+          DivergedDirectory.MARK,
+          DivergedDirectory.ASKED);
 
   private final CloseStack locks = new CloseStack();
   private final List<Path> targets;

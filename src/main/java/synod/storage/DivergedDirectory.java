@@ -29,8 +29,8 @@ import synod.paxos.admission.StateComparison.Divergence;
  * <p>Each step of a repair can be repeated after a crash.
  */
 final class DivergedDirectory {
-  private static final String MARK = "diverged";
-  private static final String ASKED = "set-aside.new";
+  static final String MARK = "diverged";
+  static final String ASKED = "set-aside.new";
   private static final String KEPT = "set-aside";
   private static final List<String> STORE =
       List.of("log", "snapshots", "incoming", "fence.1", "fence.2", MARK);
@@ -56,6 +56,10 @@ final class DivergedDirectory {
       throw DurableFiles.failure("write", draft, e);
     }
     DurableFiles.rename(draft, data.resolve(MARK));
+  }
+
+  static boolean isMarked(Path data) {
+    return Files.exists(data.resolve(MARK));
   }
 
   /** Empty if the directory has no mark. */

@@ -154,7 +154,8 @@ public final class RecoveredState {
       throw new StoreException(
           survivor.path() + " belongs to the recovered cluster already: start the replica");
     }
-    if (survivor.lastSlot() > applied && !read.contains(fingerprint(survivor))) {
+    boolean isKnown = survivor.lastSlot() <= applied || read.contains(fingerprint(survivor));
+    if (!isKnown && !DivergedDirectory.isMarked(survivor.path())) {
       throw new StoreException(
           String.format(
               Locale.ROOT,

@@ -35,6 +35,7 @@ import synod.store.tables.Tables;
 public final class Recovery {
   private final List<Survivor> survivors = new ArrayList<>();
   private final List<Path> unreadable = new ArrayList<>();
+  private final List<Path> diverged = new ArrayList<>();
   private final List<ReplicaId> unheard = new ArrayList<>();
   private Tables tables = new Tables();
   private long applied;
@@ -46,7 +47,9 @@ public final class Recovery {
     /** It was new, quarantined or being repaired. */
     NOT_VOTING,
     /** Another directory tells that the replica has run since this copy was made. */
-    OLD_COPY
+    OLD_COPY,
+    /** Its state differed from those of a majority. */
+    DIVERGED
   }
 
   /**
@@ -62,6 +65,7 @@ public final class Recovery {
    * What the directories have yielded.
    *
    * @param unreadable the directories without a whole identity, which were left out
+   * @param diverged those that were left out since their states differed from a majority
    * @param applied the highest slot that a replica had applied; the rest was only in the logs
    * @param unheard the voters that may have acknowledged writes which the state lacks; empty if it
    *     has all
@@ -69,6 +73,7 @@ public final class Recovery {
   public record Findings(
       List<Source> sources,
       List<Path> unreadable,
+      List<Path> diverged,
       long applied,
       StateSummary state,
       List<ReplicaId> unheard) {}
@@ -85,12 +90,24 @@ public final class Recovery {
   public static Findings run(List<Path> directories, String cluster, Optional<Path> saveTo) {
     Recovery recovery = new Recovery();
     try (CloseStack closing = new CloseStack()) {
-      directories.forEach(directory -> recovery.read(directory, closing));
+      recovery.readAll(directories, closing);
       recovery.requireOneHistory(cluster);
       Findings findings = recovery.findings(recovery.applyRest());
       saveTo.ifPresent(
           to -> RecoveredState.write(to, recovery.tables, recovery.applied, recovery.survivors));
       return findings;
+    }
+  }
+
+  /** A state that differed from those of a majority is better only than none. */
+  private void readAll(List<Path> directories, CloseStack closing) {
+    directories.stream().filter(DivergedDirectory::isMarked).forEach(diverged::add);
+    directories.stream()
+        .filter(path -> !diverged.contains(path))
+        .forEach(path -> read(path, closing));
+    if (applied == 0) {
+      diverged.forEach(path -> read(path, closing));
+      diverged.clear();
     }
   }
 
@@ -239,6 +256,7 @@ public final class Recovery {
     return new Findings(
         sources,
         List.copyOf(unreadable),
+        List.copyOf(diverged),
         applied,
         state,
         unheard.stream().distinct().sorted().toList());

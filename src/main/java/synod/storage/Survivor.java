@@ -48,8 +48,9 @@ record Survivor(
     if (identity.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Tables> snapshot = snapshot(path);
-    Tables tables = snapshot.orElseGet(Tables::new);
+    Optional<SnapshotFile> newest = SnapshotFile.newestIn(SnapshotFile.directory(path));
+    newest.ifPresent(file -> Heap.requireRoomForSnapshot(file.name().bytes()));
+    Tables tables = newest.flatMap(Survivor::load).orElseGet(Tables::new);
     KvStateMachine machine = KvStateMachine.open(new BackupReader.InMemory(tables));
     long secret = identity.get().incarnation().directory();
     LogReader.Inspected log = LogReader.inspect(path.resolve("log"), machine, secret, closing);
@@ -77,12 +78,10 @@ record Survivor(
     return Optional.empty();
   }
 
-  /** The newest snapshot; nothing if there is none, or it is damaged. */
-  private static Optional<Tables> snapshot(Path data) {
+  /** Nothing if the snapshot is damaged. */
+  private static Optional<Tables> load(SnapshotFile snapshot) {
     try {
-      return SnapshotFile.newestIn(SnapshotFile.directory(data))
-          .map(file -> file.records(From.CACHE, () -> false))
-          .map(Survivor::withRightSums);
+      return Optional.of(withRightSums(snapshot.records(From.CACHE, () -> false)));
     } catch (MalformedException e) {
       return Optional.empty();
     } catch (StoreException e) {
@@ -99,6 +98,9 @@ record Survivor(
   }
 
   private static Optional<Recovery.Flaw> flaw(Path data, LogReader.Inspected log) {
+    if (DivergedDirectory.isMarked(data)) {
+      return Optional.of(Recovery.Flaw.DIVERGED);
+    }
     Optional<BoundsRecord> bounds = LogBounds.read(data).newest();
     if (log.isDamaged()
         || bounds.isEmpty()

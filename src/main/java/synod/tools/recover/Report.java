@@ -18,6 +18,7 @@ record Report(PrintStream out) {
   void findings(Recovery.Findings findings) {
     findings.sources().forEach(this::source);
     findings.unreadable().forEach(path -> line("%s: left out, its identity cannot be read", path));
+    findings.diverged().forEach(path -> line("%s: left out, its state has diverged", path));
     state(findings.state());
     long accepted = findings.state().applied() - findings.applied();
     if (accepted > 0) {
@@ -41,6 +42,7 @@ record Report(PrintStream out) {
       case DAMAGED -> "it is damaged, and only the whole part is used";
       case NOT_VOTING -> "it did not vote";
       case OLD_COPY -> "it is an old copy";
+      case DIVERGED -> "ITS STATE HAS DIVERGED from those of a majority, but there is no other";
     };
   }
 

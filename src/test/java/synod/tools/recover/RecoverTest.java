@@ -37,6 +37,7 @@ import synod.paxos.Level;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.paxos.StoreException;
+import synod.paxos.admission.StateComparison.Divergence;
 import synod.storage.DataDirectory;
 import synod.store.Transfers;
 
@@ -168,6 +169,25 @@ class RecoverTest {
 
     assertSays(recover(), "it is damaged", "2: left out", LOSS);
     assertEquals("a", keys(2));
+  }
+
+  @Test
+  void aDivergedStateLosesAgainstAnOlderOne() throws Exception {
+    voter(1, data -> applyAll(data, "a"));
+    voter(
+        2,
+        data -> {
+          applyAll(data, "b", "c");
+          data.markDiverged(new Divergence(1, List.of(new ReplicaId(1), new ReplicaId(3))));
+          data.askForRepair();
+        });
+
+    assertSays(recover(), "2: left out, its state has diverged", LOSS);
+
+    assertEquals("a", keys(2));
+    try (DataDirectory data = open(2)) {
+      assertEquals(Optional.empty(), data.divergence());
+    }
   }
 
   // ---------------------------------------------------------------- the new cluster
