@@ -84,6 +84,14 @@ final class Membership {
 
   void connectLinks(TcpNetwork network) {
     links = Optional.of(network);
+    network.setContacts(addresses(configured.replicas()));
+  }
+
+  /** The other replicas of the configuration file that are no members of this epoch. */
+  List<ReplicaId> configuredBeside(Epoch epoch) {
+    return configured.members().replicas().stream()
+        .filter(id -> !id.equals(self) && epoch.member(id).isEmpty())
+        .toList();
   }
 
   private void linkTo(List<Settings.Member> members) {

@@ -124,7 +124,9 @@ final class RoleFactory {
             settings.proposing().window(),
             ms(settings.liveness().suspect()),
             new Learner.Settings.Retain(settings.log().maxSlots(), settings.log().maxBytes()));
-    return in(epoch, new CatchUpLearner(journal, machine, clock, options));
+    CatchUpLearner learner = new CatchUpLearner(journal, machine, clock, options);
+    learner.addContacts(parts.membership().configuredBeside(epoch));
+    return in(epoch, learner);
   }
 
   Role<Message.ToElector> elector() {

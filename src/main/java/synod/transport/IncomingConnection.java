@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.paxos.Envelope;
-import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 
@@ -37,7 +36,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private final TcpNetwork network;
   private final Channel channel;
   private @Nullable ReplicaId sender;
-  private Optional<Epoch.Address> announced = Optional.empty();
+  private Optional<Greeting.Sender> announced = Optional.empty();
 
   /** Whether the sender is refused. Its messages are then dropped. */
   private boolean refused;
@@ -112,7 +111,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       return;
     }
     sender = greeting.from();
-    announced = Optional.of(greeting.sender().address());
+    announced = Optional.of(greeting.sender());
     network.connectionsChanged();
     connection = greeting.connection();
     context
@@ -156,8 +155,8 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     return Optional.ofNullable(sender);
   }
 
-  /** Where the {@link #sender} says that it listens. */
-  Optional<Epoch.Address> announced() {
+  /** What the {@link #sender} has said about itself. */
+  Optional<Greeting.Sender> announced() {
     return announced;
   }
 

@@ -134,6 +134,11 @@ final class OutgoingConnection {
 
   // ---------------------------------------------------------------- the connection
 
+  /** Whether there is a connection, and the peer has accepted it. */
+  boolean isUp() {
+    return channel != null && accepted;
+  }
+
   /** Connects now, unless there is a connection. */
   void connect() {
     if (channel != null || connecting || closed) {

@@ -8,7 +8,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Promise;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -95,7 +93,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
   private final Set<String> problems = new LinkedHashSet<>();
   private final Channel serverChannel;
   private final Future<?> checks;
-  private volatile Map<ReplicaId, List<Epoch.Address>> announced = Map.of();
+  private volatile List<Greeting.Sender> announced = List.of();
+  private volatile List<TransportSettings.Member> contacts = List.of();
   private volatile Map<ReplicaId, Epoch.Address> askedAt = Map.of();
 
   private TcpNetwork(
@@ -162,7 +161,26 @@ public final class TcpNetwork implements Network, AutoCloseable {
    * newest last. Any thread may call it.
    */
   public List<Epoch.Address> announced(ReplicaId replica) {
-    return announced.getOrDefault(replica, List.of());
+    return announced.stream()
+        .filter(sender -> sender.id().equals(replica))
+        .map(Greeting.Sender::address)
+        .toList();
+  }
+
+  /**
+   * The epochs in which the replicas were when they connected to this one. Any thread may call it.
+   */
+  public Map<ReplicaId, Integer> announcedEpochs() {
+    return announced.stream()
+        .collect(Collectors.toMap(Greeting.Sender::id, Greeting.Sender::epoch, Math::max));
+  }
+
+  /**
+   * Where to fetch the log from a replica that has no working connection. The addresses of an old
+   * epoch may all be out of date. Any thread may call it.
+   */
+  public void setContacts(List<TransportSettings.Member> replicas) {
+    contacts = List.copyOf(replicas);
   }
 
   /** From now on each {@link Message.AskDisk} goes to these addresses. Any thread may call it. */
@@ -262,10 +280,16 @@ public final class TcpNetwork implements Network, AutoCloseable {
   /** Where the message goes instead of the regular address of its receiver. */
   private Optional<TransportSettings.Member> sideAddress(Envelope<?> envelope) {
     ReplicaId to = envelope.to();
-    Epoch.Address at = envelope.message() instanceof Message.AskDisk ? askedAt.get(to) : null;
-    return at == null
-        ? Optional.empty()
-        : Optional.of(TransportSettings.Member.of(to, at)).filter(side -> !peers.leadsTo(side));
+    Message message = envelope.message();
+    if (message instanceof Message.AskDisk) {
+      return Optional.ofNullable(askedAt.get(to))
+          .map(at -> TransportSettings.Member.of(to, at))
+          .filter(side -> !peers.leadsTo(side));
+    }
+    boolean fetches = message instanceof Message.Fetch || message instanceof Message.FetchSnapshot;
+    return fetches && peers.to(to).filter(OutgoingConnection::isUp).isEmpty()
+        ? contacts.stream().filter(side -> side.id().equals(to) && !peers.leadsTo(side)).findFirst()
+        : Optional.empty();
   }
 
   // ---------------------------------------------------------------- for incoming connections
@@ -289,7 +313,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
   /**
    * Whether the certificate of the sender belongs to the replica that it claims to be. That of a
    * member names the host that the cluster has agreed on, and that of a guest the one in its
-   * greeting.
+   * greeting. A member may also answer from the host at which this replica has just asked it.
    */
   boolean isGenuine(Greeting greeting, Channel channel) {
     String host =
@@ -297,7 +321,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
             .member(greeting.from())
             .map(TransportSettings.Member::host)
             .orElse(greeting.sender().address().host());
-    return settings.tls().isEmpty() || Tls.isFrom(channel, host);
+    String ownHost = greeting.sender().address().host();
+    return settings.tls().isEmpty()
+        || Tls.isFrom(channel, host)
+        || (sideLinks.leadsTo(greeting.from(), ownHost) && Tls.isFrom(channel, ownHost));
   }
 
   /** Whether the sender may send messages. If so, this replica connects to it as well. */
@@ -327,15 +354,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
   }
 
   void connectionsChanged() {
-    Map<ReplicaId, List<Epoch.Address>> all = new TreeMap<>();
-    for (IncomingConnection one : incoming) {
-      if (one.sender().isPresent()) {
-        List<Epoch.Address> addresses =
-            all.computeIfAbsent(one.sender().get(), id -> new ArrayList<>());
-        one.announced().ifPresent(addresses::add);
-      }
-    }
-    announced = all;
+    announced = incoming.stream().flatMap(one -> one.announced().stream()).toList();
   }
 
   // ---------------------------------------------------------------- timer and end

@@ -31,6 +31,9 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   /** The log waits this many times {@code fetchMs} for a peer that has been silent. */
   private static final int PATIENCE = 60;
 
+  /** An answer of a peer that is ahead counts as lost after this part of {@code fetchMs}. */
+  private static final int ANSWERS_PER_FETCH = 4;
+
   private final JournalView journal;
   private final StateMachine machine;
   private final Learner.Settings settings;
@@ -43,6 +46,11 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   private Optional<ReplicaId> helper = Optional.empty();
 
   private long lastHelp;
+
+  /** Until then the answer of a peer that is ahead may be on its way. */
+  private long answerDue = Long.MIN_VALUE;
+
+  private Optional<PeerRotation> contacts = Optional.empty();
 
   private long now;
   private long lastFetch;
@@ -61,6 +69,14 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
     this.retention = new LogRetention(journal, machine, settings.retain());
     this.learner = new Learner(machine, clock, settings, retention::applied);
     this.peers = new PeerRotation(settings.replicas());
+  }
+
+  /**
+   * While it hears no leader, the learner also asks these replicas, which are no members of its
+   * epoch. That epoch may be long over, and all its members gone.
+   */
+  public void addContacts(List<ReplicaId> replicas) {
+    contacts = replicas.isEmpty() ? Optional.empty() : Optional.of(new PeerRotation(replicas));
   }
 
   @Override
@@ -86,7 +102,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
     } else if (message instanceof Message.SnapshotPiece piece) {
       transfer.piece(from, piece, out);
     } else if (message instanceof Message.FetchFrom ahead) {
-      fetch(ahead.peer(), out);
+      fetchFromLaterEpoch(ahead.peer(), out);
     } else {
       long before = machine.applied();
       learner.receive(envelope, out);
@@ -117,9 +133,9 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   private void catchUp(Outbox out) {
     if (learner.known() > machine.applied() && machine.applied() == appliedAtTick) {
       recallFromDisk(out);
-      fetch(nextPeer(out), out);
+      fetchFromNext(out);
     } else if (now - Math.max(lastFetch, learner.announcedAt()) >= settings.fetchMs()) {
-      fetch(nextPeer(out), out);
+      fetchFromNext(out);
     }
   }
 
@@ -135,13 +151,30 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   private void fetchMore(ReplicaId peer, Outbox out) {
     helper = Optional.of(peer);
     lastHelp = now;
+    fetchFromAhead(peer, out);
+  }
+
+  /**
+   * Each message from a later epoch leads here. A fetch for each of them would read the same slots
+   * many times.
+   */
+  private void fetchFromLaterEpoch(ReplicaId peer, Outbox out) {
+    if (now >= answerDue && !transfer.underWay()) {
+      fetchFromAhead(peer, out);
+    }
+  }
+
+  private void fetchFromAhead(ReplicaId peer, Outbox out) {
+    answerDue = now + settings.fetchMs() / ANSWERS_PER_FETCH;
     fetch(peer, out);
   }
 
-  private ReplicaId nextPeer(Outbox out) {
-    return helper
-        .filter(peer -> now - lastHelp < settings.fetchMs())
-        .orElseGet(() -> peers.next(out.self()));
+  private void fetchFromNext(Outbox out) {
+    Optional<ReplicaId> recent = helper.filter(peer -> now - lastHelp < settings.fetchMs());
+    fetch(recent.orElseGet(() -> peers.next(out.self())), out);
+    if (recent.isEmpty() && now - learner.announcedAt() >= settings.fetchMs()) {
+      contacts.ifPresent(others -> fetch(others.next(out.self()), out));
+    }
   }
 
   private void fetch(ReplicaId peer, Outbox out) {

@@ -22,6 +22,7 @@ import synod.paxos.Message;
 import synod.paxos.Probe;
 import synod.paxos.Quorums;
 import synod.paxos.RecordingMachine;
+import synod.paxos.ReplicaId;
 import synod.testing.Clocks;
 
 /** A learner that has missed slots, and the peer that it asks. */
@@ -101,6 +102,39 @@ class CatchUpLearnerTest {
     probe.tell(learner, 2, new Message.Learned(1, batches("a"), 3));
 
     assertEquals(batches("a", "b", "c"), machine.batches());
+  }
+
+  /** Under load, many messages of a later epoch arrive while one piece is on its way. */
+  @Test
+  void readsEachSlotOfAnEarlierEpochOnce() {
+    var hint = new Message.FetchFrom(new ReplicaId(3));
+    learner.start(0, probe.outbox());
+    probe.all();
+
+    probe.tell(learner, 1, hint);
+    probe.tell(learner, 1, hint);
+    assertEquals(List.of(new Message.Fetch(1)), probe.only(Message.Fetch.class));
+    probe.tell(learner, 3, new Message.Learned(1, batches("a"), 5));
+    probe.tell(learner, 1, hint);
+    assertEquals(List.of(new Message.Fetch(2)), probe.only(Message.Fetch.class));
+
+    learner.tick(SETTINGS.fetchMs() / 2, probe.outbox());
+    probe.all();
+    probe.tell(learner, 1, hint);
+    assertEquals(List.of(new Message.Fetch(2)), probe.only(Message.Fetch.class));
+  }
+
+  @Test
+  void asksItsContactsOnlyWhileItHearsNoLeader() {
+    learner.addContacts(List.of(new ReplicaId(7)));
+    learner.start(0, probe.outbox());
+    probe.tell(learner, 2, new Message.Chosen(LEADER, 5));
+
+    learner.tick(SETTINGS.fetchMs() - 1, probe.outbox());
+    assertEquals(List.of(), probe.said(7));
+
+    learner.tick(SETTINGS.fetchMs(), probe.outbox());
+    assertEquals(List.of(new Message.Fetch(1)), probe.said(7));
   }
 
   // ---------------------------------------------------------------- serving peers
