@@ -14,12 +14,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.config.Settings;
+import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.paxos.StoreException;
 import synod.paxos.admission.StateComparison.Divergence;
 import synod.storage.Backups;
 import synod.storage.DataDirectory;
 import synod.storage.OtherFiles;
+import synod.storage.OtherMembersException;
 
 /**
  * Owns the data directory of a replica, and the thread for all disk work that is not the
@@ -42,6 +44,8 @@ final class DiskThread implements ReplicaParts.Disk {
   private long sharers = 1;
 
   private int asked;
+
+  private Optional<OtherMembersException> otherMembers = Optional.empty();
 
   /** Its data directory, or that of all replicas on this machine. */
   private final Path root;
@@ -99,17 +103,14 @@ final class DiskThread implements ReplicaParts.Disk {
    */
   static ReplicaParts.Storage open(Settings settings, ReplicaId self, Consumer<String> fatal) {
     requireBootstrap(settings, self);
-    DataDirectory directory =
-        DataDirectory.open(
-            settings.dataOf(self),
-            new DataDirectory.Owner(
-                settings.cluster(), self, settings.members(), settings.store().joins()),
-            new DataDirectory.Options(
-                settings.store().sync(),
-                RESERVE_MEBIBYTES,
-                settings.log().maxBytes(),
-                fatal,
-                why -> LOG.warn("{}", why)));
+    DataDirectory directory;
+    Optional<OtherMembersException> otherMembers = Optional.empty();
+    try {
+      directory = openDirectory(settings, self, settings.members(), fatal);
+    } catch (OtherMembersException e) {
+      directory = openDirectory(settings, self, e.initial(), fatal);
+      otherMembers = Optional.of(e);
+    }
     directory.notes().forEach(note -> LOG.warn("{}", note));
     DiskThread disk =
         new DiskThread(
@@ -117,13 +118,32 @@ final class DiskThread implements ReplicaParts.Disk {
             settings.store().own().orElse(settings.store().data()).toAbsolutePath().normalize(),
             Neighbours.of(settings, self),
             fatal);
+    disk.otherMembers = otherMembers;
     return new ReplicaParts.Storage(
         directory.journal(),
         directory.machine(),
         directory.incarnation().number(),
         ReplicaParts.machineClock(),
         disk,
-        directory.joins());
+        directory.joins() || otherMembers.isPresent());
+  }
+
+  private static DataDirectory openDirectory(
+      Settings settings, ReplicaId self, Members members, Consumer<String> fatal) {
+    return DataDirectory.open(
+        settings.dataOf(self),
+        new DataDirectory.Owner(settings.cluster(), self, members, settings.store().joins()),
+        new DataDirectory.Options(
+            settings.store().sync(),
+            RESERVE_MEBIBYTES,
+            settings.log().maxBytes(),
+            fatal,
+            why -> LOG.warn("{}", why)));
+  }
+
+  @Override
+  public Optional<OtherMembersException> otherMembers() {
+    return otherMembers;
   }
 
   /** Only other voters can tell an empty directory of a new cluster from a lost one. */

@@ -15,6 +15,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.paxos.admission.StateComparison.Divergence;
 import synod.storage.Backups;
+import synod.storage.OtherMembersException;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 
@@ -129,6 +130,11 @@ record ReplicaParts(
     /** How long such a sync has been running; zero if there is none. */
     default Duration waitsForDisk() {
       return Duration.ZERO;
+    }
+
+    /** Present if the configuration lists other members than the storage: {@link MissedChange}. */
+    default Optional<OtherMembersException> otherMembers() {
+      return Optional.empty();
     }
 
     /** Makes snapshots and backups; empty if nothing is on a disk. */

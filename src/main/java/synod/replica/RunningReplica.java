@@ -21,6 +21,7 @@ import synod.diagnostics.Outages;
 import synod.diagnostics.StatusBoard;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
+import synod.paxos.StoreException;
 import synod.tls.PemFiles;
 import synod.transport.EventLoopThread;
 import synod.transport.TcpNetwork;
@@ -137,13 +138,24 @@ public final class RunningReplica implements AutoCloseable {
   public static RunningReplica open(
       Settings settings, ReplicaId self, EventLoopThread loop, Consumer<String> fatal) {
     ReplicaParts.Storage storage = DiskThread.open(settings, self, fatal);
+    RunningReplica replica;
     try {
-      return start(
-          new ReplicaParts(self, settings, storage, ReplicaParts.Hooks.none(), fatal), loop);
+      replica =
+          start(new ReplicaParts(self, settings, storage, ReplicaParts.Hooks.none(), fatal), loop);
     } catch (RuntimeException e) {
       storage.disk().close();
       throw e;
     }
+    try {
+      storage
+          .disk()
+          .otherMembers()
+          .ifPresent(other -> MissedChange.require(self, other, replica.network::announcedEpochs));
+    } catch (StoreException e) {
+      replica.close();
+      throw e;
+    }
+    return replica;
   }
 
   static RunningReplica start(ReplicaParts parts, EventLoopThread loop) {

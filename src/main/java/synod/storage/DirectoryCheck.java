@@ -89,7 +89,7 @@ record DirectoryCheck(
   void requireSameMembers(Path data) {
     otherMembers.ifPresent(
         why -> {
-          throw new StoreException(data + " " + why);
+          throw new OtherMembersException(data + " " + why, identity.members());
         });
   }
 
