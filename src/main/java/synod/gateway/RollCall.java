@@ -34,6 +34,7 @@ import synod.paxos.admission.StateComparison.Verdict;
  *       belong to any other service.
  *   <li>A newcomer must be ready, and so must enough voters for both quorums. Another member may
  *       move to an address at which it does not listen yet.
+ *   <li>A move gives no vote to a new disk. The replica cannot learn before it has moved.
  *   <li>A disk gets a vote only when its state is known to equal that of another replica.
  *   <li>A higher {@link Level} needs all members, old and new: the old ones have to read the change
  *       as well.
@@ -85,9 +86,22 @@ final class RollCall {
   }
 
   void answered(ReplicaId from, DiskIs disk) {
-    if (disk.question() == question && addresses.containsKey(from)) {
+    boolean isAsked = disk.question() == question && addresses.containsKey(from);
+    if (isAsked && !(moves(from) && hasAnotherDisk(from, disk))) {
       disks.put(from, disk);
     }
+  }
+
+  private boolean moves(ReplicaId id) {
+    Optional<Address> before = present.member(id).map(Epoch.Member::address);
+    return before.isPresent()
+        && wanted.member(id).filter(next -> !next.address().hasSameLink(before.get())).isPresent();
+  }
+
+  private boolean hasAnotherDisk(ReplicaId id, DiskIs disk) {
+    return knownDisk(id)
+        .filter(known -> known.directory() != disk.incarnation().directory())
+        .isPresent();
   }
 
   /** {@code self}: the replica that asks. */
@@ -128,6 +142,8 @@ final class RollCall {
         elsewhere.ifPresent(why -> misplaced.add(why.reason()));
         if (elsewhere.isEmpty() && unready.isEmpty()) {
           ready.add(id);
+        } else if (elsewhere.isEmpty() && moves(id) && !disks.containsKey(id)) {
+          misplaced.add("replica " + id + " does not answer with its disk at " + one.getValue());
         }
       }
     }
@@ -234,9 +250,9 @@ final class RollCall {
     String voters = ready.stream().map(ReplicaId::toString).collect(Collectors.joining(", "));
     return refusal(
         Cause.NO_QUORUM,
-        "the store would stand still: of the new voters only %s answer and have caught up, and the"
+        "the store would stand still: of the new voters %s answer and have caught up, and the"
             + " quorums need %d%s",
-        ready.isEmpty() ? "none" : voters,
+        ready.isEmpty() ? "none" : "only " + voters,
         quorum,
         misplaced.stream().map(why -> "; " + why).collect(Collectors.joining()));
   }
@@ -269,9 +285,10 @@ final class RollCall {
   }
 
   private Optional<Incarnation> disk(ReplicaId id) {
-    return Optional.ofNullable(disks.get(id))
-        .map(DiskIs::incarnation)
-        .or(() -> present.member(id).flatMap(Epoch.Member::disk))
-        .or(() -> view.met(id));
+    return Optional.ofNullable(disks.get(id)).map(DiskIs::incarnation).or(() -> knownDisk(id));
+  }
+
+  private Optional<Incarnation> knownDisk(ReplicaId id) {
+    return present.member(id).flatMap(Epoch.Member::disk).or(() -> view.met(id));
   }
 }

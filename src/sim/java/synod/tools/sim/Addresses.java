@@ -18,15 +18,17 @@ final class Addresses {
   /** The address that {@link Epoch#of} gives each member. */
   static final Address REAL = new Address("", 0, 0, 0);
 
-  /** The part of an address that an operator gets wrong. */
-  enum Typo {
+  /** What an operator types: the real address, or one with this part wrong. */
+  enum Typed {
+    REAL,
     HOST,
     ARTERY,
     LINK,
     CLIENT;
 
-    Address typed() {
+    Address address() {
       return switch (this) {
+        case REAL -> Addresses.REAL;
         case HOST -> new Address("elsewhere", 0, 0, 0);
         case ARTERY -> new Address("", 1, 0, 0);
         case LINK -> new Address("", 0, 1, 0);

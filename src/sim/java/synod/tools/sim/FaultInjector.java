@@ -1,6 +1,7 @@
 package synod.tools.sim;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -62,6 +63,8 @@ final class FaultInjector {
       case "damage" -> spoilDisk(one, () -> one.damage(Integer.parseInt(words.get(2))));
       case "back-up" -> one.backUp();
       case "put-back" -> spoilDisk(one, one::putBack);
+      case "replace" -> keepMembers(one, Level.MEMBERS);
+      case "upgrade" -> keepMembers(one, Level.NEWEST);
       case "readmit" -> replaceDisk(one);
       case "put" -> put(one, words);
       default -> world.network().inject(one, request(one, words));
@@ -102,8 +105,25 @@ final class FaultInjector {
   /** {@code members AT PHASE1 PHASE2 ID...}: an operator at this replica wants these voters. */
   private void changeMembers(List<String> words) {
     Quorums quorums = new Quorums(Integer.parseInt(words.get(2)), Integer.parseInt(words.get(3)));
-    List<ReplicaId> ids = words.stream().skip(4).map(FaultInjector::id).toList();
-    changeMembers(replica(words.get(1)), ids, quorums);
+    SimulatedReplica at = replica(words.get(1));
+    change(at, words.stream().skip(4).map(word -> typed(word, at.epoch())).toList(), quorums);
+  }
+
+  /** {@code 3} keeps its address, {@code 3:link} gets a wrong one, {@code 3:real} the right one. */
+  private static Epoch.Member typed(String word, Epoch now) {
+    String[] parts = word.split(":", -1);
+    ReplicaId id = id(parts[0]);
+    Epoch.Address address =
+        parts.length == 1
+            ? now.member(id).map(Epoch.Member::address).orElse(Addresses.REAL)
+            : Addresses.Typed.valueOf(parts[1].toUpperCase(Locale.ROOT)).address();
+    return new Epoch.Member(id, address, 0, true, Optional.empty());
+  }
+
+  private static void keepMembers(SimulatedReplica at, int level) {
+    Epoch now = at.epoch();
+    at.process()
+        .ifPresent(running -> running.change(now.next(level, now.members(), now.quorums())));
   }
 
   /** An operator wants this replica to vote on the disk that it has now. */
@@ -113,12 +133,18 @@ final class FaultInjector {
     }
   }
 
+  /** An operator wants these voters, at their real addresses. */
   void changeMembers(SimulatedReplica at, List<ReplicaId> ids, Quorums quorums) {
-    List<Epoch.Member> members = new ArrayList<>(Epoch.of(new Members(ids, quorums)).members());
-    Epoch.Address nowhere = members.get(0).address();
+    change(at, Epoch.of(new Members(ids, quorums)).members(), quorums);
+  }
+
+  private void change(SimulatedReplica at, List<Epoch.Member> voters, Quorums quorums) {
+    List<Epoch.Member> members = new ArrayList<>(voters);
+    members.sort(Comparator.comparing(Epoch.Member::id));
     for (ReplicaId other : world.settings().all()) {
-      if (world.settings().is(Knob.LEARNERS) && !ids.contains(other)) {
-        members.add(new Epoch.Member(other, nowhere, 0, false, Optional.empty()));
+      boolean votes = voters.stream().anyMatch(voter -> voter.id().equals(other));
+      if (world.settings().is(Knob.LEARNERS) && !votes) {
+        members.add(new Epoch.Member(other, Addresses.REAL, 0, false, Optional.empty()));
       }
     }
     at.process()

@@ -127,12 +127,14 @@ final class LivenessCheck {
     }
   }
 
-  /** Now and then an operator has the members vote on the disks that they have now. */
+  /** Now and then an operator has the members vote on their present disks and addresses. */
   private boolean allVote() {
     boolean replaces = world.timeline().now() / STEP % 20 == 0;
     Optional<SimulatedReplica> leader = world.leader();
     List<SimulatedReplica> voters = world.voters();
-    boolean allVote = voters.stream().allMatch(SimulatedReplica::votes);
+    boolean allVote =
+        voters.stream()
+            .allMatch(one -> one.votes() && Addresses.isRight(world.epoch(), one.self()));
     if (replaces && !allVote && leader.isPresent()) {
       Epoch epoch = leader.get().epoch();
       new FaultInjector(world)

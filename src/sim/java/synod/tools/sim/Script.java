@@ -45,6 +45,8 @@ record Script(WorldSettings settings, List<Action> actions, long ms) {
    * slow-snapshots N MS                         makes it take long to write snapshots for others
    * back-up N | put-back N                      copies the disk of a dead replica; restores the copy
    * members N P1 P2 N...                        an operator at N wants these quorums and voters
+   * members N P1 P2 N:host|artery|link|client   mistypes that part of an address; N:real mends it
+   * replace N | upgrade N                       the same members, with new disks or the newest level
    * readmit N | elect N | take-over N           requests of an operator
    * put N KEY VALUE                             a request of a client
    * lead N ROUND                                its proposer shall lead, with a round above this one

@@ -44,6 +44,7 @@ final class Swarm {
     schedule.addTakeOvers();
     if (settings.is(Knob.SPARES)) {
       schedule.addChanges();
+      schedule.actions().addAll(CarelessOperators.draw(settings, ms));
     }
     long end = Math.max(ms, schedule.addOldCopy());
     return new Script(settings, schedule.actions(), end).until(end);
