@@ -133,6 +133,11 @@ public interface Replica {
    */
   void backup(Path to, Consumer<CopyResult> then);
 
+  /** Makes backups that a client reads; empty if nothing is on a disk. */
+  default Optional<BackupSource> backupSource() {
+    return Optional.empty();
+  }
+
   /** The result of {@link #snapshot} and {@link #backup}. */
   sealed interface CopyResult {
     /** The copy is durable, and holds this state. */

@@ -302,6 +302,11 @@ final class ReplicaService implements Replica, AutoCloseable {
     withBackups(archive -> archive.backup(to, result -> then.accept(copied(result))), then);
   }
 
+  @Override
+  public Optional<BackupSource> backupSource() {
+    return storage.disk().backups().map(BackupSource::new);
+  }
+
   private void withBackups(Consumer<Backups> use, Consumer<CopyResult> then) {
     if (parts.checks().isDiverged()) {
       then.accept(new CopyResult.Refused("the state of this replica is wrong: ask another one"));

@@ -1,15 +1,9 @@
 package synod.server;
 
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,12 +17,10 @@ import synod.diagnostics.Status;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.replica.Replica;
-import synod.replica.Replica.CopyResult;
-import synod.store.tables.StateSummary;
 
 /**
- * The subcommands of {@code SYNOD} that control this replica: elections, snapshots and backups, and
- * faults for tests and demonstrations.
+ * The subcommands of {@code SYNOD} that control this replica: elections, readmission, and faults
+ * for tests and demonstrations.
  */
 final class AdminCommands {
   private static final Logger LOG = LoggerFactory.getLogger(AdminCommands.class);
@@ -50,14 +42,6 @@ final class AdminCommands {
                 2,
                 "Lets an acceptor with a lost disk answer again, if safe",
                 this::readmit)
-            .in(Category.OPERATOR),
-        CommandSpec.local("snapshot", 2, "Makes a snapshot and answers its slot", this::snapshot)
-            .in(Category.OPERATOR),
-        CommandSpec.local(
-                "backup",
-                3,
-                "file: copies a snapshot there, on this replica's machine",
-                this::backup)
             .in(Category.OPERATOR),
         CommandSpec.local("crash", 3, "role: makes the role throw", this::crash)
             .in(Category.OPERATOR),
@@ -118,52 +102,6 @@ final class AdminCommands {
         now.next(now.level(), now.members(), now.quorums()),
         Set.of(replica.self()),
         outcome -> call.answer(Outcomes.ofChange(outcome, Reply.OK)));
-  }
-
-  // ---------------------------------------------------------------- snapshots and backups
-
-  /** Answers when the snapshot is durable. */
-  private void snapshot(Call call) {
-    replica.snapshot(result -> call.answer(reply(result, state -> new Reply.Int(state.applied()))));
-  }
-
-  /** Answers when the backup is durable. */
-  private void backup(Call call) {
-    Path file =
-        path(call.text(2))
-            .filter(Path::isAbsolute)
-            .orElseThrow(
-                () ->
-                    CommandError.of(
-                        "SYNOD BACKUP takes an absolute path on the machine of replica "
-                            + replica.self()));
-    replica.backup(
-        file, result -> call.answer(reply(result, state -> Reply.fields(fields(state)))));
-  }
-
-  private static Optional<Path> path(String text) {
-    try {
-      return Optional.of(Path.of(text));
-    } catch (InvalidPathException invalid) {
-      return Optional.empty();
-    }
-  }
-
-  private static Reply reply(CopyResult result, Function<StateSummary, Reply> done) {
-    return result instanceof CopyResult.Done copied
-        ? done.apply(copied.state())
-        : Reply.error(((CopyResult.Refused) result).why());
-  }
-
-  /**
-   * The fields have the names and formats of {@code SYNOD STATUS}, so that users can compare them.
-   */
-  private static Map<String, String> fields(StateSummary state) {
-    Map<String, String> fields = new LinkedHashMap<>();
-    fields.put("slot", String.valueOf(state.applied()));
-    fields.put("keys", String.valueOf(state.keys()));
-    fields.put("digest", String.format(Locale.ROOT, "%016x", state.wholeDigest()));
-    return fields;
   }
 
   // ---------------------------------------------------------------- faults

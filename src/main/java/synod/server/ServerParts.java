@@ -114,6 +114,7 @@ final class ServerParts implements AutoCloseable {
     var synod = new SynodCommands(replica, store, stats.eventsDropped, costs, pause);
     synod.add(new AdminCommands(replica).specs());
     synod.add(new RepairCommand(replica).specs());
+    synod.add(new BackupCommands(replica).specs());
     synod.add(metrics.specs());
     synod.add(new MemberCommands(replica).specs());
     synod.add(new UpgradeCommands(replica).specs());

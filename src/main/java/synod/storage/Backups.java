@@ -5,8 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import synod.paxos.Bytes;
+import synod.paxos.Snapshot;
 import synod.paxos.StoreException;
 import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
@@ -16,6 +19,8 @@ import synod.store.tables.StateSummary;
  * request after the other, and calls back. It does not call back if the store fails or is closed.
  */
 public final class Backups {
+  private static final int PIECE_BYTES = 512 << 10;
+
   private final Path data;
   private final DurableState state;
   private volatile Optional<Instant> lastBackup = Optional.empty();
@@ -72,6 +77,42 @@ public final class Backups {
                             .makeNow(
                                 (made, summary) -> then.accept(copy(made, summary, to)),
                                 why -> then.accept(new Result.Refused(why)))));
+  }
+
+  /**
+   * Makes a snapshot of the applied state for a client to {@link #read}. It stays while the client
+   * reads at least one piece a minute.
+   */
+  public void offer(BiConsumer<Snapshot, StateSummary> done, Consumer<String> refused) {
+    state
+        .snapshots()
+        .make(
+            (made, summary) -> {
+              Snapshot name = SnapshotFile.parse(made).orElseThrow().name();
+              state.snapshots().keep(name);
+              done.accept(name, summary);
+            },
+            refused);
+  }
+
+  /** Reads a piece of an offered snapshot. {@code then} gets nothing if there is no such piece. */
+  public void read(long id, long offset, Consumer<Optional<Bytes>> then) {
+    state.runInBackground(
+        () ->
+            then.accept(
+                state
+                    .snapshots()
+                    .withId(id)
+                    .filter(snapshot -> offset >= 0 && offset < snapshot.bytes())
+                    .flatMap(snapshot -> read(snapshot, offset))));
+  }
+
+  private Optional<Bytes> read(Snapshot snapshot, long offset) {
+    Optional<Bytes> piece = state.snapshots().read(snapshot, offset, PIECE_BYTES);
+    if (piece.filter(bytes -> offset + bytes.size() == snapshot.bytes()).isPresent()) {
+      lastBackup = Optional.of(Instant.now());
+    }
+    return piece;
   }
 
   /** Returns when all earlier requests are done. */

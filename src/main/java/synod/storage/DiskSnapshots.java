@@ -225,10 +225,19 @@ final class DiskSnapshots implements Snapshots {
 
   // ---------------------------------------------------------------- reading
 
+  Optional<Snapshot> withId(long id) {
+    return kept.stream().map(Kept::name).filter(name -> name.id() == id).findFirst();
+  }
+
+  /** A newer snapshot does not replace this one for a while. */
+  void keep(Snapshot snapshot) {
+    find(snapshot).ifPresent(one -> one.lastRead = Optional.of(System.nanoTime()));
+  }
+
   @Override
   public Optional<Bytes> read(Snapshot snapshot, long offset, int most) {
     Optional<Kept> found = find(snapshot);
-    found.ifPresent(one -> one.lastRead = Optional.of(System.nanoTime()));
+    keep(snapshot);
     Optional<Bytes> piece =
         latch
             .call(() -> found.flatMap(one -> read(one.file.path(), offset, most)))

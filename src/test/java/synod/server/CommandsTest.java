@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.diagnostics.Entry;
 import synod.diagnostics.EventText;
 import synod.diagnostics.Fact;
@@ -99,7 +100,7 @@ final class CommandsTest extends ServerFixture {
   void changesTheMembers() throws IOException {
     try (RawClient client = new RawClient(server)) {
       String before = client.call("SYNOD", "MEMBERS").reply();
-      assertTrue(before.startsWith("[epoch, 0, first_slot, 1, level, 7, quorums, 2 2, "), before);
+      assertTrue(before.startsWith("[epoch, 0, first_slot, 1, level, 8, quorums, 2 2, "), before);
       assertTrue(
           before.contains(
               "member.1, host=10.0.0.1 artery=2551 link=2561 client=7001 priority=0 role=voter"
@@ -116,6 +117,16 @@ final class CommandsTest extends ServerFixture {
       String after = client.call("SYNOD", "MEMBERS").reply();
       assertTrue(after.startsWith("[epoch, 1, "), after);
       assertFalse(after.contains("member.3"), after);
+    }
+  }
+
+  /** An {@code ERR} would promise that nothing was done. */
+  @ParameterizedTest
+  @ValueSource(strings = {"SYNOD MEMBER REMOVE 3", "SYNOD QUORUMS 3 1"})
+  void aChangeThatMayStillComeIsUnknown(String line) throws IOException {
+    replica.refuseChanges(new ChangeOutcome.Unknown(1, "it may still come"));
+    try (RawClient client = new RawClient(server)) {
+      assertEquals("-UNKNOWN epoch=1 it may still come", client.call(line.split(" ", -1)).reply());
     }
   }
 

@@ -1,5 +1,8 @@
 package synod.tools.console;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
 import synod.client.Access;
@@ -27,6 +30,15 @@ record Address(int id, String host, int port, Access access) {
               access));
     }
     return List.copyOf(addresses);
+  }
+
+  boolean isOnThisMachine() {
+    try {
+      InetAddress address = InetAddress.getByName(host);
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   @Override

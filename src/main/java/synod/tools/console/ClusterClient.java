@@ -13,15 +13,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.client.Access;
+import synod.replica.Replica;
 
 /**
  * Sends commands to the cluster, through any replica or through the one that {@code use} selected.
- * State: the selected replica, the one that answered last, and the open connections.
+ * State: the selected replica, the order in which the others are tried, and the open connections.
  *
  * <p>Invariants:
  *
  * <ul>
- *   <li>Without a selection, a replica that cannot be reached is skipped.
+ *   <li>Without a selection, members that serve come first ({@link MemberSurvey}). A replica that
+ *       cannot be reached, or is no member, is skipped.
  *   <li>A command that a replica may have received is sent again only if that is harmless.
  * </ul>
  */
@@ -35,7 +37,6 @@ final class ClusterClient {
   private static final int COMMAND_TIMEOUT_MS = 15_000;
 
   private static final int PING_TIMEOUT_MS = 1000;
-  private static final int MEMBERS_TIMEOUT_MS = 500;
 
   /** The code of the error that tells the session and the number of the command. */
   private static final String UNKNOWN = "UNKNOWN ";
@@ -44,12 +45,14 @@ final class ClusterClient {
   private List<Address> replicas;
   private final Map<Integer, RespConnection> connections = new TreeMap<>();
   private Optional<Address> selected = Optional.empty();
-  private int last;
+  private Optional<MemberSurvey> survey = Optional.empty();
+  private final List<Address> order = new ArrayList<>();
   private boolean knowsMembers;
 
   ClusterClient(List<Address> replicas) {
     this.configured = replicas;
     this.replicas = replicas;
+    this.order.addAll(replicas);
   }
 
   /** Those that the configuration file lists. */
@@ -76,13 +79,32 @@ final class ClusterClient {
     knowsMembers = false;
   }
 
-  /** The list of the configuration holds until the members change for the first time. */
   private void askForMembers() {
-    Poll.ask(replicas, MEMBERS_TIMEOUT_MS, "SYNOD", "MEMBERS").values().stream()
-        .map(reply -> new ReplicaFields(0, reply.fields()))
-        .max(Comparator.comparingLong(answer -> answer.number("epoch")))
-        .filter(answer -> answer.number("epoch") > 0)
-        .ifPresent(answer -> replaceMembers(MemberCommands.addresses(answer, access())));
+    MemberSurvey taken = MemberSurvey.take(replicas, configured);
+    survey = Optional.of(taken);
+    if (!taken.members().equals(replicas)) {
+      replaceMembers(taken.members());
+    }
+    order.sort(Comparator.comparing(taken::standing));
+  }
+
+  /** The answer to {@code SYNOD MEMBERS} of the selected replica, or of the best informed one. */
+  ReplicaFields members() throws Command.Failed {
+    replicas();
+    Optional<ReplicaFields> newest = survey.flatMap(MemberSurvey::newest);
+    return selected.isEmpty() && newest.isPresent()
+        ? newest.get()
+        : new ReplicaFields(0, callRepeatable("SYNOD", "MEMBERS").fields());
+  }
+
+  /** The latest epoch that a replica told of when the members were last asked for; else -1. */
+  long epoch() {
+    return survey.map(MemberSurvey::epoch).orElse(-1L);
+  }
+
+  /** As it was when the members were last asked for. */
+  MemberSurvey.Standing standing(Address replica) {
+    return survey.map(taken -> taken.standing(replica)).orElse(MemberSurvey.Standing.SILENT);
   }
 
   private void replaceMembers(List<Address> members) {
@@ -94,7 +116,8 @@ final class ClusterClient {
       }
     }
     replicas = members;
-    last = 0;
+    order.clear();
+    order.addAll(members);
   }
 
   /** The same for all replicas. */
@@ -139,13 +162,23 @@ final class ClusterClient {
   }
 
   private RespReply call(List<String> words, boolean repeatable) throws Command.Failed {
+    RespReply reply = callFirstReachable(words, repeatable);
+    if (selected.isEmpty() && reply.equals(new RespReply.Failure(Replica.NO_MEMBER))) {
+      askForMembers();
+      reply = callFirstReachable(words, repeatable);
+    }
+    return checked(reply);
+  }
+
+  private RespReply callFirstReachable(List<String> words, boolean repeatable)
+      throws Command.Failed {
     List<String> errors = new ArrayList<>();
     for (Address replica : candidates()) {
       Optional<RespConnection> connection = connect(replica, errors);
       if (connection.isPresent()) {
         Optional<RespReply> reply = call(replica, connection.get(), words, errors);
         if (reply.isPresent()) {
-          return checked(reply.get());
+          return reply.get();
         }
         if (!repeatable) {
           throw new Command.Failed(
@@ -168,16 +201,15 @@ final class ClusterClient {
     throw unreachable(errors);
   }
 
-  /** The selected replica, or all, beginning with the one that answered last. */
+  /** The selected replica, or all members, the most promising one first. */
   List<Address> candidates() {
     if (selected.isPresent()) {
       return List.of(selected.get());
     }
-    List<Address> candidates = new ArrayList<>();
-    for (int i = 0; i < replicas.size(); i++) {
-      candidates.add(replicas.get((last + i) % replicas.size()));
+    if (survey.isEmpty()) {
+      replicas();
     }
-    return candidates;
+    return List.copyOf(order);
   }
 
   private Command.Failed unreachable(List<String> errors) {
@@ -252,7 +284,9 @@ final class ClusterClient {
       Address replica, RespConnection connection, List<String> words, List<String> errors) {
     try {
       RespReply reply = connection.call(words);
-      last = Math.max(0, replicas.indexOf(replica));
+      if (order.remove(replica)) {
+        order.add(0, replica);
+      }
       return Optional.of(reply);
     } catch (IOException e) {
       disconnect(replica);
@@ -262,7 +296,9 @@ final class ClusterClient {
   }
 
   private void disconnect(Address replica) {
-    last = (replicas.indexOf(replica) + 1) % replicas.size();
+    if (order.remove(replica)) {
+      order.add(replica);
+    }
     RespConnection connection = connections.remove(replica.id());
     if (connection != null) {
       connection.close();

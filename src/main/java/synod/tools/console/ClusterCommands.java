@@ -143,7 +143,7 @@ final class ClusterCommands {
 
   private void readmit(List<String> words) throws Command.Failed {
     Address replica = client.find(words.get(0));
-    client.callWithoutTimeout(replica, "SYNOD", "READMIT");
+    new EpochChange(client, screen, List.of("SYNOD", "READMIT")).make(replica);
     screen.print("ok: 'status' shows when replica " + replica.id() + " is voting");
   }
 

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /** The commands that read and write data: keys, sessions, and copies of the whole store. */
@@ -195,19 +194,7 @@ final class DataCommands {
   }
 
   private void backup(List<String> words) throws Command.Failed {
-    Address replica = client.firstReachable();
-    String file = absolutePath(words.get(0)).toString();
-    Map<String, String> made =
-        client.callWithoutTimeout(replica, "SYNOD", "BACKUP", RawText.encode(file)).fields();
-    screen.print(
-        String.format(
-            Locale.ROOT,
-            "ok: replica %d has copied slot %s, %s keys, digest %s, to %s on its machine",
-            replica.id(),
-            made.get("slot"),
-            made.get("keys"),
-            made.get("digest"),
-            file));
+    new BackupCommand(client, screen).run(absolutePath(words.get(0)));
   }
 
   private void restore(List<String> words) throws Command.Failed {

@@ -11,14 +11,10 @@ import synod.client.Access;
 /** The commands that show and change the members of the cluster. */
 final class MemberCommands {
   static final List<String> CHANGES = List.of("add", "remove", "replace", "move", "set");
+  static final String DRY_RUN = "DRYRUN";
 
-  private static final int TIMEOUT_MS = 3000;
   private static final String MEMBER = "member.";
   private static final String NEWCOMER = "newcomer.";
-  private static final String DRY_RUN = "DRYRUN";
-
-  /** Another replica may do what this one refuses. */
-  private static final String ELSEWHERE = "ELSEWHERE";
 
   private static final String HELP =
       """
@@ -57,7 +53,7 @@ final class MemberCommands {
   // ---------------------------------------------------------------- members
 
   private void members() throws Command.Failed {
-    ReplicaFields answer = new ReplicaFields(0, client.callRepeatable("SYNOD", "MEMBERS").fields());
+    ReplicaFields answer = client.members();
     Table table =
         new Table("id", "role", "reached", "host", "artery", "link", "client", "priority", "disk");
     for (String name : memberNames(answer)) {
@@ -115,7 +111,19 @@ final class MemberCommands {
         .toList();
   }
 
-  private static List<String> memberNames(ReplicaFields answer) {
+  /** Whether the replica that gave this answer knows a leader, and reaches it. */
+  static boolean reachesLeader(ReplicaFields answer) {
+    return memberNames(answer).stream()
+        .map(name -> parts(answer.text(name)))
+        .anyMatch(one -> part(one, "leads").equals("yes") && part(one, "reached").equals("yes"));
+  }
+
+  /** Whether the replica takes {@code EPOCH} in a change, and lets a client read a backup. */
+  static boolean isOfLevelEight(ReplicaFields answer) {
+    return answer.has("newest_level");
+  }
+
+  static List<String> memberNames(ReplicaFields answer) {
     return answer.fields().keySet().stream().filter(name -> name.startsWith(MEMBER)).toList();
   }
 
@@ -150,34 +158,12 @@ final class MemberCommands {
     boolean isDryRun = words.get(words.size() - 1).equalsIgnoreCase(DRY_RUN);
     List<String> request = new ArrayList<>(List.of("SYNOD", command));
     request.addAll(isDryRun ? words.subList(0, words.size() - 1) : words);
-    Address replica = explain(request);
-    if (!isDryRun) {
-      EpochChange.make(client, replica, screen, request.toArray(String[]::new));
-      client.forgetMembers();
+    EpochChange change = new EpochChange(client, screen, request);
+    if (isDryRun) {
+      change.explain();
+    } else {
+      change.explainAndMake();
       screen.print("ok: this is in force");
     }
-  }
-
-  /** Prints what a change would do, and returns a replica that would make it. */
-  private Address explain(List<String> request) throws Command.Failed {
-    List<String> dryRun = new ArrayList<>(request);
-    dryRun.add(DRY_RUN);
-    String reason = ClusterClient.NO_REPLICA;
-    client.replicas();
-    for (Address replica : client.candidates()) {
-      RespReply reply =
-          Poll.ask(List.of(replica), TIMEOUT_MS, dryRun.toArray(String[]::new)).get(replica.id());
-      if (reply instanceof RespReply.Items lines) {
-        lines.items().forEach(line -> screen.print(line.text()));
-        return replica;
-      }
-      if (reply instanceof RespReply.Failure failure) {
-        reason = failure.message();
-        if (!failure.is(ELSEWHERE)) {
-          break;
-        }
-      }
-    }
-    throw new Command.Failed(reason);
   }
 }

@@ -45,6 +45,10 @@ final class RespConnection implements Closeable {
     }
   }
 
+  void setTimeout(int timeoutMs) throws IOException {
+    socket.setSoTimeout(timeoutMs);
+  }
+
   void disableTimeout() throws IOException {
     socket.setSoTimeout(0);
   }

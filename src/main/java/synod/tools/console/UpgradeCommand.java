@@ -28,8 +28,7 @@ final class UpgradeCommand {
     if (words.isEmpty()) {
       show();
     } else if (words.get(0).equalsIgnoreCase("finish")) {
-      Address replica = client.candidates().get(0);
-      EpochChange.make(client, replica, screen, "SYNOD", "UPGRADE", "FINISH");
+      new EpochChange(client, screen, List.of("SYNOD", "UPGRADE", "FINISH")).make();
       screen.print("ok: the log has the newest level, and versions without it cannot return");
     } else {
       throw new Command.Failed("say 'upgrade', or 'upgrade finish'");

@@ -40,13 +40,30 @@ final class WholeFile implements AutoCloseable {
     return out;
   }
 
-  /** Fails if the name is taken. */
-  void complete() throws IOException {
+  /** Puts all that was written on disk, and returns the part for reading it back. */
+  Path sync() throws IOException {
     out.flush();
     channel.force(true);
+    return part;
+  }
+
+  /** Fails if the name is taken. */
+  void complete() throws IOException {
+    sync();
     channel.close();
     Files.move(part, file);
+    syncName();
     deleteOtherParts();
+  }
+
+  /** Without it, a power cut could take the new name away. */
+  private void syncName() throws IOException {
+    Path directory = file.resolveSibling("");
+    if (Files.isReadable(directory)) {
+      try (FileChannel names = FileChannel.open(directory)) {
+        names.force(true);
+      }
+    }
   }
 
   /** None of them can get the name any more, even if its process still runs. */

@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MemberCommandsTest extends ConsoleFixture {
   private static final String REFUSED = "-ELSEWHERE replica 1 does not remove itself\r\n";
@@ -112,6 +115,60 @@ final class MemberCommandsTest extends ConsoleFixture {
   void neverRepeatsAChangeThatMayStillCome() throws IOException {
     try (FakeReplica replica = refusing(1, "ERR no leader has taken the change in time")) {
       assertFalse(commands(replica.address(1)).run("member replace 2"));
+    }
+  }
+
+  @Test
+  void saysThatTheOutcomeIsUnknown() throws IOException {
+    try (FakeReplica unsure = refusing(1, "UNKNOWN epoch=4 it may still come");
+        FakeReplica dying = new FakeReplica(words -> words.contains("FINISH") ? "" : lines())) {
+      assertFalse(commands(unsure.address(1)).run("member replace 2"));
+      assertFalse(commands(dying.address(1), unsure.address(2)).run("upgrade finish"));
+
+      assertEquals("error: the outcome is unknown: it may still come", outputLines().get(0));
+      assertTrue(outputLines().get(1).startsWith("error: the outcome is unknown: "), this::output);
+      assertFalse(unsure.requests().contains(List.of("SYNOD", "UPGRADE", "FINISH")));
+    }
+  }
+
+  /** Another operator's change between the two requests would make this one another change. */
+  @Test
+  void changesOnlyTheEpochForWhichItHasToldTheCost() throws IOException {
+    AtomicInteger epoch = new AtomicInteger();
+    try (FakeReplica replica =
+        new FakeReplica(
+            words -> {
+              if (words.get(1).equals("MEMBERS")) {
+                return lines("epoch", "" + epoch.get(), "newest_level", "8");
+              }
+              epoch.incrementAndGet();
+              return lines("one may fail");
+            })) {
+      assertTrue(commands(replica.address(1)).run("member remove 3"), this::output);
+
+      assertEquals(
+          List.of("SYNOD MEMBER remove 3 EPOCH 0 DRYRUN", "SYNOD MEMBER remove 3 EPOCH 0"),
+          replica.requests().stream().map(words -> String.join(" ", words)).toList());
+    }
+  }
+
+  /** The first replica of the file has left, and knows only the epoch that came next. */
+  @ParameterizedTest
+  @ValueSource(strings = {"upgrade finish", "get a", "elect"})
+  void followsTheEpochsToAPresentMember(String line) throws IOException {
+    List<Address> present = new CopyOnWriteArrayList<>();
+    try (FakeReplica three =
+            new FakeReplica(
+                words -> words.contains("MEMBERS") ? members(2, present.get(0)) : "+OK\r\n");
+        FakeReplica two = new FakeReplica(words -> members(2, three.address(3)));
+        FakeReplica one = new FakeReplica(words -> members(1, two.address(2)))) {
+      present.add(three.address(3));
+
+      assertTrue(commands(one.address(1)).run(line), this::output);
+
+      assertEquals(1, three.requests().size());
+      assertEquals(List.of(), one.requests());
+      assertEquals(List.of(), two.requests());
     }
   }
 
