@@ -158,7 +158,8 @@ public final class Synod implements Extension, AutoCloseable {
             server.slowlogSlowerThan(),
             server.monitor(),
             new ServerSettings.MetricsTarget(settings.cluster(), server.metrics())),
-        access(settings, self));
+        access(settings, self),
+        server.keepAlive());
   }
 
   /** A client's certificate is as good as a password. */

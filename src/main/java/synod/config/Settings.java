@@ -162,6 +162,7 @@ public record Settings(
    * @param maxMemory the bytes of requests and answers on all connections; beyond half of it, the
    *     server reads only from connections without unanswered requests, and beyond all of it, a
    *     large request gets the error BUSY
+   * @param keepAlive an idle client is probed after this time; zero leaves that to the system
    * @param slowlogSlowerThan SLOWLOG and LATENCY report slower commands, and LATENCY slower syncs
    * @param monitor whether MONITOR may show the commands of all clients
    * @param password of the user {@code default}, until {@code ACL SETUSER} gives it another one
@@ -174,6 +175,7 @@ public record Settings(
       long maxInFlight,
       long maxMemory,
       int maxConnections,
+      Duration keepAlive,
       Duration slowlogSlowerThan,
       boolean monitor,
       Optional<Secret> password,

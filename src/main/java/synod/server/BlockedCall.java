@@ -33,7 +33,7 @@ final class BlockedCall implements WaitingClient {
     if (connection.hasEnded()) {
       return connection.isOpen() ? Presence.LEAVING : Presence.GONE;
     }
-    return Presence.PRESENT;
+    return connection.isSilent() ? Presence.SILENT : Presence.PRESENT;
   }
 
   @Override

@@ -46,6 +46,9 @@ final class BlockedClients implements StoreEvents.Listener, WaitingHost {
 
   /** Answers the call once there is something, or when its time is over. */
   void begin(Call call, WaitingClient client, Wait request) {
+    if (!request.onlyReads()) {
+      call.connection().probeAsWorker();
+    }
     if (request.removes()) {
       call.afterAnswer(() -> run(() -> role.written(client)));
     }

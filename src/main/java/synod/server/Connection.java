@@ -28,6 +28,12 @@ interface Connection {
   /** Whether no further requests come: the client has closed its side, or the server ends. */
   boolean hasEnded();
 
+  /** Has the client's machine probed often from now on: see {@link KeepAlive}. */
+  void probeAsWorker();
+
+  /** Whether the machine has stopped answering these probes. */
+  boolean isSilent();
+
   /** A reply or an event is ready. Thread-safe. */
   void wake();
 

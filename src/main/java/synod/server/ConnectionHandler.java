@@ -42,6 +42,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   private final MemoryBudget.Share memory;
   private final ConnectionWriter writer;
   private final ConnectionTimeouts timeouts;
+  private final KeepAlive keepAlive;
   private final AtomicBoolean wakeupPending = new AtomicBoolean();
   private volatile @Nullable Subscriptions subscriptions;
   private @Nullable Feed feed;
@@ -56,7 +57,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
 
   /** What all connections of a server share. */
   record Shared(
-      ServerSettings.Limits limits,
+      ServerSettings settings,
       Connections connections,
       CommandExecutor executor,
       PubSub pubSub,
@@ -71,12 +72,14 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     this.reader = reader;
     this.memory = memory;
     this.writer = new ConnectionWriter(channel, memory, shared.stats().bytesOut);
-    this.requests = new RequestQueue(shared.executor(), memory, shared.limits());
+    this.requests = new RequestQueue(shared.executor(), memory, shared.settings().limits());
     this.client =
         new Client(
             shared.connections().nextId(), channel.remoteAddress(), channel.localAddress(), memory);
+    this.keepAlive = KeepAlive.start(channel, shared.settings().keepAlive());
     var parts = new ConnectionTimeouts.Parts(client, reader, requests, writer);
-    this.timeouts = new ConnectionTimeouts(channel, shared.limits(), memory.budget(), parts);
+    this.timeouts =
+        new ConnectionTimeouts(channel, shared.settings().limits(), memory.budget(), parts);
   }
 
   // ---------------------------------------------------------------- what commands see
@@ -380,6 +383,16 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   @Override
   public boolean hasEnded() {
     return inputEnded || !channel.isActive();
+  }
+
+  @Override
+  public void probeAsWorker() {
+    keepAlive.probeAsWorker();
+  }
+
+  @Override
+  public boolean isSilent() {
+    return keepAlive.isSilent(readAt);
   }
 
   @Override

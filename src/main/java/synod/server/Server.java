@@ -117,7 +117,6 @@ public final class Server implements AutoCloseable {
         .option(ChannelOption.SO_BACKLOG, 511)
         .option(ChannelOption.RECVBUF_ALLOCATOR, Sockets.acceptingMany())
         .childOption(ChannelOption.TCP_NODELAY, true)
-        .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER)
         .childOption(

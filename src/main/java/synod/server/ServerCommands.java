@@ -302,6 +302,7 @@ final class ServerCommands {
     all.put("maxmemory", Long.toString(replica.status().resources().maxMemory()));
     all.put("maxmemory-policy", "noeviction");
     all.put("notify-keyspace-events", "AKE");
+    all.put("tcp-keepalive", Long.toString(settings.keepAlive().plusMillis(999).toSeconds()));
     all.put("proto-max-bulk-len", Integer.toString(limits.maxValueBytes()));
     all.putAll(
         Map.of(

@@ -56,13 +56,7 @@ final class ServerParts implements AutoCloseable {
     this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub);
     this.shared =
         new ConnectionHandler.Shared(
-            settings.limits(),
-            connections,
-            executor(replica, pubSub),
-            pubSub,
-            tracking,
-            events,
-            stats);
+            settings, connections, executor(replica, pubSub), pubSub, tracking, events, stats);
     List.of(users, blocked, pubSub, tracking).forEach(events::add);
     this.followers = List.of(replica.followStore(events), sentinel.announceLeaders(events));
     users.skipped();

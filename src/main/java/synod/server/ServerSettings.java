@@ -12,9 +12,19 @@ import synod.tls.PemFiles;
  * @param cluster the name of the cluster, by which clients with Sentinel support ask for it
  * @param host a name or an address of this machine, or 0.0.0.0 for all
  * @param port 0 for any free port
+ * @param keepAlive an idle client is probed after this time, and one that does not answer is closed
+ *     after twice this time. Zero leaves both to the system
  */
 public record ServerSettings(
-    String cluster, String host, int port, Limits limits, Monitoring monitoring, Access access) {
+    String cluster,
+    String host,
+    int port,
+    Limits limits,
+    Monitoring monitoring,
+    Access access,
+    Duration keepAlive) {
+  public static final Duration DEFAULT_KEEP_ALIVE = Duration.ofMinutes(1);
+
   private static final String DEFAULT_CLUSTER = "synod";
   private static final int KIB = 1024;
 
@@ -128,12 +138,13 @@ public record ServerSettings(
       throw new IllegalArgumentException("server host is empty: name an address of this machine");
     }
     check("port", port, 0, 65_535);
+    check("keep-alive (s)", keepAlive.toSeconds(), 0, 7200);
   }
 
   /** Settings of a cluster with the default name. */
   public ServerSettings(
       String host, int port, Limits limits, Monitoring monitoring, Access access) {
-    this(DEFAULT_CLUSTER, host, port, limits, monitoring, access);
+    this(DEFAULT_CLUSTER, host, port, limits, monitoring, access, DEFAULT_KEEP_ALIVE);
   }
 
   /** Settings without a password. */
