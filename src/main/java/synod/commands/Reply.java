@@ -18,7 +18,12 @@ public sealed interface Reply {
   record Simple(String text) implements Reply {}
 
   /** An error. The text begins with its code, such as ERR. */
-  record Failure(String text) implements Reply {}
+  record Failure(String text) implements Reply {
+    /** Whether the error begins with this code, such as {@code OOM}. */
+    public boolean hasCode(String code) {
+      return text.startsWith(code + " ");
+    }
+  }
 
   record Int(long value) implements Reply {}
 

@@ -86,7 +86,11 @@ final class RemovedElements {
 
   private void checkIsBack(List<Bytes> undo, Reply reply) {
     if (reply instanceof Reply.Failure failure) {
-      host.lost(new Loss.Refused(undo.get(1), failure));
+      if (failure.hasCode("OOM")) { // the other workers make room
+        timers.after(RETRY_MS, () -> write(undo));
+      } else {
+        host.lost(new Loss.Refused(undo.get(1), failure));
+      }
     }
   }
 

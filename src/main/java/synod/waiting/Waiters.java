@@ -1,25 +1,13 @@
 package synod.waiting;
 
-import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.Wait;
-import synod.commands.WaitingCommands;
 import synod.gateway.Gateway;
-import synod.paxos.Bytes;
 import synod.store.keys.SlotEvents;
-import synod.store.log.Command;
 import synod.store.log.Outcome;
-import synod.waiting.WaitingClient.Denied;
-import synod.waiting.WaitingClient.Granted;
-import synod.waiting.WaitingClient.Permission;
-import synod.waiting.WaitingClient.Presence;
 
 /**
  * Owns the clients of one replica that wait until a key has something. A wait costs no slot. When a
@@ -50,33 +38,18 @@ public final class Waiters {
   /** How long a replica leaves an element to another one. */
   private static final long YIELD_MS = 3;
 
-  private static final Reply WRONG_TYPE = CommandError.wrongType().reply();
-
-  private static final Reply STOPPED = unblocked("this replica stops: wait at another one");
-
-  private static final Reply CUT_OFF =
-      unblocked("this replica gets no answer from a majority: wait at another one");
-
   private final WaitingHost host;
   private final Timers timers = new Timers();
   private final WaitingLines lines = new WaitingLines(this::resumeSoon);
+  private final OpenWaits open = new OpenWaits(lines, timers);
   private final RemovedElements removed;
-  private final Set<Waiter> all = new LinkedHashSet<>();
-
-  /** Keys that may have something for a client. Each step ends by serving them. */
-  private final Set<Bytes> offered = new LinkedHashSet<>();
-
+  private final Attempts attempts;
   private boolean isCheckPlanned;
-  private boolean isStopping;
 
   public Waiters(WaitingHost host) {
     this.host = host;
     this.removed = new RemovedElements(host, timers);
-  }
-
-  /** Libraries recognise this code, and connect again. */
-  private static Reply unblocked(String reason) {
-    return new Reply.Failure("UNBLOCKED " + reason);
+    this.attempts = new Attempts(host, lines, open, removed);
   }
 
   // ---------------------------------------------------------------- time
@@ -84,7 +57,7 @@ public final class Waiters {
   /** Tells the time, in ms of a monotonic clock, and does what is due. */
   public void tick(long now) {
     timers.runDue(now);
-    serve();
+    attempts.serve();
   }
 
   /** The time at which the next tick is needed; {@code MAX_VALUE} if none is. */
@@ -105,10 +78,10 @@ public final class Waiters {
   }
 
   private void tryOrConfirm(Waiter waiter) {
-    offerKeysOf(waiter);
-    serve();
-    if (isIdle(waiter)) {
-      read(() -> confirm(waiter), error -> stop(waiter, error));
+    attempts.offerKeysOf(waiter);
+    attempts.serve();
+    if (open.isIdle(waiter)) {
+      read(() -> confirm(waiter), error -> open.stop(waiter, error));
     }
   }
 
@@ -125,14 +98,13 @@ public final class Waiters {
 
   /** Empty if the client has its answer already. */
   private Optional<Waiter> enter(WaitingClient client, Wait request) {
-    if (isStopping) {
-      client.answer(STOPPED);
+    if (open.isStopping()) {
+      client.answer(OpenWaits.STOPPED);
       return Optional.empty();
     }
     try {
       Waiter waiter = new Waiter(client, request, host.state());
-      all.add(waiter);
-      lines.add(waiter);
+      open.add(waiter);
       planCheck();
       client.beginsToWait();
       return Optional.of(waiter);
@@ -142,41 +114,19 @@ public final class Waiters {
     }
   }
 
-  private boolean isIdle(Waiter waiter) {
-    return all.contains(waiter) && !waiter.isTrying;
-  }
-
   /** The state is recent enough: what it lacks now comes with a later slot. */
   private void confirm(Waiter waiter) {
-    offerKeysOf(waiter);
-    serve();
-    if (!isIdle(waiter)) {
+    attempts.offerKeysOf(waiter);
+    attempts.serve();
+    if (!open.isIdle(waiter)) {
       return;
     }
-    if (readLocally(waiter.client(), waiter.command()) instanceof Reply.Failure error) {
-      stop(waiter, error);
+    if (attempts.readLocally(waiter.client(), waiter.command()) instanceof Reply.Failure error) {
+      open.stop(waiter, error);
     } else if (host.state().inspect(waiter.request()::isOfNewConsumer)) {
-      lines.beginAttempt(waiter);
-      attempt(waiter);
+      attempts.tryNow(waiter);
     } else {
-      beginTimeout(waiter);
-    }
-  }
-
-  /** The reply of a command on the local state. Its changes are thrown away. */
-  private Reply readLocally(WaitingClient client, List<Bytes> command) {
-    Permission permission = client.permission();
-    return permission instanceof Granted granted
-        ? host.state().read(command, granted.limits())
-        : ((Denied) permission).error();
-  }
-
-  private void beginTimeout(Waiter waiter) {
-    waiter.isConfirmed = true;
-    if (waiter.timeout.isEmpty() && waiter.until() < Long.MAX_VALUE) {
-      // A part of the present ms has passed, and a timeout must not come early.
-      long left = waiter.until() - host.state().time() + 1;
-      waiter.timeout = Optional.of(timers.after(left, () -> stop(waiter, Reply.NO_ARRAY)));
+      open.beginTimeout(waiter, host.state().time());
     }
   }
 
@@ -196,18 +146,18 @@ public final class Waiters {
     }
     for (SlotEvents.KeyChange change : events.changes()) {
       if (change.isOfAllKeys()) {
-        offered.addAll(lines.keys());
+        lines.keys().forEach(attempts::offer);
       } else if (lines.has(change.key())) {
-        offered.add(change.key());
+        attempts.offer(change.key());
       }
     }
-    serve();
+    attempts.serve();
   }
 
   /** Slots have changed the state, and their events are unknown. */
   public void skipped() {
-    offered.addAll(lines.keys());
-    serve();
+    lines.keys().forEach(attempts::offer);
+    attempts.serve();
   }
 
   private void resumeSoon(Wait.Source source) {
@@ -215,129 +165,11 @@ public final class Waiters {
         YIELD_MS,
         () -> {
           lines.resume(source);
-          offered.add(source.key());
+          attempts.offer(source.key());
         });
   }
 
-  private void offerKeysOf(Waiter waiter) {
-    waiter.sources().forEach(source -> offered.add(source.key()));
-  }
-
-  private void serve() {
-    while (!offered.isEmpty()) {
-      Iterator<Bytes> first = offered.iterator();
-      Bytes key = first.next();
-      first.remove();
-      lines.next(key, this::supply).forEach(this::attempt);
-    }
-  }
-
-  private long supply(Wait.Source source) {
-    return host.state().inspect(source::supply);
-  }
-
-  // ---------------------------------------------------------------- attempts
-
-  private void attempt(Waiter waiter) {
-    WaitingClient client = waiter.client();
-    if (waiter.request().onlyReads()) {
-      // One entry may wake thousands of readers, and their copies must not wait in memory.
-      List<Bytes> take = take(waiter, Long.MAX_VALUE);
-      endAttempt(waiter, new Reply.Deferred(() -> readLocally(client, take)));
-      return;
-    }
-    Permission permission = client.permission();
-    if (permission instanceof Granted granted) {
-      Command take = new Command.Call(take(waiter, waiter.until()), granted.limits());
-      host.write(take, outcome -> tried(waiter, outcome));
-    } else {
-      endAttempt(waiter, ((Denied) permission).error());
-      offerKeysOf(waiter);
-    }
-  }
-
-  private List<Bytes> take(Waiter waiter, long until) {
-    return WaitingCommands.take(waiter.command(), until, host.self().number());
-  }
-
-  private void tried(Waiter waiter, Outcome outcome) {
-    Reply reply = host.replyOf(outcome);
-    if (WaitingCommands.isNothing(reply) || hasMetOtherType(waiter, reply)) {
-      waitOn(waiter);
-    } else if (!waiter.request().removes()) {
-      endAttempt(waiter, reply);
-    } else if (outcome instanceof Outcome.Unknown unknown) {
-      endAttempt(waiter, CUT_OFF);
-      removed.putBackIfRemoved(waiter.request(), unknown);
-    } else {
-      deliverOrPutBack(waiter, reply);
-    }
-    // An element that was meant for this client, and stayed there, belongs to the next one.
-    offerKeysOf(waiter);
-    serve();
-  }
-
-  private void deliverOrPutBack(Waiter waiter, Reply reply) {
-    Optional<Reply> instead = waiter.denial.or(() -> replyIfLeft(waiter));
-    if (instead.isPresent()) {
-      removed.putBack(waiter.request(), reply);
-    } else {
-      removed.keep(waiter, reply);
-    }
-    endAttempt(waiter, instead.orElse(reply));
-  }
-
-  /** A server that stops reads no more from its clients, and still writes their replies. */
-  private Optional<Reply> replyIfLeft(Waiter waiter) {
-    Presence presence = waiter.client().presence();
-    boolean hasLeft = isStopping ? presence == Presence.GONE : presence.hasLeft();
-    return hasLeft ? Optional.of(Reply.NO_ARRAY) : Optional.empty();
-  }
-
-  /** A key got another type while the attempt was on its way. That ends no wait, as in Redis. */
-  private boolean hasMetOtherType(Waiter waiter, Reply reply) {
-    return reply.equals(WRONG_TYPE)
-        && waiter.isConfirmed
-        && waiter.sources().stream().allMatch(source -> supply(source) == 0);
-  }
-
-  private void waitOn(Waiter waiter) {
-    lines.endAttempt(waiter, false);
-    beginTimeout(waiter);
-    if (waiter.end.isPresent() || waiter.until() < host.state().time()) {
-      end(waiter, waiter.denial.or(() -> waiter.end).orElse(Reply.NO_ARRAY));
-    }
-  }
-
-  private void endAttempt(Waiter waiter, Reply reply) {
-    lines.endAttempt(waiter, !waiter.request().onlyReads());
-    end(waiter, reply);
-  }
-
   // ---------------------------------------------------------------- the end
-
-  private void end(Waiter waiter, Reply reply) {
-    if (all.remove(waiter)) {
-      lines.remove(waiter);
-      waiter.timeout.ifPresent(timers::cancel);
-      waiter.client().answer(reply);
-    }
-  }
-
-  /** Ends a wait, after the attempt that is on its way. */
-  private void stop(Waiter waiter, Reply reply) {
-    waiter.end = Optional.of(reply);
-    if (!waiter.isTrying) {
-      end(waiter, reply);
-    }
-  }
-
-  /** Returns whether there was such a client. */
-  private boolean stopAll(Predicate<WaitingClient> which, Reply reply) {
-    List<Waiter> stopped = all.stream().filter(waiter -> which.test(waiter.client())).toList();
-    stopped.forEach(waiter -> stop(waiter, reply));
-    return !stopped.isEmpty();
-  }
 
   /** The client's reply has been handed to the network. */
   public void written(WaitingClient client) {
@@ -346,25 +178,18 @@ public final class Waiters {
 
   /** Ends the waits whose users may no longer run them. */
   public void rightsChanged() {
-    for (Waiter waiter : List.copyOf(all)) {
-      if (waiter.denial.isEmpty() && waiter.client().permission() instanceof Denied denied) {
-        waiter.denial = Optional.of(denied.error());
-        stop(waiter, denied.error());
-      }
-    }
+    open.stopDenied();
   }
 
   /** {@code CLIENT UNBLOCK}. Returns whether the client waited. */
   public boolean unblock(long clientId, boolean isError) {
-    return stopAll(
-        client -> client.id() == clientId,
-        isError ? unblocked("client unblocked via CLIENT UNBLOCK") : Reply.NO_ARRAY);
+    return open.stopAll(
+        client -> client.id() == clientId, isError ? OpenWaits.UNBLOCKED : Reply.NO_ARRAY);
   }
 
   /** Ends all waits, and each that begins from now on. */
   public void stop() {
-    isStopping = true;
-    stopAll(client -> true, STOPPED);
+    open.stopForGood();
   }
 
   // ---------------------------------------------------------------- checks
@@ -382,21 +207,21 @@ public final class Waiters {
    */
   private void check() {
     isCheckPlanned = false;
-    if (!all.isEmpty() || !lines.isEmpty() || !removed.isEmpty()) {
+    if (!open.isEmpty() || !lines.isEmpty() || !removed.isEmpty()) {
       planCheck();
     }
     removed.sweep();
-    stopAll(client -> client.presence().hasLeft(), Reply.NO_ARRAY);
+    open.stopAll(client -> client.presence().hasLeft(), Reply.NO_ARRAY);
     lines.sweep();
-    offered.addAll(lines.recallSilent());
-    if (!all.isEmpty()) {
+    lines.recallSilent().forEach(attempts::offer);
+    if (!open.isEmpty()) {
       host.read(this::checked);
     }
   }
 
   private void checked(Outcome outcome) {
     if (!(outcome instanceof Outcome.Done) && !Gateway.isOverload(outcome)) {
-      stopAll(client -> true, CUT_OFF);
+      open.stopAll(client -> true, OpenWaits.CUT_OFF);
     }
   }
 }

@@ -1,0 +1,161 @@
+package synod.waiting;
+
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.commands.Wait;
+import synod.commands.WaitingCommands;
+import synod.paxos.Bytes;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+import synod.waiting.WaitingClient.Denied;
+import synod.waiting.WaitingClient.Granted;
+import synod.waiting.WaitingClient.Permission;
+import synod.waiting.WaitingClient.Presence;
+
+/**
+ * Sends the commands of waiting clients to the log when their keys have something, and handles the
+ * outcomes.
+ *
+ * <p>Invariant: each attempt that {@link WaitingLines} has begun is ended, also if it is never
+ * sent. Otherwise its element would stay promised to it, and no other client would get that.
+ */
+final class Attempts {
+  private static final Reply WRONG_TYPE = CommandError.wrongType().reply();
+
+  private final WaitingHost host;
+  private final WaitingLines lines;
+  private final OpenWaits open;
+  private final RemovedElements removed;
+
+  /** Keys that may have something for a client. */
+  private final Set<Bytes> offered = new LinkedHashSet<>();
+
+  Attempts(WaitingHost host, WaitingLines lines, OpenWaits open, RemovedElements removed) {
+    this.host = host;
+    this.lines = lines;
+    this.open = open;
+    this.removed = removed;
+  }
+
+  // ---------------------------------------------------------------- keys
+
+  /** The key may have something. The step must {@link #serve} before it ends. */
+  void offer(Bytes key) {
+    offered.add(key);
+  }
+
+  void offerKeysOf(Waiter waiter) {
+    waiter.sources().forEach(source -> offered.add(source.key()));
+  }
+
+  /** Begins an attempt for each element of the offered keys that a client waits for. */
+  void serve() {
+    while (!offered.isEmpty()) {
+      Iterator<Bytes> first = offered.iterator();
+      Bytes key = first.next();
+      first.remove();
+      lines.next(key, this::supply).forEach(this::attempt);
+    }
+  }
+
+  private long supply(Wait.Source source) {
+    return host.state().inspect(source::supply);
+  }
+
+  /** The reply of a command on the local state. Its changes are thrown away. */
+  Reply readLocally(WaitingClient client, List<Bytes> command) {
+    Permission permission = client.permission();
+    return permission instanceof Granted granted
+        ? host.state().read(command, granted.limits())
+        : ((Denied) permission).error();
+  }
+
+  // ---------------------------------------------------------------- attempts
+
+  /** Begins an attempt although the keys have nothing. */
+  void tryNow(Waiter waiter) {
+    lines.beginAttempt(waiter);
+    attempt(waiter);
+  }
+
+  private void attempt(Waiter waiter) {
+    WaitingClient client = waiter.client();
+    if (waiter.request().onlyReads()) {
+      // One entry may wake thousands of readers, and their copies must not wait in memory.
+      List<Bytes> take = take(waiter, Long.MAX_VALUE);
+      endAttempt(waiter, new Reply.Deferred(() -> readLocally(client, take)));
+      return;
+    }
+    Permission permission = client.permission();
+    if (permission instanceof Granted granted) {
+      Command take = new Command.Call(take(waiter, waiter.until()), granted.limits());
+      host.write(take, outcome -> tried(waiter, outcome));
+    } else {
+      endAttempt(waiter, ((Denied) permission).error());
+      offerKeysOf(waiter);
+    }
+  }
+
+  private List<Bytes> take(Waiter waiter, long until) {
+    return WaitingCommands.take(waiter.command(), until, host.self().number());
+  }
+
+  private void tried(Waiter waiter, Outcome outcome) {
+    Reply reply = host.replyOf(outcome);
+    if (WaitingCommands.isNothing(reply) || hasMetOtherType(waiter, reply)) {
+      waitOn(waiter);
+    } else if (!waiter.request().removes()) {
+      endAttempt(waiter, reply);
+    } else if (outcome instanceof Outcome.Unknown unknown) {
+      endAttempt(waiter, OpenWaits.CUT_OFF);
+      removed.putBackIfRemoved(waiter.request(), unknown);
+    } else {
+      deliverOrPutBack(waiter, reply);
+    }
+    // An element that was meant for this client, and stayed there, belongs to the next one.
+    offerKeysOf(waiter);
+    serve();
+  }
+
+  private void deliverOrPutBack(Waiter waiter, Reply reply) {
+    Optional<Reply> instead = waiter.denial.or(() -> replyIfLeft(waiter));
+    if (instead.isPresent()) {
+      removed.putBack(waiter.request(), reply);
+    } else {
+      removed.keep(waiter, reply);
+    }
+    endAttempt(waiter, instead.orElse(reply));
+  }
+
+  /** A server that stops reads no more from its clients, and still writes their replies. */
+  private Optional<Reply> replyIfLeft(Waiter waiter) {
+    Presence presence = waiter.client().presence();
+    boolean hasLeft = open.isStopping() ? presence == Presence.GONE : presence.hasLeft();
+    return hasLeft ? Optional.of(Reply.NO_ARRAY) : Optional.empty();
+  }
+
+  /** A key got another type while the attempt was on its way. That ends no wait, as in Redis. */
+  private boolean hasMetOtherType(Waiter waiter, Reply reply) {
+    return reply.equals(WRONG_TYPE)
+        && waiter.isConfirmed
+        && waiter.sources().stream().allMatch(source -> supply(source) == 0);
+  }
+
+  private void waitOn(Waiter waiter) {
+    lines.endAttempt(waiter, false);
+    open.beginTimeout(waiter, host.state().time());
+    if (waiter.end.isPresent() || waiter.until() < host.state().time()) {
+      open.end(waiter, waiter.denial.or(() -> waiter.end).orElse(Reply.NO_ARRAY));
+    }
+  }
+
+  private void endAttempt(Waiter waiter, Reply reply) {
+    lines.endAttempt(waiter, !waiter.request().onlyReads());
+    open.end(waiter, reply);
+  }
+}

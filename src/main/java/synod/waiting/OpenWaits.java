@@ -1,0 +1,106 @@
+package synod.waiting;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import synod.commands.Reply;
+import synod.waiting.WaitingClient.Denied;
+
+/**
+ * The waits that have no reply yet, and the ways in which they end.
+ *
+ * <p>Invariant: a wait never ends while its attempt is on its way, since that may bring an element.
+ */
+final class OpenWaits {
+  static final Reply STOPPED = unblocked("this replica stops: wait at another one");
+
+  static final Reply CUT_OFF =
+      unblocked("this replica gets no answer from a majority: wait at another one");
+
+  static final Reply UNBLOCKED = unblocked("client unblocked via CLIENT UNBLOCK");
+
+  private final WaitingLines lines;
+  private final Timers timers;
+  private final Set<Waiter> all = new LinkedHashSet<>();
+  private boolean isStopping;
+
+  OpenWaits(WaitingLines lines, Timers timers) {
+    this.lines = lines;
+    this.timers = timers;
+  }
+
+  /** Libraries recognise this code, and connect again. */
+  private static Reply unblocked(String reason) {
+    return new Reply.Failure("UNBLOCKED " + reason);
+  }
+
+  boolean isEmpty() {
+    return all.isEmpty();
+  }
+
+  void add(Waiter waiter) {
+    all.add(waiter);
+    lines.add(waiter);
+  }
+
+  /** Whether the client waits, and has no attempt on its way. */
+  boolean isIdle(Waiter waiter) {
+    return all.contains(waiter) && !waiter.isTrying;
+  }
+
+  /** A recent state had nothing for the client. {@code logTime}: of the local state. */
+  void beginTimeout(Waiter waiter, long logTime) {
+    waiter.isConfirmed = true;
+    if (waiter.timeout.isEmpty() && waiter.until() < Long.MAX_VALUE) {
+      // A part of the present ms has passed, and a timeout must not come early.
+      long left = waiter.until() - logTime + 1;
+      waiter.timeout = Optional.of(timers.after(left, () -> stop(waiter, Reply.NO_ARRAY)));
+    }
+  }
+
+  /** Answers a client that has no attempt on its way, unless it has its reply. */
+  void end(Waiter waiter, Reply reply) {
+    if (all.remove(waiter)) {
+      lines.remove(waiter);
+      waiter.timeout.ifPresent(timers::cancel);
+      waiter.client().answer(reply);
+    }
+  }
+
+  /** Ends a wait, after the attempt that is on its way. */
+  void stop(Waiter waiter, Reply reply) {
+    waiter.end = Optional.of(reply);
+    if (!waiter.isTrying) {
+      end(waiter, reply);
+    }
+  }
+
+  /** Returns whether there was such a client. */
+  boolean stopAll(Predicate<WaitingClient> which, Reply reply) {
+    List<Waiter> stopped = all.stream().filter(waiter -> which.test(waiter.client())).toList();
+    stopped.forEach(waiter -> stop(waiter, reply));
+    return !stopped.isEmpty();
+  }
+
+  /** Ends the waits whose users may no longer run them. */
+  void stopDenied() {
+    for (Waiter waiter : List.copyOf(all)) {
+      if (waiter.denial.isEmpty() && waiter.client().permission() instanceof Denied denied) {
+        waiter.denial = Optional.of(denied.error());
+        stop(waiter, denied.error());
+      }
+    }
+  }
+
+  /** The server stops. */
+  void stopForGood() {
+    isStopping = true;
+    stopAll(client -> true, STOPPED);
+  }
+
+  boolean isStopping() {
+    return isStopping;
+  }
+}

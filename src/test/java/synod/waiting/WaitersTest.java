@@ -1,0 +1,209 @@
+package synod.waiting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import synod.commands.RedisCommands;
+import synod.commands.Reply;
+import synod.commands.Wait;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.paxos.ReplicaId;
+import synod.server.MemoryReplica;
+import synod.store.StoreReader;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Outcome;
+import synod.waiting.WaitingClient.Presence;
+
+/** The role alone, step by step. */
+final class WaitersTest {
+  private static final Reply NO_RIGHT = new Reply.Failure("NOPERM no more");
+
+  private final MemoryReplica replica = new MemoryReplica();
+  private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
+  private final ArrayDeque<Reply> refusals = new ArrayDeque<>();
+  private final List<WaitingHost.Loss> losses = new ArrayList<>();
+  private final Waiters role = new Waiters(new Host());
+
+  @Test
+  void aSilentWorkerIsPassedOverAndKeepsItsPlace() {
+    Worker first = waiting("brpop", "jobs", "0");
+    Worker second = waiting("brpop", "jobs", "0");
+    Worker third = waiting("brpop", "jobs", "0");
+    first.presence = Presence.SILENT;
+
+    push("a");
+    finishSteps();
+    first.presence = Presence.PRESENT;
+    role.tick(Waiters.CHECK_MS);
+    push("b");
+    finishSteps();
+
+    assertEquals(job("a"), second.reply);
+    assertEquals(job("b"), first.reply);
+    assertEquals(Optional.empty(), third.reply);
+  }
+
+  @Test
+  void aWorkerWithoutTheRightLeavesTheJobToTheNext() {
+    Worker first = waiting("brpop", "jobs", "0");
+    Worker second = waiting("brpop", "jobs", "0");
+    first.isDenied = true;
+
+    push("a");
+    finishSteps();
+
+    assertEquals(Optional.of(NO_RIGHT), first.reply);
+    assertEquals(job("a"), second.reply);
+  }
+
+  @Test
+  void aJobGoesBackIfTheRightIsLostDuringItsPop() {
+    Worker worker = waiting("brpop", "jobs", "0");
+    push("a");
+
+    worker.isDenied = true;
+    role.rightsChanged();
+    finishSteps();
+
+    assertEquals(Optional.of(NO_RIGHT), worker.reply);
+    assertEquals(Reply.texts(List.of("a")), queue());
+  }
+
+  @Test
+  void aJobGoesBackWhenAFullStoreHasRoomAgain() {
+    Worker worker = waiting("brpop", "jobs", "0");
+    push("a");
+    worker.presence = Presence.GONE;
+    refusals.add(new Reply.Failure("OOM command not allowed when used memory > 'maxmemory'."));
+    finishSteps();
+    assertEquals(Reply.texts(List.of()), queue());
+
+    role.tick(role.nextTick());
+    finishSteps();
+
+    assertEquals(Reply.texts(List.of("a")), queue());
+    assertEquals(List.of(), losses);
+  }
+
+  @Test
+  void aTimeoutNeverComesEarlyAndThenTheRoleNeedsNoTicks() {
+    Worker worker = waiting("brpop", "jobs", "1.5");
+
+    role.tick(1500);
+    assertEquals(Optional.empty(), worker.reply);
+    role.tick(1501);
+    assertEquals(Optional.of(Reply.NO_ARRAY), worker.reply);
+
+    role.tick(role.nextTick());
+    assertEquals(Long.MAX_VALUE, role.nextTick());
+    assertTrue(role.isUnused());
+  }
+
+  private Worker waiting(String... request) {
+    List<Bytes> words = Command.Call.of(request).words();
+    Worker worker = new Worker();
+    role.begin(
+        worker,
+        RedisCommands.find(new Words(words))
+            .flatMap(command -> Wait.of(command.usage(), words))
+            .orElseThrow());
+    finishSteps();
+    return worker;
+  }
+
+  /** The attempts for this job are on their way afterwards. */
+  private void push(String job) {
+    replica.write(Command.Call.of("lpush", "jobs", job), outcome -> role.skipped());
+  }
+
+  private void finishSteps() {
+    while (!steps.isEmpty()) {
+      steps.remove().run();
+    }
+  }
+
+  private Reply queue() {
+    List<Bytes> words = Command.Call.of("lrange", "jobs", "0", "-1").words();
+    return replica.state().read(words, CallLimits.NONE);
+  }
+
+  private static Optional<Reply> job(String name) {
+    return Optional.of(Reply.texts(List.of("jobs", name)));
+  }
+
+  private static final class Worker implements WaitingClient {
+    private Presence presence = Presence.PRESENT;
+    private boolean isDenied;
+    private Optional<Reply> reply = Optional.empty();
+
+    @Override
+    public long id() {
+      return 1;
+    }
+
+    @Override
+    public Presence presence() {
+      return presence;
+    }
+
+    @Override
+    public Permission permission() {
+      return isDenied ? new Denied(NO_RIGHT) : new Granted(CallLimits.NONE);
+    }
+
+    @Override
+    public void beginsToWait() {}
+
+    @Override
+    public void answer(Reply answer) {
+      assertEquals(Optional.empty(), reply);
+      reply = Optional.of(answer);
+    }
+  }
+
+  private final class Host implements WaitingHost {
+    @Override
+    public ReplicaId self() {
+      return replica.self();
+    }
+
+    @Override
+    public StoreReader state() {
+      return replica.state();
+    }
+
+    @Override
+    public void write(Command command, Consumer<Outcome> then) {
+      if (refusals.isEmpty()) {
+        steps.add(() -> replica.write(command, then));
+      } else {
+        Outcome refused = new Outcome.Done(new Answer.Replied(refusals.remove()));
+        steps.add(() -> then.accept(refused));
+      }
+    }
+
+    @Override
+    public void read(Consumer<Outcome> then) {
+      steps.add(() -> replica.read(then));
+    }
+
+    @Override
+    public Reply replyOf(Outcome outcome) {
+      return ((Answer.Replied) ((Outcome.Done) outcome).answer()).reply();
+    }
+
+    @Override
+    public void lost(Loss loss) {
+      losses.add(loss);
+    }
+  }
+}
