@@ -43,6 +43,8 @@ enum Knob {
   QUEUES(0),
   /** Of the other requests, those in a hundred that are for a consumer group, or of a wait. */
   WORKERS(0),
+  /** Clients that wait for jobs with blocking commands: see {@link Workers}. */
+  WAITERS(0),
   /** The mean pause of a client between two requests. */
   THINK(60),
   /** Clients in a hundred that have a session. */

@@ -141,17 +141,21 @@ final class Run {
     if (settings.is(Knob.MEMORY)) {
       new GreedyClient(world, script.ms() * 1_000).start();
     }
+    Workers workers = new Workers(world);
+    workers.start();
     new FaultInjector(world).schedule(script.actions());
     if (settings.is(Knob.RESTORE)) {
       world.timeline().at(script.ms() * 500, restore::backUp);
     }
     world.timeline().run(script.ms() * 1_000);
+    workers.rest();
     LivenessCheck liveness =
         new LivenessCheck(world, clients, random.split(), () -> !invariants.isExcused());
     if (settings.is(Knob.ORDEAL)) {
       liveness.checkLeaderFault(settings.number(Knob.ORDEAL));
     }
     liveness.check();
+    workers.check();
     world.alive().forEach(invariants::recounts);
     clients.check();
     if (settings.is(Knob.MEMORY)) {

@@ -242,6 +242,11 @@ final class State implements StateMachine {
     return store.tables().footprint();
   }
 
+  /** The follower stays until the process ends. */
+  void follow(KvStateMachine.Follower follower) {
+    machine.follow(follower);
+  }
+
   StoreReader reader() {
     return machine;
   }

@@ -31,11 +31,12 @@ final class Swarm {
   /** The faults of this seed in a world with limits of memory and of messages. */
   static Script drawWithLimits(long seed) {
     Script script = new Swarm(seed).script(seed);
-    return new Script(LimitCheck.limited(script.settings()), script.actions(), script.ms());
+    return new Script(
+        LimitCheck.limited(script.settings().with(Knob.WAITERS, 0)), script.actions(), script.ms());
   }
 
   private Script script(long seed) {
-    WorldSettings settings = settings(new WorldSettings(seed));
+    WorldSettings settings = waiters(settings(new WorldSettings(seed)));
     long ms = pick(random, 1_500, 3_000, 3_000, 5_000, 8_000);
     FaultSchedule schedule = new FaultSchedule(settings, ms, random);
     schedule.addFaults(manyElections);
@@ -82,12 +83,23 @@ final class Swarm {
                         composed(crowd(restore(network(clients(clocks(patience(settings))))))))))));
   }
 
-  /** Only where the log knows lists from its first slot on, and every replica has room. */
-  private static WorldSettings queues(WorldSettings settings) {
+  /** Whether the log knows lists from its first slot on, and every replica has room. */
+  private static boolean mayHaveQueues(WorldSettings settings) {
     boolean beginsAnew =
         !settings.is(Knob.MIXED) && !settings.is(Knob.UPGRADE) && !settings.is(Knob.SLOT);
-    boolean possible = beginsAnew && !settings.is(Knob.REFUSED);
-    return possible && new SplittableRandom(settings.seed() + 34).nextInt(6) == 0
+    return beginsAnew && !settings.is(Knob.REFUSED);
+  }
+
+  /** An ordeal measures how long clients wait, and the workers would add to that. */
+  private static WorldSettings waiters(WorldSettings settings) {
+    SplittableRandom own = new SplittableRandom(settings.seed() + 766);
+    return own.nextInt(8) == 0 && mayHaveQueues(settings) && !settings.is(Knob.ORDEAL)
+        ? settings.with(Knob.WAITERS, pick(own, 2, 4, 8))
+        : settings;
+  }
+
+  private static WorldSettings queues(WorldSettings settings) {
+    return mayHaveQueues(settings) && new SplittableRandom(settings.seed() + 34).nextInt(6) == 0
         ? workers(settings.with(Knob.QUEUES, 30))
         : settings;
   }
