@@ -100,8 +100,15 @@ final class BPlusTree {
     return record < 0 ? Optional.empty() : Optional.of(Bytes.of(leaf.value(record)));
   }
 
-  /** The number of records before a key. */
-  long rank(Bytes key) {
+  /**
+   * Where a key is, or would be.
+   *
+   * @param rank the number of records before it
+   * @param value empty if there is no such record, or the search has not asked for it
+   */
+  record Location(long rank, Optional<Bytes> value) {}
+
+  Location locate(Bytes key, boolean withValue) {
     steps++;
     Node node = root;
     long before = 0;
@@ -110,7 +117,11 @@ final class BPlusTree {
       before += inner.sizeBefore(child);
       node = inner.child(child);
     }
-    return before + ((LeafNode) node).rank(key.array());
+    LeafNode leaf = (LeafNode) node;
+    int record = leaf.find(key.array());
+    return new Location(
+        before + (record < 0 ? -1 - record : record),
+        record >= 0 && withValue ? Optional.of(Bytes.of(leaf.value(record))) : Optional.empty());
   }
 
   /** The key with this number in their order; the first one has the number 0. */
@@ -233,7 +244,8 @@ final class BPlusTree {
     }
     InnerNode inner = (InnerNode) node;
     int lowest = inner.childOf(first);
-    for (int child = inner.childOf(last); child >= lowest; child--) {
+    int highest = first == last ? lowest : inner.childOf(last);
+    for (int child = highest; child >= lowest; child--) {
       long before = size;
       boolean isEmpty = remove(inner.child(child), first, last);
       inner.addToSize(child, size - before);
@@ -247,9 +259,9 @@ final class BPlusTree {
 
   private boolean remove(LeafNode leaf, byte[] first, byte[] last) {
     steps++;
-    int from = leaf.rank(first);
     int found = leaf.find(last);
     int end = found < 0 ? -1 - found : found + 1;
+    int from = first == last ? (found < 0 ? end : found) : leaf.rank(first);
     if (from < end) {
       beforeChange.accept(leaf);
       int before = leaf.bytes();

@@ -1,5 +1,10 @@
 package synod.store.tables;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import synod.paxos.Bytes;
 
@@ -39,6 +44,16 @@ final class Pieces {
   record Stored(Bytes key, @Nullable Bytes end, long first, long count) implements Piece {
     boolean endsAfter(Bytes other) {
       return end == null || other.compareTo(end) < 0;
+    }
+
+    /** The part before a key, which has this rank among the stored records. */
+    Stored before(Bytes other, long rank) {
+      return new Stored(key, other, first, rank - first);
+    }
+
+    /** The part from such a key on. */
+    Stored from(Bytes other, long rank) {
+      return new Stored(other, end, rank, first + count - rank);
     }
 
     /** The end or another key, whichever is lower. */
@@ -138,7 +153,36 @@ final class Pieces {
     return at(found.rank() + found.piece().count());
   }
 
+  /** All pieces in order. The tree may be as deep as it is large, so this does not recurse. */
+  List<Piece> all() {
+    List<Piece> all = new ArrayList<>();
+    Deque<Node> above = new ArrayDeque<>();
+    for (Node node = root; node != null || !above.isEmpty(); node = node.right) {
+      for (; node != null; node = node.left) {
+        above.push(node);
+      }
+      node = above.pop();
+      all.add(node.piece);
+    }
+    return all;
+  }
+
   // ---------------------------------------------------------------- changes
+
+  /** Replaces the piece that the last search has found by those of the others that have records. */
+  void replaceFound(Piece... others) {
+    Node found = Objects.requireNonNull(root);
+    Node last = null;
+    for (Piece piece : others) {
+      if (piece.count() > 0) {
+        Node next = new Node(piece);
+        next.link(last == null ? found.left : last, null);
+        last = next;
+      }
+    }
+    setRoot(last == null ? found.left : last);
+    append(found.right);
+  }
 
   /** Removes the pieces whose keys are not below this one, and returns them. */
   Pieces splitOff(Bytes key) {
@@ -154,20 +198,19 @@ final class Pieces {
     return upper;
   }
 
-  void removeLast() {
-    Node last = splayEnd();
-    setRoot(last == null ? null : last.left);
-  }
-
   /** Moves other pieces behind these. */
   void append(Pieces upper) {
+    append(upper.root);
+    upper.root = null;
+  }
+
+  private void append(@Nullable Node upper) {
     Node last = splayEnd();
     if (last == null) {
-      root = upper.root;
+      setRoot(upper);
     } else {
-      last.link(last.left, upper.root);
+      last.link(last.left, upper);
     }
-    upper.root = null;
   }
 
   private @Nullable Node splayEnd() {

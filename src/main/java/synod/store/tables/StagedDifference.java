@@ -1,11 +1,12 @@
 package synod.store.tables;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.paxos.Bytes;
 import synod.paxos.Invariant;
-import synod.store.tables.Pieces.Found;
+import synod.store.tables.Pieces.Piece;
 import synod.store.tables.Pieces.Stored;
 import synod.store.tables.Pieces.Written;
 import synod.store.tables.Tables.Table;
@@ -29,19 +30,19 @@ final class StagedDifference {
   }
 
   /** Returns the difference to the digest of the state. */
-  long stage(Pieces pieces, long storedCount) {
+  long stage(List<Piece> pieces, long storedCount) {
     missing = storedCount;
-    for (Found found = pieces.at(0); found != null; found = pieces.after(found)) {
-      missing -= found.piece() instanceof Stored run ? run.count() : 0;
+    for (Piece piece : pieces) {
+      missing -= piece instanceof Stored run ? run.count() : 0;
     }
     Bytes from = Bytes.EMPTY;
-    for (Found found = pieces.at(0); found != null; found = pieces.after(found)) {
-      cut(from, found.piece().key());
-      if (found.piece() instanceof Written record) {
+    for (Piece piece : pieces) {
+      cut(from, piece.key());
+      if (piece instanceof Written record) {
         put(record.key(), record.value());
         from = BPlusTree.after(record.key());
       } else {
-        from = ((Stored) found.piece()).end();
+        from = ((Stored) piece).end();
       }
     }
     cut(from, null);
@@ -66,7 +67,8 @@ final class StagedDifference {
     long before = missing;
     tables.scan(table, from, end, this::removed);
     if (missing < before) {
-      changes.cut(table, from, lastRemoved, before - missing);
+      long count = before - missing;
+      changes.cut(table, count == 1 ? lastRemoved : from, lastRemoved, count);
     }
   }
 

@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.paxos.Bytes;
+import synod.store.tables.BPlusTree.Location;
 import synod.store.tables.Pieces.Found;
+import synod.store.tables.Pieces.Piece;
 import synod.store.tables.Pieces.Stored;
 import synod.store.tables.Pieces.Written;
 import synod.store.tables.Tables.Table;
@@ -33,11 +36,18 @@ public final class StagedTable {
   /** The bytes that are copied in a step. */
   public static final int COPIED = 64;
 
+  private static final Piece NOTHING = new Stored(Bytes.EMPTY, Bytes.EMPTY, 0, 0);
+
   private final Tables tables;
   private final Table table;
   private final Undo undo;
   private final long storedCount;
   private final Pieces pieces;
+
+  /** The last search in the stored table. A command mostly reads a record and then changes it. */
+  private @Nullable Location location;
+
+  private Bytes located = Bytes.EMPTY;
 
   private long visited;
   private long searches;
@@ -98,7 +108,15 @@ public final class StagedTable {
     if (found.piece() instanceof Written record) {
       return record.key().equals(key) ? Optional.of(record.value()) : Optional.empty();
     }
-    return ((Stored) found.piece()).endsAfter(key) ? tables.get(table, key) : Optional.empty();
+    return ((Stored) found.piece()).endsAfter(key) ? locate(key).value() : Optional.empty();
+  }
+
+  private Location locate(Bytes key) {
+    if (location == null || !key.equals(located)) {
+      location = tables.locate(table, key);
+      located = key;
+    }
+    return location;
   }
 
   /** The number of records before a key. */
@@ -187,17 +205,24 @@ public final class StagedTable {
     undo.budget().stage(key);
     undo.budget().hold(value.size());
     undo.budget().grow(key.size(), Optional.empty(), Optional.of(value));
-    replace(key, key, Pieces.of(new Written(key, value)));
+    replace(key, new Written(key, value));
   }
 
   public void delete(Bytes key) {
-    replace(key, key, new Pieces());
+    replace(key, NOTHING);
   }
 
   /** Deletes the records from one key to another, with both. */
   public void cut(Bytes first, Bytes last) {
     long before = size();
-    replace(first, last, new Pieces());
+    if (first.equals(last)) {
+      delete(first);
+    } else {
+      Bytes end = BPlusTree.after(last);
+      Pieces gone = swap(first, end, new Pieces());
+      long writtenBytes = gone.all().stream().mapToLong(this::release).sum();
+      ifUndone(writtenBytes, () -> swap(first, end, gone));
+    }
     searches++;
     cut += before - size();
   }
@@ -212,22 +237,15 @@ public final class StagedTable {
   public void delete(List<Bytes> keys) {
     List<Bytes> sorted = new ArrayList<>(keys);
     Collections.sort(sorted);
+    long[] ranks =
+        sorted.size() == 1 ? new long[1] : sorted.stream().mapToLong(this::rank).toArray();
     int first = 0;
-    while (first < sorted.size()) {
-      int last = lastNeighbour(sorted, first);
-      cut(sorted.get(first), sorted.get(last));
-      first = last + 1;
+    for (int next = 1; next <= ranks.length; next++) {
+      if (next == ranks.length || ranks[next] != ranks[next - 1] + 1) {
+        cut(sorted.get(first), sorted.get(next - 1));
+        first = next;
+      }
     }
-  }
-
-  /** The index of the last key up to which no other record lies between the keys. */
-  private int lastNeighbour(List<Bytes> sorted, int first) {
-    int last = first;
-    long rank = first + 1 < sorted.size() ? rank(sorted.get(first)) : 0;
-    while (last + 1 < sorted.size() && rank(sorted.get(last + 1)) == ++rank) {
-      last++;
-    }
-    return last;
   }
 
   /** Deletes one record after the other. */
@@ -237,30 +255,61 @@ public final class StagedTable {
     keys.forEach(this::delete);
   }
 
-  private void replace(Bytes first, Bytes last, Pieces others) {
-    Bytes end = BPlusTree.after(last);
-    Pieces replaced = swap(first, end, others);
-    long writtenBytes = release(replaced);
-    if (undo.isActive()) {
-      undo.add(writtenBytes, () -> swap(first, end, replaced));
+  /** Replaces one record, or the lack of it. This needs one search at most. */
+  private void replace(Bytes key, Piece next) {
+    Found found = pieces.floor(key);
+    Piece last = NOTHING;
+    long writtenBytes = 0;
+    if (found == null) {
+      swap(key, key, Pieces.of(next));
+    } else if (found.piece() instanceof Stored run && run.endsAfter(key)) {
+      last = replaceInRun(run, key, next);
+    } else if (found.piece().key().equals(key)) {
+      last = found.piece();
+      writtenBytes = release(last);
+      pieces.replaceFound(next);
+    } else {
+      pieces.replaceFound(found.piece(), next);
+    }
+    Piece replaced = last;
+    ifUndone(writtenBytes, () -> swap(key, BPlusTree.after(key), Pieces.of(replaced)));
+  }
+
+  /** Returns the stored record that it has taken out of the run. */
+  private Piece replaceInRun(Stored run, Bytes key, Piece next) {
+    Location at = locate(key);
+    Bytes end = BPlusTree.after(key);
+    long count = at.value().isPresent() ? 1 : 0;
+    split(pieces, run.before(key, at.rank()), next, run.from(end, at.rank() + count));
+    undo.budget().grow(key.size(), at.value(), Optional.empty());
+    return new Stored(key, end, at.rank(), count);
+  }
+
+  /** Replaces the run that was found last by its two parts, with a piece between them. */
+  private void split(Pieces all, Stored lower, Piece between, Stored upper) {
+    all.replaceFound(lower, between, upper);
+    if (lower.count() > 0 && upper.count() > 0) {
+      undo.budget().stage(upper.key());
     }
   }
 
-  /** Tells the budget that these records are gone. Returns the size of the written values. */
-  private long release(Pieces gone) {
-    SlotBudget budget = undo.budget();
-    long writtenBytes = 0;
-    for (Found found = gone.at(0); found != null; found = gone.after(found)) {
-      if (found.piece() instanceof Written record) {
-        writtenBytes += record.value().size();
-        budget.unstage(record.key());
-        budget.grow(record.key().size(), Optional.of(record.value()), Optional.empty());
-      } else {
-        budget.shrink(tables.footprint(table, found.piece().key(), found.piece().count()));
-      }
+  private void ifUndone(long writtenBytes, Runnable action) {
+    if (undo.isActive()) {
+      undo.add(writtenBytes, action);
     }
-    budget.hold(-writtenBytes);
-    return writtenBytes;
+  }
+
+  /** Tells the budget that a piece is gone. Returns the size of its value, if it was written. */
+  private long release(Piece gone) {
+    SlotBudget budget = undo.budget();
+    if (!(gone instanceof Written record)) {
+      budget.shrink(tables.footprint(table, gone.key(), gone.count()));
+      return 0;
+    }
+    budget.unstage(record.key());
+    budget.hold(-record.value().size());
+    budget.grow(record.key().size(), Optional.of(record.value()), Optional.empty());
+    return record.value().size();
   }
 
   /** Replaces the pieces from one key to before another, and returns them. */
@@ -274,21 +323,12 @@ public final class StagedTable {
 
   /** Removes the records from a key on, and returns them. It splits a run that has the key. */
   private Pieces splitOff(Pieces all, Bytes key) {
-    Pieces upper = all.splitOff(key);
-    Found last = all.at(all.size() - 1);
-    if (last == null || !(last.piece() instanceof Stored run) || !run.endsAfter(key)) {
-      return upper;
+    Found found = all.floor(key);
+    if (found != null && found.piece() instanceof Stored run && run.endsAfter(key)) {
+      long rank = tables.rank(table, key);
+      split(all, run.before(key, rank), NOTHING, run.from(key, rank));
     }
-    long rank = tables.rank(table, key);
-    long below = rank - run.first();
-    if (below > 0 && below < run.count()) {
-      undo.budget().stage(key);
-    }
-    all.removeLast();
-    all.append(Pieces.of(new Stored(run.key(), key, run.first(), below)));
-    Pieces rest = Pieces.of(new Stored(key, run.end(), rank, run.count() - below));
-    rest.append(upper);
-    return rest;
+    return all.splitOff(key);
   }
 
   // ---------------------------------------------------------------- commit
@@ -299,6 +339,6 @@ public final class StagedTable {
    * @return the difference that they make to the digest of the state
    */
   public long stage(Changes changes) {
-    return new StagedDifference(tables, table, changes).stage(pieces, storedCount);
+    return new StagedDifference(tables, table, changes).stage(pieces.all(), storedCount);
   }
 }

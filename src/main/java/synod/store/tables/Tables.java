@@ -169,8 +169,13 @@ public final class Tables {
   }
 
   /** The number of records before a key. */
-  public synchronized long rank(Table table, Bytes key) {
-    return tree(table).rank(key);
+  synchronized long rank(Table table, Bytes key) {
+    return tree(table).locate(key, false).rank();
+  }
+
+  /** The same with the value of the key. */
+  synchronized BPlusTree.Location locate(Table table, Bytes key) {
+    return tree(table).locate(key, true);
   }
 
   /** How many searches, visits of records and changes of leaves the present trees have seen. */
