@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
 import synod.paxos.Bytes;
@@ -38,7 +39,11 @@ enum SetOperation {
     if (database.level() < Level.RANKS) {
       return mergeInTurn(keys, limit, database);
     }
-    List<Elements> sets = keys.stream().map(key -> set(key, database)).toList();
+    // A repeated key changes no result, and a request could name a large set thousands of times.
+    Stream<Bytes> others =
+        keys.stream().skip(1).distinct().filter(key -> !ofBoth || !key.equals(keys.get(0)));
+    List<Elements> sets =
+        Stream.concat(Stream.of(keys.get(0)), others).map(key -> set(key, database)).toList();
     return switch (this) {
       case UNION -> union(sets, limit);
       case INTERSECTION -> intersection(sets, limit);

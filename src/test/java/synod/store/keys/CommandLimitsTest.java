@@ -73,6 +73,18 @@ class CommandLimitsTest {
     assertEquals("ERR value is not a valid float", error(state.call("incrbyfloat k " + digits)));
   }
 
+  /** In a script, since that counts the work. */
+  @ParameterizedTest
+  @CsvSource({"sinterstore, 1000", "sunionstore, 1000", "sdiffstore, 0"})
+  void aSetThatIsNamedManyTimesIsReadOnce(String command, long members) {
+    state.call("eval for~i=1,1000~do~redis.call('sadd','s',i)~end 0");
+
+    Reply reply =
+        state.call("eval return~redis.call(unpack(ARGV)) 0 " + command + " d" + " s".repeat(5000));
+
+    assertEquals(new Reply.Int(members), reply);
+  }
+
   @Test
   void aReplyIsLimited() {
     state.call("hset h f " + "v".repeat(90_000));
