@@ -54,7 +54,8 @@ final class StringCommands {
                   O_1,
                   "offset part: overwrites a part",
                   StringCommands::setPart)
-              .onlyWrites(),
+              .onlyWrites()
+              .mayTakeLong(),
           adds("incrbyfloat", 3, Keys.FIRST, O_1, "Adds to a number", StringCommands::addReal)
               .fast(),
           removes(
