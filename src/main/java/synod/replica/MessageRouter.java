@@ -3,6 +3,7 @@ package synod.replica;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -143,11 +144,14 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
 
   @Override
   public void received(Envelope<?> envelope, long connection, long position) {
-    if (!isCut(envelope.from())) {
-      checks
-          .hear(envelope)
-          .filter(this::isInEpoch)
-          .ifPresent(heard -> arrived(heard, connection, position));
+    if (isCut(envelope.from())) {
+      return;
+    }
+    Optional<Envelope<?>> heard = checks.hear(envelope);
+    if (heard.isEmpty()) {
+      checks.answer(envelope).ifPresent(this::send);
+    } else if (isInEpoch(heard.get())) {
+      arrived(heard.get(), connection, position);
     }
   }
 

@@ -88,6 +88,11 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
     return cluster.hear(envelope, now) ? comparison.hear(envelope, now) : Optional.empty();
   }
 
+  /** See {@link ClusterId#answer}. */
+  Optional<Envelope<?>> answer(Envelope<?> refused) {
+    return cluster.answer(refused);
+  }
+
   /** Whether a role may hear this message of another replica. */
   boolean admits(Envelope<?> envelope) {
     return cluster.admits(envelope) && comparison.divergence().isEmpty();
@@ -150,13 +155,25 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
     return comparison.verdict(other, millis());
   }
 
+  /** Whether the state here is not that of the cluster, so that no client may see it. */
   boolean isDiverged() {
-    return comparison.divergence().isPresent();
+    return comparison.divergence().isPresent() || cluster.isWrongGuess(millis());
   }
 
   Status.Comparison status() {
-    return new Status.Comparison(
-        comparison.divergence().map(this::describe).orElse(""), comparison.differing(millis()));
+    String why =
+        comparison
+            .divergence()
+            .map(this::describe)
+            .orElseGet(() -> isDiverged() ? describeWrongGuess() : "");
+    return new Status.Comparison(why, comparison.differing(millis()));
+  }
+
+  private String describeWrongGuess() {
+    return "it has begun a cluster alone on an empty disk, and an older cluster has it as a member,"
+        + " so it does not serve: 'repair "
+        + self
+        + "' in the console gives it the state of that cluster";
   }
 
   private String describe(Divergence divergence) {
@@ -174,7 +191,10 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
     long own = cluster.number();
     Map<ReplicaId, String> refusals = new TreeMap<>();
     for (ClusterId.Stranger stranger : cluster.strangers(millis())) {
-      if (own != 0) {
+      if (cluster.isWrongGuess(millis())) {
+        refusals.put(
+            stranger.replica(), "this replica has the wrong data: " + describeWrongGuess());
+      } else if (own != 0) {
         refusals.put(stranger.replica(), ofAnotherCluster(stranger, own));
       } else if (stranger.last() - stranger.since() >= LEADER_HEARD_MS) {
         refusals.put(stranger.replica(), withoutLeader(stranger));

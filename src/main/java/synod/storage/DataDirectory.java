@@ -252,7 +252,7 @@ public final class DataDirectory implements AutoCloseable {
     DivergedDirectory.mark(path, found);
   }
 
-  /** The next process sets the store aside, and begins as a newcomer of the same cluster. */
+  /** The next process sets the store aside, and begins as a newcomer. */
   public void askForRepair() {
     DivergedDirectory.askForRepair(path);
   }

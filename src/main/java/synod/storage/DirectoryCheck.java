@@ -81,7 +81,8 @@ record DirectoryCheck(
               + START_EMPTY);
     }
     // Without its store, a replica of a cluster must not begin that cluster's history again.
-    Identity next = last.next(last.clusterId() == 0 ? owner : owner.joining());
+    boolean joins = last.clusterId() != 0 || last.owner().joins();
+    Identity next = last.next(joins ? owner.joining() : owner);
     return new DirectoryCheck(next, freshBounds(next), true, Optional.empty(), List.of());
   }
 

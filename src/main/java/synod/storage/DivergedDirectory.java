@@ -90,8 +90,7 @@ final class DivergedDirectory {
   }
 
   /**
-   * If a repair was asked for, sets the store aside. The directory gets another number, so it does
-   * not vote before the log lists it, and it stays with its cluster.
+   * If a repair was asked for, sets the store aside. The directory is then that of a newcomer.
    *
    * @return a message for the operator if that was done
    */
@@ -106,7 +105,7 @@ final class DivergedDirectory {
         .filter(name -> Files.exists(data.resolve(name)))
         .forEach(name -> DurableFiles.rename(data.resolve(name), aside.resolve(name)));
     DurableFiles.syncNames(data);
-    Identity.create(last.get().owner().joining()).withClusterId(last.get().clusterId()).write(data);
+    Identity.create(last.get().owner().joining()).write(data);
     Path kept = data.resolve(KEPT);
     DurableFiles.delete(kept);
     DurableFiles.rename(aside, kept);

@@ -1,6 +1,7 @@
 package synod.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +44,7 @@ class IdentityIT {
   }
 
   @Test
-  void theFirstReplicaOnAnEmptyDiskIsRefusedForGoodOrLearns() {
+  void theFirstReplicaOnAnEmptyDiskIsRefusedForGoodAndRepaired() {
     processes.startOnly(directory, List.of(1));
     processes.set(1, "lock", "ann");
     Path grown = processes.configure("grown", THREE, "");
@@ -63,15 +64,11 @@ class IdentityIT {
     List.of(2, 3).forEach(id -> processes.process(id).resume());
 
     await("2 refuses 1", () -> refusal(2, 1).contains("is of the cluster"));
-    assertEquals(Optional.empty(), processes.get(1, "lock"));
-    processes.set(2, "other", "write");
+    assertRefusesToRead(1, "GET", "lock");
     assertEquals(Optional.of("ann"), processes.get(3, "lock"));
 
-    away.wipe(1);
-    processes.join(1, processes.conf());
+    repair(1);
 
-    await("1 is replaced", () -> processes.changes(2, "REPLACE", "1"));
-    processes.awaitVoting(1);
     assertEquals(Optional.of("ann"), processes.get(1, "lock"));
   }
 
@@ -99,14 +96,22 @@ class IdentityIT {
     assertTrue(ConsoleRun.of(processes, "status").output().contains("'repair 3' in the console"));
     assertTrue(ConsoleRun.of(processes, "repair 2").output().contains("nothing to repair"));
 
-    var repair = CompletableFuture.supplyAsync(() -> ConsoleRun.of(processes, "repair 3"));
-    assertEquals(1, processes.process(3).exitCode());
-    processes.start(3);
+    repair(3);
 
-    assertEquals(0, repair.join().exitCode(), () -> repair.join().output());
-    processes.awaitVoting(3);
     assertEquals(Optional.of("new"), processes.get(3, "balance"));
     assertTrue(Files.isDirectory(processes.data(3).resolve("set-aside/snapshots")));
+  }
+
+  /** The test starts the replica again, as systemd would. */
+  private void repair(int id) {
+    processes.awaitLeader(THREE.stream().filter(other -> other != id).toList());
+    var console = CompletableFuture.supplyAsync(() -> ConsoleRun.of(processes, "repair " + id));
+    await("it ends", () -> console.isDone() || !processes.process(id).isAlive());
+    assertFalse(console.isDone(), () -> console.join().output());
+    assertEquals(1, processes.process(id).exitCode());
+    processes.start(id);
+    assertEquals(0, console.join().exitCode(), () -> console.join().output());
+    processes.awaitVoting(id);
   }
 
   /** All three get the same cluster id, as the manual says. */

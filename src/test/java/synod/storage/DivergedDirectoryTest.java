@@ -21,7 +21,7 @@ import synod.paxos.Bytes;
 import synod.paxos.ReplicaId;
 import synod.paxos.admission.StateComparison.Divergence;
 
-/** A directory whose state is wrong or gone stays with its cluster, and never continues alone. */
+/** A directory whose state is wrong or gone never continues alone. */
 class DivergedDirectoryTest {
   private static final Divergence FOUND =
       new Divergence(1, List.of(new ReplicaId(1), new ReplicaId(2)));
@@ -65,11 +65,14 @@ class DivergedDirectoryTest {
       Files.move(path.resolve(name), path.resolve("set-aside.new").resolve(name));
     }
 
-    open().close();
+    try (DataDirectory data = open()) {
+      assertTrue(data.joins());
+      data.setClusterId(8);
+    }
 
     try (DataDirectory data = open()) {
       assertTrue(data.joins());
-      assertEquals(OptionalLong.of(7), data.clusterId());
+      assertEquals(OptionalLong.of(8), data.clusterId());
       assertEquals(Optional.empty(), data.divergence());
       assertEquals(0, data.machine().applied());
       assertNotEquals(number, data.incarnation().directory());

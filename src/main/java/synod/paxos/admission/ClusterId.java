@@ -2,9 +2,11 @@ package synod.paxos.admission;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import synod.paxos.Ballot;
 import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -44,6 +46,9 @@ public final class ClusterId {
   private volatile boolean hasStrangers;
   private volatile long number;
 
+  /** Whether the id is the hash of a first slot that this process has applied. */
+  private boolean isOfFirstSlot;
+
   /** Whether the disk is about to record that this replica is a newcomer. */
   private boolean isJoining;
 
@@ -66,10 +71,11 @@ public final class ClusterId {
   /**
    * A replica whose messages are ignored.
    *
+   * @param epoch the number of the epoch in which it is
    * @param since when the first of them came, in ms
    * @param last when the last one came
    */
-  public record Stranger(ReplicaId replica, long cluster, long since, long last) {}
+  public record Stranger(ReplicaId replica, long cluster, int epoch, long since, long last) {}
 
   /** {@code number}: 0 if it is not known yet. */
   public ClusterId(long number, Host host) {
@@ -87,6 +93,7 @@ public final class ClusterId {
     if (number == 0) {
       adopt(chain);
     }
+    isOfFirstSlot = number == chain;
   }
 
   /** Learns from a message of another replica, and returns whether it {@link #admits} it. */
@@ -120,7 +127,8 @@ public final class ClusterId {
     Stranger before = strangers.remove(from);
     if (cluster != 0 && cluster != number) {
       long since = before != null && before.cluster() == cluster ? before.since() : now;
-      strangers.put(from, new Stranger(from, cluster, since, now));
+      strangers.put(
+          from, new Stranger(from, cluster, Epoch.numberIn(envelope.members()), since, now));
     }
     hasStrangers = !strangers.isEmpty();
   }
@@ -162,6 +170,36 @@ public final class ClusterId {
   private void adopt(long id) {
     host.store(id);
     number = id;
+  }
+
+  /**
+   * Whether this replica has begun a cluster alone, while one that has changed its members counts
+   * on it. It has then most likely lost its disk, and its clients must not see an empty store.
+   */
+  public boolean isWrongGuess(long now) {
+    if (!hasStrangers) {
+      return false;
+    }
+    Epoch epoch = host.epoch();
+    synchronized (this) {
+      return isOfFirstSlot
+          && epoch.number() == 0
+          && epoch.members().size() == 1
+          && strangers(now).stream().anyMatch(stranger -> stranger.epoch() > 0);
+    }
+  }
+
+  /**
+   * The answer to a ping of another cluster. It tells the sender the id of this replica, which may
+   * send it nothing else.
+   */
+  public Optional<Envelope<?>> answer(Envelope<?> refused) {
+    Message message = refused.message();
+    boolean isPing = message instanceof Message.Ping || message instanceof Message.CheckedPing;
+    return isPing && number != 0 && refused.cluster() != 0 && refused.cluster() != number
+        ? Optional.of(
+            new Envelope<>(refused.to(), refused.from(), new Message.Chosen(Ballot.NONE, 0)))
+        : Optional.empty();
   }
 
   /** The replicas of other clusters that send messages, in the order of their ids. */

@@ -74,7 +74,7 @@ class ClusterIdTest implements ClusterId.Host {
     assertFalse(known.hear(from(8, NEXT, PING), 100));
     assertFalse(known.hear(from(8, NEXT, ACCEPT), 600));
 
-    assertEquals(List.of(new ClusterId.Stranger(TWO, 8, 100, 600)), known.strangers(3_599));
+    assertEquals(List.of(new ClusterId.Stranger(TWO, 8, 1, 100, 600)), known.strangers(3_599));
     assertEquals(List.of(), known.strangers(3_600));
     assertEquals(7, known.number());
     assertEquals(List.of(), joining);
@@ -128,6 +128,33 @@ class ClusterIdTest implements ClusterId.Host {
     assertFalse(unknown.hear(from(8, NEXT, ACCEPT), 0));
     assertEquals(List.of(9L), stored);
     assertEquals(FIRST, epoch);
+  }
+
+  @Test
+  void aSoleFounderHasGuessedWrongWhileAnOlderClusterCallsIt() {
+    epoch = Epoch.of(Members.of(List.of(ONE)));
+    ClusterId restored = new ClusterId(7, this);
+    unknown.firstSlotApplied(9);
+    unknown.hear(from(8, FIRST, PING), 0);
+    assertFalse(unknown.isWrongGuess(0));
+
+    unknown.hear(from(8, NEXT, PING), 0);
+    restored.hear(from(8, NEXT, PING), 0);
+
+    assertTrue(unknown.isWrongGuess(2_999));
+    assertFalse(unknown.isWrongGuess(3_000));
+    assertFalse(restored.isWrongGuess(0));
+  }
+
+  @Test
+  void answersOnlyThePingOfAStrangerSoThatTwoDoNotAnswerEachOtherForEver() {
+    ClusterId known = new ClusterId(7, this);
+
+    Envelope<?> answer = known.answer(from(8, NEXT, PING)).orElseThrow();
+
+    assertEquals(TWO, answer.to());
+    assertTrue(known.answer(from(8, NEXT, answer.message())).isEmpty());
+    assertTrue(known.answer(from(7, NEXT, PING)).isEmpty());
   }
 
   @Test
