@@ -95,7 +95,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
 
   /** Whether a role may hear this message of another replica. */
   boolean admits(Envelope<?> envelope) {
-    return cluster.admits(envelope) && comparison.divergence().isEmpty();
+    return cluster.admits(envelope) && comparison.admits(envelope);
   }
 
   // ---------------------------------------------------------------- the replica
@@ -179,7 +179,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   private String describe(Divergence divergence) {
     return String.format(
         Locale.ROOT,
-        "at slot %d its state differs from that of replica %s, so it neither serves nor votes:"
+        "at slot %d its state differs from that of the majority (%s), so it neither serves nor votes:"
             + " 'repair %s' in the console replaces the state",
         divergence.slot(),
         join(divergence.from()),

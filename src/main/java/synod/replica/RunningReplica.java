@@ -216,7 +216,10 @@ public final class RunningReplica implements AutoCloseable {
     long now = millis();
     roles.tick();
     health.checkPauses();
-    health.checkLeader(board.leader().isEmpty() && parts.storage().machine().applied() > 0);
+    health.checkLeader(
+        !parts.checks().isDiverged()
+            && board.leader().isEmpty()
+            && parts.storage().machine().applied() > 0);
     if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {
       resourcesCheckedAt = now;
       health.checkResources();
@@ -241,11 +244,11 @@ public final class RunningReplica implements AutoCloseable {
       enteredAt = 0;
       parts.membership().forgetFormerMembers();
     }
-    // Nobody pings a replica that is no member.
-    boolean isMember = parts.membership().isMember();
+    // A replica that is no member, or is diverged, hears no answers to its pings.
+    boolean isAnswered = parts.membership().isMember() && !parts.checks().isDiverged();
     outages.check(
         now,
-        peer -> !isMember || board.reaches(peer),
+        peer -> !isAnswered || board.reaches(peer),
         TimeUnit.MICROSECONDS.toMillis(recorder.waitsForDisk()));
     if (!joinedCluster) {
       joinWhenDue(now);

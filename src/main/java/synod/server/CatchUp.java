@@ -42,7 +42,11 @@ final class CatchUp implements Hold {
 
   @Override
   public boolean admits(Call call) {
-    return isDone || needsNoOther(call) || refusal(call).isPresent() || tryAgain();
+    if (isDone || needsNoOther(call) || refusal(call).isPresent()) {
+      return true;
+    }
+    // A replica that serves no client refuses at once, and a connection at work is not woken.
+    return tryAgain() || refusal(call).isPresent();
   }
 
   private static boolean needsNoOther(Call call) {

@@ -23,6 +23,7 @@ import synod.paxos.Level;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.paxos.admission.StateComparison.Verdict;
 
 /** An operator asks replica 4 for a change. The members are 1, 2 and 4, and 5 is a newcomer. */
 class MemberChangeTest extends GatewayFixture {
@@ -98,6 +99,43 @@ class MemberChangeTest extends GatewayFixture {
   private void assertRefused(Cause cause) {
     assertNotDone(cause);
     assertEquals(List.of(), proposed());
+  }
+
+  // ---------------------------------------------------------------- states
+
+  /** All have applied slot 7 at a level with checksums, and replica 5 is to get a vote. */
+  private void addFive(Verdict verdict) {
+    List<Member> three = members.epoch.members();
+    members.epoch = new Epoch(1, 1, Level.COMPARED_STATES, 9, three, Quorums.majority(3));
+    members.verdicts.put(new ReplicaId(5), verdict);
+    gateway.change(next(member(1), member(4), member(5)), Set.of(), told::add, out);
+    out.release();
+    long question = ((Message.AskDisk) sent.get(sent.size() - 1).message()).question();
+    for (int id : List.of(1, 4, 5)) {
+      var answer = new Message.DiskIs(question, new Incarnation(id, 1), 7, Level.NEWEST);
+      gateway.receive(new Envelope<>(new ReplicaId(id), SELF, answer), out);
+    }
+  }
+
+  @Test
+  void givesNoVoteToAnotherState() {
+    addFive(Verdict.DIFFERENT);
+
+    tick(AFTER_ROLL_CALL);
+
+    assertRefused(Cause.OTHER_STATE);
+  }
+
+  @Test
+  void givesAVoteOnlyWhenTheStatesHaveBeenCompared() {
+    addFive(Verdict.UNKNOWN);
+    tick(100);
+    assertEquals(List.of(), proposed());
+
+    members.verdicts.clear();
+    tick(200);
+
+    assertEquals(1, proposed().size());
   }
 
   // ---------------------------------------------------------------- addresses

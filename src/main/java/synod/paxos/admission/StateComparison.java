@@ -19,9 +19,9 @@ import synod.paxos.ReplicaId;
  * applied the slot yet, it does so at a later ping.
  *
  * <p><b>I31: a replica that differs from a majority of the voters stops.</b> It is then
- * <em>diverged</em> for good: its roles hear no other replica, it chooses nothing alone, and only
- * its pings leave it. A sole voter has no majority to ask. It is diverged if it differs from a
- * replica in a later epoch, since it then runs on an old copy of its disk.
+ * <em>diverged</em> for good: it neither votes, leads nor learns, and gives no replica its slots. A
+ * sole voter has no majority to ask. It is diverged if it differs from a replica in a later epoch,
+ * since it then runs on an old copy of its disk.
  *
  * <p>Thread-safe.
  */
@@ -81,7 +81,18 @@ public final class StateComparison {
     Message message = envelope.message();
     return divergence.isEmpty()
         || message instanceof Message.Ping
+        || isAboutDisks(message)
         || (envelope.to().equals(self) && !(message instanceof Message.ToAcceptor));
+  }
+
+  /** Whether a role may hear this message of another replica. */
+  public boolean admits(Envelope<?> envelope) {
+    return divergence.isEmpty() || isAboutDisks(envelope.message());
+  }
+
+  /** The others may need the opinion of this replica on their disks before they can vote. */
+  private static boolean isAboutDisks(Message message) {
+    return message instanceof Message.Hello || message instanceof Message.Met;
   }
 
   /** The message as it travels to another replica. */
@@ -99,7 +110,7 @@ public final class StateComparison {
   /**
    * Learns from a message of another replica of this cluster.
    *
-   * @return the message as a role takes it; empty if this replica is diverged
+   * @return the message as a role takes it; empty if no role may
    */
   public Optional<Envelope<?>> hear(Envelope<?> envelope, long now) {
     Envelope<?> plain = envelope;
@@ -107,7 +118,7 @@ public final class StateComparison {
       compare(envelope, ping, now);
       plain = envelope.with(new Message.Ping(ping.at()));
     }
-    return divergence.isEmpty() ? Optional.of(plain) : Optional.empty();
+    return admits(plain) ? Optional.of(plain) : Optional.empty();
   }
 
   private synchronized void compare(Envelope<?> envelope, CheckedPing ping, long now) {

@@ -193,7 +193,11 @@ final class ClusterStatus {
             .map(r -> up.containsKey(r.id()) ? "" + r.id() : "(" + r.id() + ")")
             .collect(Collectors.joining(" > "));
     List<String> unreached = unreachedPeers();
-    boolean allReachAll = !up.isEmpty() && unreached.isEmpty() && refusals.lines().isEmpty();
+    boolean allReachAll =
+        !up.isEmpty()
+            && unreached.isEmpty()
+            && refusals.lines().isEmpty()
+            && up.values().stream().noneMatch(replica -> replica.has("diverged"));
     List<String> lines = new ArrayList<>();
     lines.add(
         "ring: " + order + " > " + replicas.get(0).id() + (allReachAll ? ", all reach all" : ""));
@@ -214,6 +218,7 @@ final class ClusterStatus {
     for (ReplicaFields replica : up.values()) {
       List<String> unreached =
           replicas.stream()
+              .filter(peer -> !replica.has("diverged") && !fields(peer.id()).has("diverged"))
               .map(peer -> String.valueOf(peer.id()))
               .filter(peer -> replica.text("peer." + peer).contains("reachable=no"))
               .filter(peer -> replica.text("refused." + peer).isEmpty())

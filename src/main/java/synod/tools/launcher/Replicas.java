@@ -155,6 +155,7 @@ final class Replicas {
     List<String> learners = new ArrayList<>();
     String served = "";
     boolean allServe = true;
+    boolean hasDiverged = false;
     while (!open.isEmpty() && !serving.isTooLate(began)) {
       for (Map.Entry<String, Started> entry : List.copyOf(open.entrySet())) {
         String id = entry.getKey();
@@ -169,9 +170,14 @@ final class Replicas {
           open.remove(id);
           learners.add(id);
         } else if (answer == Serving.Answer.DIVERGED) {
-          throw new Refused(
-              Refused.FAILED,
-              "the state of replica " + id + " is wrong: type 'repair " + id + "' in the console");
+          System.err.printf(
+              Locale.ROOT,
+              "%s: the state of replica %s is wrong: type 'repair %2$s' in the console%n",
+              installation.name(),
+              id);
+          hasDiverged = true;
+          allServe = false;
+          open.remove(id);
         } else if (!entry.getValue().process().isAlive()) {
           tellLastWords(id, entry.getValue().log());
           allServe = false;
@@ -187,6 +193,9 @@ final class Replicas {
     }
     for (Map.Entry<String, Started> entry : open.entrySet()) {
       tellSlow(entry.getKey(), entry.getValue().log());
+    }
+    if (served.isEmpty() && hasDiverged) {
+      throw new Refused(Refused.FAILED, "'" + installation.name() + " status' tells more");
     }
     if (served.isEmpty()) {
       throw new Refused(

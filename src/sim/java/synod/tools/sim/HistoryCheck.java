@@ -18,7 +18,8 @@ import synod.store.tables.StateSummary;
  * <ol>
  *   <li>I30: replicas with the same cluster id have the same history. A process without an id that
  *       has heard of a later epoch begins no history.
- *   <li>I31: only a replica with a wrong state stops for it. Afterwards only its pings leave it.
+ *   <li>I31: only a replica with a wrong state stops for it. Afterwards it only pings, and judges
+ *       disks.
  * </ol>
  */
 final class HistoryCheck implements Observer {
@@ -74,8 +75,13 @@ final class HistoryCheck implements Observer {
   public void received(SimulatedReplica at, Envelope<?> envelope, long number) {
     arrives(envelope);
     boolean isLate = number > stoppedAfter.getOrDefault(envelope.from(), Long.MAX_VALUE);
+    Message message = envelope.message();
+    boolean isHarmless =
+        message instanceof Message.Ping
+            || message instanceof Message.Hello
+            || message instanceof Message.Met;
     Invariant.check(
-        !isLate || at.self().equals(envelope.from()) || envelope.message() instanceof Message.Ping,
+        !isLate || at.self().equals(envelope.from()) || isHarmless,
         "I31: its state is wrong, and it has sent %s",
         envelope);
   }

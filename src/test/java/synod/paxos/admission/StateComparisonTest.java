@@ -11,8 +11,11 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.paxos.Ballot;
+import synod.paxos.DiskStatus.Kind;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
+import synod.paxos.Incarnation;
+import synod.paxos.IncarnationHistory;
 import synod.paxos.Level;
 import synod.paxos.Members;
 import synod.paxos.Message;
@@ -100,6 +103,18 @@ class StateComparisonTest implements StateComparison.Host {
     assertTrue(comparison.maySend(new Envelope<>(ONE, TWO, new Message.Ping(1))));
     assertFalse(comparison.maySend(new Envelope<>(ONE, TWO, new Message.Fetch(1))));
     assertFalse(comparison.maySend(new Envelope<>(ONE, ONE, new Message.Confirm(Ballot.NONE, 1))));
+  }
+
+  @Test
+  void stillGivesItsOpinionOnTheDisksOfOthers() {
+    var stopped = new StateComparison(ONE, Optional.of(new Divergence(9, ids(2, 3))), this);
+    Incarnation disk = new Incarnation(1, 1);
+    Message hello = new Message.Hello(IncarnationHistory.of(disk), Kind.FRESH);
+    Message met = new Message.Met(disk, Kind.FRESH, Message.Opinion.TRUSTS);
+
+    assertTrue(stopped.hear(new Envelope<>(TWO, ONE, hello), 0).isPresent());
+    assertTrue(stopped.maySend(new Envelope<>(ONE, TWO, met)));
+    assertFalse(stopped.admits(new Envelope<>(TWO, ONE, new Message.Fetch(1))));
   }
 
   @Test
