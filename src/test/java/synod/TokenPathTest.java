@@ -54,11 +54,10 @@ class TokenPathTest {
     await("replica 2 is added", () -> succeeds(1, add));
     await("replica 2 votes", () -> succeeds(2, "READY VOTER"));
 
-    replicas.remove(1).close();
-    await("replica 1 steps down", () -> field(1, "leader").isEmpty());
-    start(2, "replicas = [" + both + "]\n" + tls, Map.of());
+    String before = field(1, "ballot");
 
-    await("a leader is elected", () -> succeeds(2, "READY VOTER"));
+    await("an election ends", () -> succeeds(1, "ELECT") && !field(1, "ballot").equals(before));
+
     assertFalse(field(1, "peer.2").contains("token=blocked"));
   }
 

@@ -74,7 +74,7 @@ class UpgradingIT {
     int back = commands.lastIndexOf("./run-cluster.sh stop");
 
     type(commands.subList(0, back));
-    type(commands("From the version before"));
+    type(commands("From version 0.1.0"));
     assertServes(2, 207);
 
     type(commands.subList(back, commands.size()));
