@@ -78,7 +78,7 @@ final class Storage {
             || !disk.promised().equals(Ballot.NONE)
             || disk.highest() > 0
             || state.applied() > 0;
-    boolean admits = members.refusal(now, used).isEmpty();
+    boolean admits = identity.joins() || members.refusal(now, used).isEmpty();
     if (admits) {
       members = now;
     }
