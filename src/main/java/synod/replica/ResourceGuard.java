@@ -60,9 +60,9 @@ final class ResourceGuard {
     this.disk = disk;
   }
 
-  /** Whether commands that add data were refused at the last check. */
+  /** Whether commands that add data were refused at the last check, and still are. */
   boolean isShort() {
-    return isShort;
+    return isShort && refusal().isPresent();
   }
 
   /**

@@ -191,7 +191,8 @@ class ExtremeCommandsIT {
     String add =
         "for i = 1, 1000 do redis.call('sadd', 'c', ARGV[1] .. i .. string.rep('j', 2092)) end";
 
-    send(leader, IntStream.range(10, 20).mapToObj(i -> List.of("eval", add, "0", "" + i)).toList());
+    var pipeline = IntStream.range(10, 20).mapToObj(i -> List.of("eval", add, "0", "" + i));
+    assertEquals(List.of(), send(leader, pipeline.toList()));
 
     assertTrue(cluster.status(leader).resources().memory() > 10_000 * 2 * 2_100);
   }

@@ -72,6 +72,17 @@ class ResourceGuardTest {
   }
 
   @Test
+  void aDeleteMakesRoomForScriptsBeforeTheNextCheck() {
+    used = 101;
+    guard.check();
+    assertTrue(guard.isShort());
+
+    used = 50;
+
+    assertFalse(guard.isShort());
+  }
+
+  @Test
   void theReserveIsAnEighthOfTheMemoryAndNothingOfTheDisk() {
     used = 113;
     assertFalse(guard.hasReserve());
