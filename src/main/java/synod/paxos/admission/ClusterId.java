@@ -19,7 +19,7 @@ import synod.paxos.ReplicaId;
  * envelopes between replicas carry it, and a replica ignores those with another number. Once known,
  * it never changes.
  *
- * <p><b>I30: replicas with the same id have the same history.</b> A replica without an id may be
+ * <p><b>I22: replicas with the same id have the same history.</b> A replica without an id may be
  * about to begin a history of its own, so a message alone does not give it one. It takes the id
  *
  * <ol>

@@ -18,7 +18,7 @@ import synod.paxos.ReplicaId;
  * its state there. The receiver compares it with its own checksum at that slot. If it has not
  * applied the slot yet, it does so at a later ping.
  *
- * <p><b>I31: a replica that differs from a majority of the voters stops.</b> It is then
+ * <p><b>I23: a replica that differs from a majority of the voters stops.</b> It is then
  * <em>diverged</em> for good: it neither votes, leads nor learns, and gives no replica its slots. A
  * sole voter has no majority to ask. It is diverged if it differs from a replica in a later epoch,
  * since it then runs on an old copy of its disk.

@@ -16,9 +16,9 @@ import synod.store.tables.StateSummary;
  * The invariants of a world that can have several clusters, and replicas with a wrong state.
  *
  * <ol>
- *   <li>I30: replicas with the same cluster id have the same history. A process without an id that
+ *   <li>I22: replicas with the same cluster id have the same history. A process without an id that
  *       has heard of a later epoch begins no history.
- *   <li>I31: only a replica with a wrong state stops for it. Afterwards it only pings, and judges
+ *   <li>I23: only a replica with a wrong state stops for it. Afterwards it only pings, and judges
  *       disks.
  * </ol>
  */
@@ -54,14 +54,14 @@ final class HistoryCheck implements Observer {
     long cluster = at.checks().clusterId();
     Invariant.check(
         checksums.containsKey(cluster) || !warned.contains(at.self()),
-        "I30: %s has heard of a later epoch, and begins a history",
+        "I22: %s has heard of a later epoch, and begins a history",
         at.self());
     StateSummary state = at.state().summary();
     Map<Long, Long> history = checksums.computeIfAbsent(cluster, id -> new TreeMap<>());
     Long before = history.putIfAbsent(state.applied(), state.checksum());
     Invariant.check(
         before == null || before == state.checksum(),
-        "I30: %s has the id of a cluster, and another slot %s",
+        "I22: %s has the id of a cluster, and another slot %s",
         at.self(),
         state.applied());
   }
@@ -82,7 +82,7 @@ final class HistoryCheck implements Observer {
             || message instanceof Message.Met;
     Invariant.check(
         !isLate || at.self().equals(envelope.from()) || isHarmless,
-        "I31: its state is wrong, and it has sent %s",
+        "I23: its state is wrong, and it has sent %s",
         envelope);
   }
 
@@ -103,7 +103,7 @@ final class HistoryCheck implements Observer {
 
   @Override
   public void diverged(SimulatedReplica at) {
-    Invariant.check(isExcused(at), "I31: %s stops, and its state is right", at.self());
+    Invariant.check(isExcused(at), "I23: %s stops, and its state is right", at.self());
     stoppedAfter.put(at.self(), messages);
   }
 

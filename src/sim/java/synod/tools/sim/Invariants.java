@@ -40,7 +40,7 @@ import synod.store.tables.StateSummary;
  *   <li>I15: a leader has no more open slots than its window.
  *   <li>I16: see {@link VoterCheck}.
  *   <li>I18: see {@link LogTimeCheck}.
- *   <li>I31: no replica with the right state takes it for wrong. See also {@link HistoryCheck}.
+ *   <li>I23: no replica with the right state takes it for wrong. See also {@link HistoryCheck}.
  * </ol>
  */
 final class Invariants implements Observer {
@@ -259,7 +259,7 @@ final class Invariants implements Observer {
   /** I7 has found all states equal. */
   @Override
   public void diverged(SimulatedReplica at) {
-    Invariant.check(false, "I31: %s stops, and its state is right", at.self());
+    Invariant.check(false, "I23: %s stops, and its state is right", at.self());
   }
 
   @Override

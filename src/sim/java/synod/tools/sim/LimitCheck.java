@@ -20,10 +20,10 @@ import synod.store.tables.Tables;
  * links lose what is too large, and a {@link GreedyClient} sends what exceeds both.
  *
  * <ol>
- *   <li>I40: no slot makes the keys grow more than a sixth beyond the agreed limit. All replicas
+ *   <li>I24: no slot makes the keys grow more than a sixth beyond the agreed limit. All replicas
  *       count the same memory at the same slot. In the end the limit is that of the smallest
  *       member.
- *   <li>I41: an acceptor holds only batches that a link carries.
+ *   <li>I25: an acceptor holds only batches that a link carries.
  * </ol>
  */
 final class LimitCheck implements Observer {
@@ -81,7 +81,7 @@ final class LimitCheck implements Observer {
   public void durable(SimulatedReplica at, Acceptance acceptance) {
     int size = acceptance.batch().commands().size();
     Invariant.check(
-        size <= CARRIED, "I41: %s has accepted %s bytes, which no link carries", at.self(), size);
+        size <= CARRIED, "I25: %s has accepted %s bytes, which no link carries", at.self(), size);
   }
 
   @Override
@@ -93,7 +93,7 @@ final class LimitCheck implements Observer {
     Counted first = slots.computeIfAbsent(slot, any -> now);
     Invariant.check(
         first.equals(now) && copy.footprint() == now.footprint(),
-        "I40: %s counts %s, and others %s",
+        "I24: %s counts %s, and others %s",
         at.self(),
         now,
         first);
@@ -102,7 +102,7 @@ final class LimitCheck implements Observer {
       long limit = Math.max(before.limit(), now.limit());
       Invariant.check(
           now.keyBytes() - limit <= limit / 6,
-          "I40: slot %s makes the keys take %s bytes, and %s are allowed",
+          "I24: slot %s makes the keys take %s bytes, and %s are allowed",
           slot,
           now.keyBytes(),
           limit);
@@ -134,10 +134,10 @@ final class LimitCheck implements Observer {
       boolean isKnown =
           at.state().level() < Level.APPLIED_LIMITS
               || stored.agreed().min(own).equals(stored.agreed());
-      Invariant.check(isKnown, "I40: %s holds %s, not %s", at.self(), own, stored.agreed());
+      Invariant.check(isKnown, "I24: %s holds %s, not %s", at.self(), own, stored.agreed());
       for (ReplicaId other : world.settings().all()) {
         boolean counts = stored.of(other).isPresent() && at.epoch().member(other).isEmpty();
-        Invariant.check(!counts, "I40: %s has left, and still sets a limit", other);
+        Invariant.check(!counts, "I24: %s has left, and still sets a limit", other);
       }
     }
   }

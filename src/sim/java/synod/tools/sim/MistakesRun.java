@@ -100,7 +100,7 @@ final class MistakesRun {
     for (SimulatedReplica other : world.alive()) {
       Invariant.check(
           other == stranger || other.checks().clusterId() == 0,
-          "I30: %s has an id beside the disk of a trial",
+          "I22: %s has an id beside the disk of a trial",
           other.self());
     }
     stranger.kill("it has the disk of the trial");
@@ -182,7 +182,7 @@ final class MistakesRun {
     long slot = one.state().misapplyNext();
     await(() -> one.state().applied() >= slot, "no slot is applied");
     boolean stops = holdsWithin(STOPPED_WITHIN, one.checks()::isDiverged);
-    Invariant.check(stops, "I31: %s goes on with a wrong state", one.self());
+    Invariant.check(stops, "I23: %s goes on with a wrong state", one.self());
     pass(random.nextLong(2_000_000));
     rejoinIfStranger(one);
   }
