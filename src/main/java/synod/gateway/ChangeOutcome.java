@@ -24,6 +24,8 @@ public sealed interface ChangeOutcome {
     SILENT,
     /** A replica that the change needs lacks many slots. */
     BEHIND,
+    /** The state of a replica that is to vote has not been compared yet. */
+    NOT_COMPARED,
     /** A replica has another state than this one. */
     OTHER_STATE,
     /** A replica listens at another address than the change gives it. */

@@ -166,7 +166,9 @@ final class RollCall {
               id,
               id)
           : refusal(
-              Cause.BEHIND, "the state of replica %s has not been compared yet: try again", id);
+              Cause.NOT_COMPARED,
+              "the state of replica %s has not been compared yet: try again",
+              id);
     }
     return Optional.empty();
   }

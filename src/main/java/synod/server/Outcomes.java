@@ -90,7 +90,7 @@ final class Outcomes {
     }
     if (outcome instanceof ChangeOutcome.NotDone not) {
       return switch (not.cause()) {
-        case SILENT -> new Reply.Failure("TRYAGAIN " + not.reason());
+        case SILENT, NOT_COMPARED -> new Reply.Failure("TRYAGAIN " + not.reason());
         case ELSEWHERE -> new Reply.Failure(MemberPlan.ELSEWHERE + " " + not.reason());
         default -> Reply.error(not.reason());
       };

@@ -67,6 +67,8 @@ final class CommandsTest extends ServerFixture {
         "SYNOD EXPLAIN everything | -ERR SYNOD EXPLAIN takes SLOT n, LEADER or KEY key",
         "SYNOD HISTORY 0 | -ERR SYNOD HISTORY [count] takes a number of 1 or more",
         "SYNOD UPGRADE FINISH | +OK",
+        "SYNOD REPAIR | -ERR nothing to repair: replica 2 is a voter, and no majority has another"
+            + " state",
         "SYNOD UPGRADE SOON | -ERR say UPGRADE, or UPGRADE FINISH",
         "SYNOD READMIT | -ERR nothing to readmit: the disk of replica 2 is ready, not quarantined",
         "SYNOD MEMBER ADD 2 a 1 2 3 | -ERR replica 2 is a member already: REPLACE 2 takes its new"
@@ -78,7 +80,7 @@ final class CommandsTest extends ServerFixture {
         "SYNOD STALE SET a | -ERR SYNOD STALE GET key is all that may be stale",
         "SYNOD FLY | -ERR unknown subcommand 'FLY'. Try one of: audit, backup, cas, costs, crash, cut, do,"
             + " elect, events, explain, hash, heal, help, history, lead, leader, lock, log, member,"
-            + " members, metrics, outcome, quorums, readmit, ready, renew, session, snapshot, stale, status, token, trace, unlock,"
+            + " members, metrics, outcome, quorums, readmit, ready, renew, repair, session, snapshot, stale, status, token, trace, unlock,"
             + " unwatch, upgrade,"
             + " version, watch",
         "SYNOD SNAPSHOT | :0",

@@ -44,7 +44,7 @@ final class RepairCommand {
     return new Command(
         "repair",
         List.of("REPLICA"),
-        "replace the state of a replica that differs from the others",
+        "give a diverged replica the state of the others",
         arguments -> repair(client.find(arguments.get(0))));
   }
 
