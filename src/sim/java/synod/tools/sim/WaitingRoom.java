@@ -134,8 +134,13 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
 
   @Override
   public void applied(SlotEvents events) {
-    if (!role.isUnused()) {
+    if (role.isUnused()) {
+      return;
+    }
+    if (events.changes().stream().anyMatch(change -> Workers.isQueue(change.key()))) {
       report(waiters -> waiters.applied(events));
+    } else {
+      post(waiters -> waiters.applied(events));
     }
   }
 
@@ -144,7 +149,7 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
     report(Waiters::skipped);
   }
 
-  /** A change gives the role a new reason to leave a job to another replica. */
+  /** A change of a queue gives the role a new reason to leave a job to another replica. */
   private void report(Consumer<Waiters> change) {
     unreportedSlots++;
     post(

@@ -58,6 +58,10 @@ final class Workers {
     this.areTogether = random.nextBoolean();
   }
 
+  static boolean isQueue(Bytes key) {
+    return List.of(URGENT, NORMAL, SORTED).contains(key.utf8());
+  }
+
   void start() {
     if (world.settings().is(Knob.WAITERS)) {
       world.addObserver(ledger);
@@ -80,9 +84,7 @@ final class Workers {
       SimulatedReplica at = alive.get(random.nextInt(alive.size()));
       int choice = random.nextInt(10);
       if (choice < 2) {
-        for (int jobs = choice == 0 ? 3 : 1; jobs > 0; jobs--) {
-          addJob(at);
-        }
+        produce(at, List.of(SORTED, URGENT, NORMAL, NORMAL).get(random.nextInt(4)));
       } else if (choice < 4 && !busy.isEmpty()) {
         disturb(busy.get(random.nextInt(busy.size())));
       } else if (busy.size() < world.settings().get(Knob.WAITERS)) {
@@ -92,14 +94,21 @@ final class Workers {
     timeline.in(random.nextLong(random.nextBoolean() ? 4_000 : 60_000), this::act);
   }
 
-  private void addJob(SimulatedReplica at) {
+  /** Only an empty queue gets jobs: with a backlog, no worker would wait. */
+  private void produce(SimulatedReplica at, String queue) {
+    if (at.state().reader().versions(bytes(List.of(queue))).get(0) == 0) {
+      for (int jobs = random.nextInt(5) == 0 ? 3 : 1; jobs > 0; jobs--) {
+        addJob(at, queue);
+      }
+    }
+  }
+
+  private void addJob(SimulatedReplica at, String queue) {
     String job = JobLedger.JOB + ++numbers;
     Command command =
-        switch (random.nextInt(4)) {
-          case 0 -> Command.Call.of("zadd", SORTED, Long.toString(numbers), job);
-          case 1 -> Command.Call.of("lpush", URGENT, job);
-          default -> Command.Call.of("lpush", NORMAL, job);
-        };
+        queue.equals(SORTED)
+            ? Command.Call.of("zadd", queue, Long.toString(numbers), job)
+            : Command.Call.of("lpush", queue, job);
     at.write(
         command,
         outcome -> {
@@ -159,12 +168,7 @@ final class Workers {
 
   private void disturb(Worker worker) {
     switch (random.nextInt(4)) {
-      case 0 -> {
-        world.log(() -> worker + " loses its right");
-        worker.loseRight();
-        // The role may hear of a job first, as if both slots were applied in one turn.
-        timeline.in(random.nextLong(100_000), () -> worker.room().post(Waiters::rightsChanged));
-      }
+      case 0 -> deleteUser(worker.room(), worker.queues().get(0));
       case 1 -> {
         become(worker, Presence.SILENT);
         timeline.in(random.nextLong(1_500_000), () -> become(worker, Presence.PRESENT));
@@ -172,6 +176,16 @@ final class Workers {
       case 2 -> worker.room().post(role -> role.unblock(worker.id(), false));
       default -> become(worker, Presence.GONE);
     }
+  }
+
+  /** The role hears of a job before it hears of the user, as if both came in one turn. */
+  private void deleteUser(WaitingRoom room, String queue) {
+    world.log(() -> "the workers for " + queue + " at " + room.self() + " lose their right");
+    busy.stream()
+        .filter(worker -> worker.room() == room && worker.queues().contains(queue))
+        .forEach(Worker::loseRight);
+    addJob(world.replica(room.self()), queue);
+    timeline.in(random.nextLong(100_000), () -> room.post(Waiters::rightsChanged));
   }
 
   private void become(Worker worker, Presence presence) {
