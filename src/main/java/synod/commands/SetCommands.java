@@ -93,6 +93,9 @@ final class SetCommands {
   /** A scan finds one in so many members at less cost than a search for each. */
   private static final int DENSE = 8;
 
+  /** What it costs to draw a place and to sort it in, in steps of a script. */
+  private static final int WORK_PER_PLACE = 6;
+
   private SetCommands() {}
 
   private static Elements set(Bytes key, Database database) {
@@ -210,7 +213,7 @@ final class SetCommands {
   }
 
   private static int[] anyPlaces(long count, Elements set, Database database) {
-    int[] places = new int[set.size() == 0 ? 0 : checkedCount(count)];
+    int[] places = newPlaces(set.size() == 0 ? 0 : count, database);
     for (int i = 0; i < places.length; i++) {
       places[i] = database.random((int) set.size());
     }
@@ -220,7 +223,7 @@ final class SetCommands {
   /** The first steps of a Fisher-Yates shuffle, which remembers only the places that it moves. */
   private static int[] distinctPlaces(long count, Elements set, Database database) {
     int size = (int) set.size();
-    int[] places = new int[checkedCount(Math.min(count, size))];
+    int[] places = newPlaces(Math.min(count, size), database);
     Map<Integer, Integer> moved = new LinkedHashMap<>();
     for (int i = 0; i < places.length; i++) {
       int chosen = i + database.random(size - i);
@@ -230,11 +233,15 @@ final class SetCommands {
     return places;
   }
 
-  private static int checkedCount(long count) {
+  /** Charges for the places first: a reply that turns out too large costs a script nothing. */
+  private static int[] newPlaces(long count, Database database) {
     if (count > MAX_CHOSEN) {
       throw CommandError.of("value is out of range: at most " + MAX_CHOSEN + " members at once");
     }
-    return (int) count;
+    if (database.level() >= Level.RANKS) {
+      database.addWork(WORK_PER_PLACE * count);
+    }
+    return new int[(int) count];
   }
 
   /** The members at these places of the set, in the order of the places. */
