@@ -98,12 +98,14 @@ final class ListCommands {
 
   /** Both ends belong to the range. Negative indexes count from the end of the list. */
   private record Range(long from, long count) {
-    static Range of(Words words, long size) {
+    static Range of(Words words, long size, int level) {
       long from = words.integer(2);
       long to = words.integer(3);
       long first = Math.max(0, from < 0 ? size + from : from);
       long last = Math.min(size - 1, to < 0 ? size + to : to);
-      return new Range(first, Math.max(0, last - first + 1));
+      // For extreme indexes the difference overflows. Older levels keep that result.
+      boolean isEmpty = last < first && level >= Level.RANKS;
+      return new Range(first, isEmpty ? 0 : Math.max(0, last - first + 1));
     }
   }
 
@@ -111,7 +113,7 @@ final class ListCommands {
     words.integer(2);
     words.integer(3);
     Items list = list(words, database);
-    Range range = Range.of(words, list.size());
+    Range range = Range.of(words, list.size(), database.level());
     MemoryLimit limit = MemoryLimit.ofReply();
     List<Reply> found = new ArrayList<>();
     if (range.count() > 0) {
@@ -233,7 +235,7 @@ final class ListCommands {
     words.integer(2);
     words.integer(3);
     Items list = list(words, database);
-    Range range = Range.of(words, list.size());
+    Range range = Range.of(words, list.size(), database.level());
     if (range.count() == 0) {
       database.key(words.get(1)).delete();
     } else if (range.count() < list.size()) {

@@ -122,6 +122,17 @@ class RanksLevelTest {
     assertEquals(expected, sum);
   }
 
+  @ParameterizedTest
+  @CsvSource({"7, 4", "8, 0"})
+  void aTrimFromTheHighestIndexKeepsNothingSinceLevel8(int level, String length) {
+    SlotFixture slot = new SlotFixture(level);
+    slot.call("rpush list a b c d");
+
+    slot.call("ltrim list " + Long.MAX_VALUE + " -100");
+
+    assertEquals(length, shown(slot.call("llen list")));
+  }
+
   @Test
   void anOldLevelRefusesALargeTrim() {
     SlotFixture slot = new SlotFixture(7);
