@@ -108,6 +108,32 @@ class AgreedLimitTest {
     assertEquals(0, state.machine().summary().keys());
   }
 
+  private Answer transaction(int level, String... requests) {
+    List<List<Bytes>> calls = Stream.of(requests).map(StateMachineFixture::wordsOf).toList();
+    CallLimits reserve = new CallLimits(1000, 1000, Command.Room.RESERVE, Bytes.EMPTY);
+    Batch batch = state.batch(new Command.Transaction(List.of(), calls, reserve));
+    long now = StateMachineFixture.NOW;
+    return state.apply(new Batch(level, now, now, batch.commands())).get(0);
+  }
+
+  @Test
+  void aFullStoreRefusesATransactionAsAWhole() {
+    run("rpush jobs a");
+
+    String refused = text(transaction(Level.NEWEST, "rpush done a", "lrem jobs 1 a"));
+    String inReserve = text(transaction(Level.NEWEST, "lrem jobs 1 a", "rpush done a"));
+
+    assertTrue(refused.startsWith("OOM "), refused);
+    assertEquals("[1 1]", inReserve);
+  }
+
+  @Test
+  void anOldLevelRefusesOnlyTheCommandsOfATransactionThatAdd() {
+    String answer = text(transaction(Level.APPLIED_LIMITS - 1, "set a 1", "del b"));
+
+    assertTrue(answer.startsWith("[OOM ") && answer.endsWith(" 0]"), answer);
+  }
+
   @Test
   void aDeleteMakesRoomForTheNextCommandOfItsSlot() {
     announce(1, LIMIT, 1024 * MIB);

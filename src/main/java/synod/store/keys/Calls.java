@@ -42,6 +42,8 @@ public final class Calls {
 
   private static final String NO_ROOM = "OOM command not allowed when used memory > 'maxmemory'.";
 
+  private static final Reply NO_ROOM_REPLY = new Reply.Failure(NO_ROOM);
+
   private Calls() {}
 
   /** Returns the encoded answer. */
@@ -201,6 +203,10 @@ public final class Calls {
     for (List<Bytes> call : calls) {
       mostWork += workOf(call);
       Reply reply = keys.call(call, false);
+      // As in Redis. Otherwise a move of a job could remove it without having added it.
+      if (reply.equals(NO_ROOM_REPLY) && keys.level() >= Level.APPLIED_LIMITS) {
+        throw new CommandError(NO_ROOM);
+      }
       bytes += sizeOf(reply);
       if (bytes > MAX_REPLY_BYTES) {
         throw CommandError.of("the replies are larger than 8 MiB, so nothing has changed");
