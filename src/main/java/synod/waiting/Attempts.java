@@ -107,7 +107,9 @@ final class Attempts {
 
   private void tried(Waiter waiter, Outcome outcome) {
     Reply reply = host.replyOf(outcome);
-    if (WaitingCommands.isNothing(reply) || hasMetOtherType(waiter, reply)) {
+    if (WaitingCommands.isNothing(reply)
+        || hasMetOtherType(waiter, reply)
+        || hasMetFullSlot(reply)) {
       waitOn(waiter);
     } else if (!waiter.request().removes()) {
       endAttempt(waiter, reply);
@@ -144,6 +146,11 @@ final class Attempts {
     return reply.equals(WRONG_TYPE)
         && waiter.isConfirmed
         && waiter.sources().stream().allMatch(source -> supply(source) == 0);
+  }
+
+  /** Other commands have taken the memory of the slot. The next attempt gets another slot. */
+  private static boolean hasMetFullSlot(Reply reply) {
+    return reply instanceof Reply.Failure failure && failure.hasCode("TRYAGAIN");
   }
 
   private void waitOn(Waiter waiter) {

@@ -86,7 +86,8 @@ final class RemovedElements {
 
   private void checkIsBack(List<Bytes> undo, Reply reply) {
     if (reply instanceof Reply.Failure failure) {
-      if (failure.hasCode("OOM")) { // the other workers make room
+      // The other workers make room in the store, and a later slot has room of its own.
+      if (failure.hasCode("OOM") || failure.hasCode("TRYAGAIN")) {
         timers.after(RETRY_MS, () -> write(undo));
       } else {
         host.lost(new Loss.Refused(undo.get(1), failure));

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import synod.commands.RedisCommands;
 import synod.commands.Reply;
 import synod.commands.Wait;
@@ -21,6 +24,7 @@ import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
+import synod.store.tables.LimitExceeded;
 import synod.waiting.WaitingClient.Presence;
 
 /** The role alone, step by step. */
@@ -79,11 +83,27 @@ final class WaitersTest {
   }
 
   @Test
-  void aJobGoesBackWhenAFullStoreHasRoomAgain() {
+  void aWorkerWhosePopMeetsAFullSlotGetsTheJobInTheNext() {
+    Worker worker = waiting("brpop", "jobs", "0");
+    refusals.add(new Reply.Failure(LimitExceeded.ofSlot().text()));
+
+    push("a");
+    finishSteps();
+
+    assertEquals(job("a"), worker.reply);
+  }
+
+  static Stream<LimitExceeded> passingLimits() {
+    return Stream.of(LimitExceeded.ofState(), LimitExceeded.ofSlot());
+  }
+
+  @ParameterizedTest
+  @MethodSource("passingLimits")
+  void aJobGoesBackWhenThereIsRoomAgain(LimitExceeded limit) {
     Worker worker = waiting("brpop", "jobs", "0");
     push("a");
     worker.presence = Presence.GONE;
-    refusals.add(new Reply.Failure("OOM command not allowed when used memory > 'maxmemory'."));
+    refusals.add(new Reply.Failure(limit.text()));
     finishSteps();
     assertEquals(Reply.texts(List.of()), queue());
 
