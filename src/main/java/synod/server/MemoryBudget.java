@@ -7,6 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * that the network has not taken yet. Thread-safe.
  */
 final class MemoryBudget {
+  /** A connection with at most so many bytes of waiting replies may use the reserve for these. */
+  private static final long FEW_REPLIES = 256 << 10;
+
   private final AtomicLong used = new AtomicLong();
   private final long max;
 
@@ -19,8 +22,12 @@ final class MemoryBudget {
   private final long maxWaiting;
 
   MemoryBudget(long max) {
+    this(max, Math.max(max, Runtime.getRuntime().maxMemory() / 6));
+  }
+
+  MemoryBudget(long max, long maxWaiting) {
     this.max = max;
-    this.maxWaiting = Math.max(max, Runtime.getRuntime().maxMemory() / 6);
+    this.maxWaiting = maxWaiting;
   }
 
   private boolean tryReserve(long bytes) {
@@ -91,9 +98,13 @@ final class MemoryBudget {
       }
     }
 
-    /** Counts a reply that waits, or returns false if too many do. Thread-safe. */
+    /**
+     * Counts a reply that waits, or returns false if too many do. A connection with few has a
+     * reserve, so clients that do not read cannot make a worker lose its job. Thread-safe.
+     */
     synchronized boolean tryHoldReply(long bytes) {
-      boolean room = replies >= 0 && waiting.get() < maxWaiting;
+      long reserve = replies + bytes <= FEW_REPLIES ? maxWaiting / 2 : 0;
+      boolean room = replies >= 0 && waiting.get() < maxWaiting + reserve;
       if (room) {
         replies += bytes;
         waiting.addAndGet(bytes);

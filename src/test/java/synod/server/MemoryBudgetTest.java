@@ -1,11 +1,13 @@
 package synod.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The memory budget that all connections share. */
@@ -82,6 +84,22 @@ final class MemoryBudgetTest extends ServerFixture {
         assertTrue(taken < 4L * MIB, () -> taken + " bytes");
       }
     }
+  }
+
+  @Test
+  void aClientThatDoesNotReadLeavesRoomForTheRepliesOfOthers() {
+    MemoryBudget budget = new MemoryBudget(MIB, 4 * MIB);
+    MemoryBudget.Share deaf = budget.new Share();
+    assertTrue(deaf.tryHoldReply(4 * MIB));
+
+    long workers =
+        Stream.generate(() -> budget.new Share())
+            .limit(100)
+            .filter(worker -> worker.tryHoldReply(MIB / 8))
+            .count();
+
+    assertEquals(16, workers);
+    assertFalse(deaf.tryHoldReply(3000));
   }
 
   @Test
