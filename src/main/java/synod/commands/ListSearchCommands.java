@@ -35,7 +35,8 @@ final class ListSearchCommands {
                   O_N,
                   "key BEFORE|AFTER item new: adds an item beside another",
                   ListSearchCommands::insert)
-              .onlyWrites(),
+              .onlyWrites()
+              .mayTakeLong(),
           removes(
                   "lrem",
                   4,

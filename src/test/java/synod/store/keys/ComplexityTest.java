@@ -18,9 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import synod.commands.Complexity;
+import synod.commands.Keys;
 import synod.commands.RedisCommand;
 import synod.commands.RedisCommands;
 import synod.commands.Reply;
+import synod.commands.Trait;
 import synod.commands.Words;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
@@ -83,6 +85,21 @@ class ComplexityTest {
         List.of(),
         missing.stream().map(command -> command.usage().name()).toList(),
         "add a request to src/test/resources/costs/requests.txt");
+  }
+
+  /** Otherwise hundreds from one pipeline share a slot, and all other clients wait for it. */
+  @Test
+  void aWriteThatVisitsAllElementsMayTakeLong() {
+    List<String> unmarked =
+        RedisCommands.all().stream()
+            .filter(command -> command.complexity().compareTo(Complexity.O_SMALLEST) >= 0)
+            .map(RedisCommand::usage)
+            .filter(usage -> usage.keys() != Keys.NONE)
+            .filter(usage -> usage.kind().isWrite() && !usage.has(Trait.MAY_TAKE_LONG))
+            .map(usage -> usage.name())
+            .toList();
+
+    assertEquals(List.of(), unmarked);
   }
 
   @Test
