@@ -34,9 +34,10 @@ import synod.store.log.Outcome;
  *     |<---------------| the local state has the slot: the client reads it
  * </pre>
  *
- * <p><b>Commands.</b> If no answer arrives, the gateway sends the command again under the same
- * number, together with all later ones. The state machine applies each number once and in order.
- * {@link CongestionWindow} limits the rate. {@link PendingCommands} chooses the session.
+ * <p><b>Commands.</b> If no answer arrives, or a slot has deferred the command, the gateway sends
+ * the command again under the same number, together with all later ones. The state machine applies
+ * each number once and in order. {@link CongestionWindow} limits the rate. {@link PendingCommands}
+ * chooses the session.
  *
  * <p><b>Timeouts.</b> After its timeout the client learns that the outcome is unknown. The gateway
  * continues until the log has settled and saved the outcome.
@@ -264,8 +265,14 @@ public final class Gateway implements Role<Message.ToGateway> {
     applied = Math.max(applied, message.slot());
     long session = commands.session();
     boolean wasOpen = commands.isOpen();
+    boolean isDeferred = false;
     for (CommandResult result : message.results()) {
-      if (result.session() == commands.session() && commands.answer(result)) {
+      if (result.session() != commands.session()) {
+        continue;
+      }
+      if (result.isDeferred()) {
+        isDeferred = true;
+      } else if (commands.answer(result)) {
         lastAnswer = now;
         retries = 0;
       }
@@ -277,7 +284,9 @@ public final class Gateway implements Role<Message.ToGateway> {
       window.restart();
     }
     boolean hasOpened = commands.isOpen() != wasOpen;
-    if (window.answeredBelow(commands.answeredBelow()) || sessionChanged || hasOpened) {
+    if (isDeferred) {
+      sendAgain(out);
+    } else if (window.answeredBelow(commands.answeredBelow()) || sessionChanged || hasOpened) {
       flush(out);
     }
   }

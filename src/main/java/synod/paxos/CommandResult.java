@@ -9,4 +9,14 @@ public record CommandResult(long session, long number, Bytes answer, boolean too
   public CommandResult(long session, long number, Bytes answer) {
     this(session, number, answer, false);
   }
+
+  /** The slot had no time for this command and the later ones of its session. */
+  public static CommandResult deferred(long session, long number) {
+    return new CommandResult(session, number, Bytes.EMPTY);
+  }
+
+  /** Whether this is no answer, and the command has to be sent again. */
+  public boolean isDeferred() {
+    return answer.size() == 0;
+  }
 }

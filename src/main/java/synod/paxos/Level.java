@@ -26,7 +26,7 @@ package synod.paxos;
  *   <tr><td>8</td><td>The rules of version 0.2. Ranks are searches, ranges are cut out whole, and
  *       writes delete the elements of deleted keys. A cursor tells where its scan goes on.
  *       Members announce what they can hold, and the smallest limit of memory holds where a
- *       command is applied.</td></tr>
+ *       command is applied. A slot defers the commands for which it has no time.</td></tr>
  * </table>
  *
  * <p>To change what a slot does: add a level here, and keep the old rule for the levels below.

@@ -219,14 +219,21 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Function<Command, Bytes> run = command -> run(command, keys);
     Meter measured = meter;
     measured.begins();
+    SlotWork work = new SlotWork(keys.level());
     for (Command.Numbered command : commands) {
-      long workBefore = keys.work();
-      Optional<CommandResult> result = exactlyOnce.apply(command, run);
-      if (result.isPresent()) {
-        boolean tookLong = keys.work() - workBefore > LONG_WORK;
-        results.add(handOver.apply(tookLong ? afterLong(result.get()) : result.get()));
+      long session = command.id().session();
+      if (work.admits(session)) {
+        long workBefore = keys.work();
+        Optional<CommandResult> result = exactlyOnce.apply(command, run);
+        long steps = keys.work() - workBefore;
+        work.add(session, steps);
+        if (result.isPresent()) {
+          results.add(handOver.apply(steps > LONG_WORK ? afterLong(result.get()) : result.get()));
+        }
+        measured.applied(command);
+      } else if (work.defer(session)) {
+        results.add(CommandResult.deferred(session, command.id().number()));
       }
-      measured.applied(command);
     }
     return results;
   }

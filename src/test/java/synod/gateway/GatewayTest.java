@@ -46,6 +46,19 @@ class GatewayTest extends GatewayFixture {
   }
 
   @Test
+  void sendsADeferredCommandAndTheLaterOnesAgainAtOnce() {
+    leader(LEADER);
+    List.of("a", "b", "c").forEach(this::put);
+    sent();
+
+    CommandResult first = new CommandResult(SESSION, 2, AnswerCodec.DONE);
+    receive(new Message.Applied(7, List.of(first, CommandResult.deferred(SESSION, 3))));
+
+    assertEquals(1, outcomes.size());
+    assertEquals(List.of("1 submit [2, 3]"), sent());
+  }
+
+  @Test
   void aDuplicateReplyCausesNoSecondOutcome() {
     leader(LEADER);
     put("a");

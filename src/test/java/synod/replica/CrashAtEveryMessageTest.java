@@ -152,7 +152,9 @@ class CrashAtEveryMessageTest {
   }
 
   static Stream<Class<?>> crashedElectorsFindTheLeaderAgain() {
-    return Arrays.stream(Message.ToElector.class.getPermittedSubclasses());
+    // The elector gets a checked ping as a plain one.
+    return Arrays.stream(Message.ToElector.class.getPermittedSubclasses())
+        .filter(kind -> kind != Message.CheckedPing.class);
   }
 
   private void crashAt(Class<? extends Message> kind) {

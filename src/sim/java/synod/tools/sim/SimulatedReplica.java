@@ -463,7 +463,8 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
 
   @Override
   public void applied(long slot, Batch batch, List<CommandResult> results) {
-    world.publish(observer -> observer.applied(this, slot, batch, results));
+    List<CommandResult> answers = results.stream().filter(one -> !one.isDeferred()).toList();
+    world.publish(observer -> observer.applied(this, slot, batch, answers));
   }
 
   @Override

@@ -1,0 +1,47 @@
+package synod.store;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import synod.commands.Database;
+import synod.paxos.Level;
+
+/**
+ * Bounds the work of one slot. A replica does nothing else while it applies a slot, and the long
+ * scripts of a hundred clients would keep it silent until there is an election.
+ *
+ * <p>Once the slot has done {@link Database#MAX_WORK}, each gateway has a share. Its commands
+ * beyond that are <em>deferred</em>: they have no effect, as if they were lost, and the gateway
+ * sends them again. So a busy gateway cannot keep another one out, and no client sees a refusal.
+ */
+final class SlotWork {
+  private static final long SHARE = Database.MAX_WORK / 8;
+
+  private final boolean isBounded;
+  private final Map<Long, Long> bySession = new TreeMap<>();
+  private final Set<Long> deferred = new TreeSet<>();
+  private long total;
+
+  SlotWork(int level) {
+    this.isBounded = level >= Level.APPLIED_LIMITS;
+  }
+
+  /** A command of this session has taken so many steps. */
+  void add(long session, long steps) {
+    total += steps;
+    if (isBounded && total > Database.MAX_WORK) {
+      bySession.merge(session, steps, Long::sum);
+    }
+  }
+
+  /** Whether the next command of this session runs in this slot. */
+  boolean admits(long session) {
+    return bySession.isEmpty() || bySession.getOrDefault(session, 0L) <= SHARE;
+  }
+
+  /** Returns true for the first deferred command of a session. */
+  boolean defer(long session) {
+    return deferred.add(session);
+  }
+}
