@@ -39,7 +39,15 @@ class MessageTextTest {
         receivers.put(message, receiver);
       }
     }
+    receivers.remove(Message.CheckedPing.class);
     return receivers;
+  }
+
+  /** It leaves one replica with its checksum, and reaches the elector of the other without. */
+  @Test
+  void aCheckedPingIsAPingAtBothEndsOfATrace() {
+    assertEquals(
+        MessageText.of(new Message.Ping(1)), MessageText.of(new Message.CheckedPing(1, 2, 3)));
   }
 
   @TestFactory
