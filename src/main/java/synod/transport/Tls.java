@@ -53,6 +53,7 @@ public final class Tls implements AutoCloseable {
   private volatile Instant expires;
   private List<FileTime> used;
   private List<FileTime> seen;
+  private List<FileTime> refused = List.of();
 
   /** Tells why the other end would refuse these certificates; empty if it would accept them. */
   private interface Check {
@@ -243,7 +244,10 @@ public final class Tls implements AutoCloseable {
 
   // ---------------------------------------------------------------- reload
 
-  /** Waits for a round without a change, since somebody may be copying one file after the other. */
+  /**
+   * Waits for a round without a change, since somebody may be copying one file after the other.
+   * Refused files are tried again: their owner or mode may be corrected, or their first day come.
+   */
   synchronized void reload() {
     List<FileTime> now = timesOf(files);
     boolean areComplete = now.equals(seen);
@@ -256,12 +260,15 @@ public final class Tls implements AutoCloseable {
       require(check, next, files);
       expires = files.expires();
       context = next;
+      used = now;
       LOG.info("new connections use the new certificates: {}", files.all());
       warn(files);
     } catch (CertificateFileException e) {
-      LOG.error("goes on with the old certificates, since {}", e.getMessage());
+      if (!now.equals(refused)) {
+        LOG.error("goes on with the old certificates, since {}", e.getMessage());
+      }
+      refused = now;
     }
-    used = now;
   }
 
   private static List<FileTime> timesOf(PemFiles files) {

@@ -75,6 +75,20 @@ class RenewalTest {
     }
   }
 
+  /** Neither chmod nor the first day of a certificate changes the time of its file. */
+  @Test
+  void refusedFilesAreTakenOnceTheyAreGood() throws IOException {
+    try (Tls links = Tls.forReplicas(files(), HOST, () -> true);
+        Tls peer = Tls.forReplicas(files(), HOST, () -> true)) {
+      renew("server-only", links);
+      changes -= 2;
+
+      renew("renewed", links);
+
+      assertEquals("renewed", shown(peer, links.fromReplica()));
+    }
+  }
+
   @Test
   void aSoleReplicaNeedsNoClientAuth() throws IOException {
     try (Tls links = Tls.forReplicas(files(), HOST, () -> false);
