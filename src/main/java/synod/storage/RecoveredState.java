@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import synod.paxos.Members;
 import synod.paxos.StoreException;
 import synod.storage.DurableFiles.CloseStack;
 import synod.store.SnapshotWriter;
@@ -24,7 +25,7 @@ import synod.store.tables.Tables;
  *
  * <pre>
  *   backup    the state, in the format of a backup
- *   recovery  text: the id of the new cluster, the digest of the state, the directories read
+ *   recovery  text: the new cluster and its id, the digest of the state, the directories read
  * </pre>
  */
 public final class RecoveredState {
@@ -33,6 +34,7 @@ public final class RecoveredState {
   private static final Pattern LINES =
       Pattern.compile(
           """
+          cluster=(?<cluster>.+)
           cluster-id=(?<clusterId>[0-9a-f]{16})
           digest=(?<digest>[0-9a-f]{16})
           applied=(?<applied>\\d{1,18})
@@ -40,6 +42,7 @@ public final class RecoveredState {
           """);
 
   private final BackupRestore backup;
+  private final String cluster;
   private final long clusterId;
 
   /** All slots up to this one were chosen, and are in the state. */
@@ -48,8 +51,16 @@ public final class RecoveredState {
   /** The {@link #fingerprint} of each directory that was read. */
   private final List<String> read;
 
+  /** The new cluster, as a configuration has it. */
+  public record Cluster(String name, Members members) {
+    private String text() {
+      return name + " with the replicas " + members;
+    }
+  }
+
   private RecoveredState(BackupRestore backup, Matcher fields) {
     this.backup = backup;
+    this.cluster = fields.group("cluster");
     this.clusterId = Long.parseUnsignedLong(fields.group("clusterId"), 16);
     this.applied = Long.parseLong(fields.group("applied"));
     this.read = List.of(fields.group("read").split(" ", -1));
@@ -71,7 +82,7 @@ public final class RecoveredState {
   }
 
   /** The description comes last: a directory without it is not complete. */
-  static void write(Path to, Tables state, long applied, List<Survivor> survivors) {
+  static void write(Path to, Tables state, List<Survivor> survivors, Cluster cluster) {
     long clusterId = BackupRestore.newClusterId(StateSummary.read(state));
     DurableFiles.create(to);
     try (SnapshotWriter writer = new SnapshotWriter(state)) {
@@ -83,10 +94,11 @@ public final class RecoveredState {
     String text =
         String.format(
             Locale.ROOT,
-            "cluster-id=%016x\ndigest=%016x\napplied=%d\nread=%s\n",
+            "cluster=%s\ncluster-id=%016x\ndigest=%016x\napplied=%d\nread=%s\n",
+            cluster.text(),
             clusterId,
             StateSummary.read(state).wholeDigest(),
-            applied,
+            survivors.stream().mapToLong(one -> one.state().applied()).max().orElse(0),
             survivors.stream().map(RecoveredState::fingerprint).collect(Collectors.joining(" ")));
     Path file = to.resolve(DESCRIPTION);
     try {
@@ -135,6 +147,22 @@ public final class RecoveredState {
 
   public StateSummary state() {
     return backup.state();
+  }
+
+  /**
+   * Checks that this machine has the configuration of the first. With other members, each could
+   * have a quorum of its own under one cluster id.
+   */
+  public void requireFor(Cluster configured) {
+    if (!cluster.equals(configured.text())) {
+      throw new StoreException(
+          String.format(
+              Locale.ROOT,
+              "the state was recovered for the cluster %s, and the configuration here has %s: use"
+                  + " the same file on all machines",
+              cluster,
+              configured.text()));
+    }
   }
 
   /**

@@ -83,18 +83,19 @@ public final class Recovery {
   /**
    * Reads the directories, which the caller has locked. Needs the memory of two states.
    *
-   * @param cluster the name that the cluster has in the configuration
+   * @param cluster as the configuration has it
    * @param saveTo receives the state, see {@link RecoveredState}; empty to write nothing
    * @throws StoreException if the directories have no state, or are not of one history
    */
-  public static Findings run(List<Path> directories, String cluster, Optional<Path> saveTo) {
+  public static Findings run(
+      List<Path> directories, RecoveredState.Cluster cluster, Optional<Path> saveTo) {
     Recovery recovery = new Recovery();
     try (CloseStack closing = new CloseStack()) {
       recovery.readAll(directories, closing);
-      recovery.requireOneHistory(cluster);
+      recovery.requireOneHistory(cluster.name());
       Findings findings = recovery.findings(recovery.applyRest());
       saveTo.ifPresent(
-          to -> RecoveredState.write(to, recovery.tables, recovery.applied, recovery.survivors));
+          to -> RecoveredState.write(to, recovery.tables, recovery.survivors, cluster));
       return findings;
     }
   }
@@ -148,8 +149,10 @@ public final class Recovery {
       throw notOneHistory(one, other, "have the cluster ids " + hex(id) + " and " + hex(otherId));
     }
     StateSummary state = one.state();
-    if (state.applied() == other.state().applied()
-        && (state.chain() != other.state().chain() || state.digest() != other.state().digest())) {
+    if (other
+        .stateAt(state.applied())
+        .filter(then -> then.chain() != state.chain() || then.digest() != state.digest())
+        .isPresent()) {
       throw notOneHistory(one, other, "have different states at slot " + state.applied());
     }
   }

@@ -3,6 +3,7 @@ package synod.storage;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import synod.paxos.Acceptance;
@@ -24,13 +25,13 @@ import synod.store.tables.Tables;
  * The data directory of a stopped replica, read without a change to any file. Of a damaged
  * directory it has the part that is whole.
  *
- * @param state the summary of the newest state that the directory yields alone
+ * @param states the summaries of the last states that the directory yields alone, the newest last
  * @param flaw why the directory may lack something that its acceptor has accepted
  */
 record Survivor(
     Path path,
     Identity identity,
-    StateSummary state,
+    List<StateSummary> states,
     LogReader.Inspected log,
     Optional<Recovery.Flaw> flaw) {
 
@@ -57,7 +58,8 @@ record Survivor(
     if (Files.exists(path.resolve(DurableState.RECOUNT))) {
       machine.countAnew();
     }
-    Survivor survivor = new Survivor(path, identity.get(), machine.summary(), log, flaw(path, log));
+    List<StateSummary> states = machine.summaries(0, Integer.MAX_VALUE);
+    Survivor survivor = new Survivor(path, identity.get(), states, log, flaw(path, log));
     withState.accept(survivor, tables);
     return Optional.of(survivor);
   }
@@ -113,6 +115,15 @@ record Survivor(
         : Optional.of(Recovery.Flaw.NOT_VOTING);
   }
 
+  StateSummary state() {
+    return states.get(states.size() - 1);
+  }
+
+  /** Empty if the directory has not reached the slot, or has passed it long ago. */
+  Optional<StateSummary> stateAt(long slot) {
+    return states.stream().filter(state -> state.applied() == slot).findFirst();
+  }
+
   ReplicaId replica() {
     return identity.owner().replica();
   }
@@ -125,7 +136,7 @@ record Survivor(
   long lastSlot() {
     long learned = log.learned().isEmpty() ? 0 : log.learned().lastKey();
     long logged = Math.max(log.state().applied(), log.state().highest());
-    return Math.max(state.applied(), Math.max(learned, logged));
+    return Math.max(state().applied(), Math.max(learned, logged));
   }
 
   /** The batch of a slot, if this replica knew that it was chosen. */

@@ -79,8 +79,9 @@ class FirstReleaseTest {
   /** The replica had accepted one more no-op when it was killed. */
   @Test
   void itsDirectoryIsRecovered() {
+    var cluster = new RecoveredState.Cluster(OWNER.cluster(), OWNER.members());
     StateSummary state =
-        Recovery.run(List.of(home.resolve("data")), "synod", Optional.empty()).state();
+        Recovery.run(List.of(home.resolve("data")), cluster, Optional.empty()).state();
 
     assertEquals(5228, state.applied());
     assertEquals(DIGEST, Long.toHexString(state.wholeDigest()));

@@ -71,7 +71,6 @@ public final class Main {
   }
 
   private void preview() {
-
     DirectorySwap locks = DirectorySwap.lock(List.of(), plan.sources());
     try (locks) {
       plan.targets().forEach(DirectorySwap::requireNotInterrupted);
@@ -88,11 +87,16 @@ public final class Main {
   }
 
   private void read(Optional<Path> saveTo) {
-    report.findings(Recovery.run(plan.sources(), settings.cluster(), saveTo));
+    report.findings(Recovery.run(plan.sources(), cluster(), saveTo));
+  }
+
+  private RecoveredState.Cluster cluster() {
+    return new RecoveredState.Cluster(settings.cluster(), settings.members());
   }
 
   private RecoveredState received(Path from) {
     RecoveredState state = RecoveredState.read(from);
+    state.requireFor(cluster());
     plan.targets().forEach(state::requireCovers);
     report.state(state.state());
     return state;

@@ -311,6 +311,27 @@ class RecoverTest {
     assertEquals(OLD_ID, clusterId(1));
   }
 
+  /** Replicas rarely stop at the same slot. */
+  @Test
+  void refusesTwoHistoriesOfWhichOneIsLonger() throws Exception {
+    voter(1, data -> applyAll(data, "a"));
+    voter(2, data -> applyAll(data, "b", "c"));
+
+    assertRefused("different states at slot 1");
+  }
+
+  @Test
+  void anotherMachineWithOtherMembersInItsFileGetsNoState() throws Exception {
+    voter(1, data -> applyAll(data, "a"));
+    String state = root.resolve("state").toString();
+    recover("1", "--to", state);
+    configured = new int[] {2};
+
+    assertRefused("use the same file", "2", "--from", state);
+
+    assertFalse(Files.exists(data(2).resolve("identity")));
+  }
+
   @Test
   void refusesWhatIsMissingMistypedOrInUse() throws Exception {
     assertRefused("no directory has a state");
