@@ -81,6 +81,7 @@ final class MemberCommands {
     fields.put("self", String.valueOf(replica.self()));
     fields.put("newest_level", String.valueOf(Level.NEWEST));
     Status status = replica.status();
+    fields.put("applied", String.valueOf(status.applied()));
     epoch.members().forEach(member -> fields.put("member." + member.id(), line(member, status)));
     replica.newcomers().forEach((id, at) -> fields.put("newcomer." + id, address(at)));
     call.answer(Reply.fields(fields));

@@ -55,6 +55,12 @@ public record RestoreEpoch(long ms) {
     return Math.max(SLOTS_PER_MS * ms, backup + MIN_SKIPPED_SLOTS + since);
   }
 
+  /** Whether a state at this slot is from before a restore that one at the other slot has had. */
+  public static boolean liesBetween(long slot, long laterSlot) {
+    // The lost store may have gone on since.
+    return laterSlot - slot > MIN_SKIPPED_SLOTS / 2;
+  }
+
   /** Returns the last session id that the restored store skips. {@code backup} is the last used. */
   long lastSkippedSession(long backup, long madeAt) {
     long since = msSince(madeAt) / MS_PER_SESSION;

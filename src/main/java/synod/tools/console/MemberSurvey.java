@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import synod.store.sessions.RestoreEpoch;
 
 /**
  * What the replicas say about the members. A configuration file may list replicas that have left,
@@ -19,9 +20,11 @@ final class MemberSurvey {
   private static final int MOST_ROUNDS = 5;
 
   private final Map<Address, ReplicaFields> answers = new LinkedHashMap<>();
+  private final List<Address> known;
   private List<Address> members;
 
   private MemberSurvey(List<Address> known) {
+    this.known = known;
     this.members = known;
   }
 
@@ -51,9 +54,22 @@ final class MemberSurvey {
           .ifPresent(answer -> answers.put(replica, answer));
     }
     // The list of the configuration holds until the members change for the first time.
-    newest()
-        .filter(answer -> answer.number("epoch") > 0)
-        .ifPresent(answer -> members = MemberCommands.addresses(answer, members.get(0).access()));
+    members =
+        newest()
+            .filter(answer -> answer.number("epoch") > 0)
+            .map(answer -> MemberCommands.addresses(answer, known.get(0).access()))
+            .orElse(known);
+  }
+
+  /**
+   * A recovered or restored cluster begins with epoch 0 again, and its old members may still run.
+   */
+  private boolean isSuperseded(ReplicaFields answer) {
+    return answer.has("applied")
+        && answers.values().stream()
+            .anyMatch(
+                other ->
+                    RestoreEpoch.liesBetween(answer.number("applied"), other.number("applied")));
   }
 
   /**
@@ -62,6 +78,7 @@ final class MemberSurvey {
    */
   Optional<ReplicaFields> newest() {
     return answers.values().stream()
+        .filter(answer -> !isSuperseded(answer))
         .max(
             Comparator.<ReplicaFields>comparingLong(answer -> answer.number("epoch"))
                 .thenComparingLong(
@@ -94,7 +111,7 @@ final class MemberSurvey {
     LEADERLESS,
     /** It has not answered. */
     SILENT,
-    /** It is in an earlier epoch, has other members, or is no member. */
+    /** It is in an earlier epoch or cluster, has other members, or is no member. */
     OUTSIDE
   }
 
@@ -105,6 +122,7 @@ final class MemberSurvey {
     }
     boolean isMember =
         answer.number("epoch") >= 0
+            && !isSuperseded(answer)
             && answer.has("member." + replica.id())
             && newest().filter(newest -> agree(newest, answer)).isPresent();
     if (!isMember) {

@@ -29,7 +29,8 @@ final class MemberCommandsTest extends ConsoleFixture {
   private static String members(int epoch, Address... members) {
     return lines(
         Stream.concat(
-                Stream.of("epoch", "" + epoch, "first_slot", "9", "level", "1", "quorums", "2 1"),
+                Stream.of(
+                    "epoch", "" + epoch, "first_slot", "9", "applied", "90", "quorums", "2 1"),
                 Stream.of(members)
                     .flatMap(
                         at ->
@@ -169,6 +170,23 @@ final class MemberCommandsTest extends ConsoleFixture {
       assertEquals(1, three.requests().size());
       assertEquals(List.of(), one.requests());
       assertEquals(List.of(), two.requests());
+    }
+  }
+
+  /** The old cluster had changed its members, and the recovered one has not. */
+  @ParameterizedTest
+  @ValueSource(strings = {"upgrade finish", "get a"})
+  void passesOverAMemberFromBeforeARecovery(String line) throws IOException {
+    String after =
+        lines("epoch", "0", "applied", "" + (1L << 35), "member.1", "-", "member.2", "-");
+    List<Address> old = new CopyOnWriteArrayList<>();
+    try (FakeReplica one = new FakeReplica(words -> members(3, old.toArray(Address[]::new)));
+        FakeReplica two = new FakeReplica(words -> words.contains("MEMBERS") ? after : "+OK\r\n")) {
+      old.addAll(List.of(one.address(1), two.address(2)));
+
+      assertTrue(commands(one.address(1), two.address(2)).run(line), this::output);
+
+      assertEquals(List.of(), one.requests());
     }
   }
 
