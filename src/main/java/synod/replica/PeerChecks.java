@@ -85,7 +85,13 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   /** A message has come over a link. Returns it as a role takes it; empty if no role may. */
   Optional<Envelope<?>> hear(Envelope<?> envelope) {
     long now = millis();
-    return cluster.hear(envelope, now) ? comparison.hear(envelope, now) : Optional.empty();
+    if (cluster.hear(envelope, now)) {
+      return comparison.hear(envelope, now);
+    }
+    if (cluster.showsWrongGuess(envelope)) {
+      comparison.stop(new Divergence(1, List.of(envelope.from())));
+    }
+    return Optional.empty();
   }
 
   /** See {@link ClusterId#answer}. */
@@ -157,26 +163,30 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
 
   /** Whether the state here is not that of the cluster, so that no client may see it. */
   boolean isDiverged() {
-    return comparison.divergence().isPresent() || cluster.isWrongGuess(millis());
+    return comparison.divergence().isPresent();
   }
 
   Status.Comparison status() {
-    String why =
-        comparison
-            .divergence()
-            .map(this::describe)
-            .orElseGet(() -> isDiverged() ? describeWrongGuess() : "");
+    String why = comparison.divergence().map(this::describe).orElse("");
     return new Status.Comparison(why, comparison.differing(millis()));
+  }
+
+  /** Only the histories of two clusters differ in the first slot. */
+  private static boolean isWrongGuess(Divergence divergence) {
+    return divergence.slot() == 1;
   }
 
   private String describeWrongGuess() {
     return "it has begun a cluster alone on an empty disk, and an older cluster has it as a member,"
         + " so it does not serve: 'repair "
         + self
-        + "' in the console gives it the state of that cluster";
+        + "' in a console whose file lists that cluster gives it the state of the others";
   }
 
   private String describe(Divergence divergence) {
+    if (isWrongGuess(divergence)) {
+      return describeWrongGuess();
+    }
     return String.format(
         Locale.ROOT,
         "at slot %d its state differs from that of the majority (%s), so it neither serves nor votes:"
@@ -191,7 +201,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
     long own = cluster.number();
     Map<ReplicaId, String> refusals = new TreeMap<>();
     for (ClusterId.Stranger stranger : cluster.strangers(millis())) {
-      if (cluster.isWrongGuess(millis())) {
+      if (comparison.divergence().filter(PeerChecks::isWrongGuess).isPresent()) {
         refusals.put(
             stranger.replica(), "this replica has the wrong data: " + describeWrongGuess());
       } else if (own != 0) {

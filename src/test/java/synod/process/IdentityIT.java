@@ -67,6 +67,14 @@ class IdentityIT {
     assertRefusesToRead(1, "GET", "lock");
     assertEquals(Optional.of("ann"), processes.get(3, "lock"));
 
+    await("1 has noted it", () -> Files.exists(processes.data(1).resolve("diverged")));
+    List.of(2, 3).forEach(id -> processes.process(id).pause());
+    processes.process(1).kill();
+    processes.start(1);
+    await("1 still stops", () -> processes.status(1).comparison().diverged().contains("alone"));
+    assertRefusesToRead(1, "GET", "lock");
+    List.of(2, 3).forEach(id -> processes.process(id).resume());
+
     repair(1);
 
     assertEquals(Optional.of("ann"), processes.get(1, "lock"));

@@ -40,6 +40,9 @@ public final class ClusterId {
   /** Replicas ping each other all the time. One that was silent for so long is down. */
   private static final long EXPIRY_MS = 3_000;
 
+  /** Says nothing but the id in its envelope. */
+  static final Message ANSWER = new Message.Chosen(Ballot.NONE, 0);
+
   private final Host host;
   private final Set<ReplicaId> trusting = new TreeSet<>();
   private final Map<ReplicaId, Stranger> strangers = new TreeMap<>();
@@ -173,20 +176,19 @@ public final class ClusterId {
   }
 
   /**
-   * Whether this replica has begun a cluster alone, while one that has changed its members counts
-   * on it. It has then most likely lost its disk, and its clients must not see an empty store.
+   * Whether this replica has begun a cluster alone, and the message is of an older cluster that
+   * counts on it. It has then most likely lost its disk, and its clients must not see an empty
+   * store. A fetch proves nothing: it also goes to former members.
    */
-  public boolean isWrongGuess(long now) {
-    if (!hasStrangers) {
-      return false;
-    }
+  public synchronized boolean showsWrongGuess(Envelope<?> refused) {
     Epoch epoch = host.epoch();
-    synchronized (this) {
-      return isOfFirstSlot
-          && epoch.number() == 0
-          && epoch.members().size() == 1
-          && strangers(now).stream().anyMatch(stranger -> stranger.epoch() > 0);
-    }
+    return isOfFirstSlot
+        && epoch.number() == 0
+        && epoch.members().size() == 1
+        && refused.cluster() != 0
+        && refused.cluster() != number
+        && Epoch.numberIn(refused.members()) > 0
+        && !(refused.message() instanceof Message.Fetch);
   }
 
   /**
@@ -197,8 +199,7 @@ public final class ClusterId {
     Message message = refused.message();
     boolean isPing = message instanceof Message.Ping || message instanceof Message.CheckedPing;
     return isPing && number != 0 && refused.cluster() != 0 && refused.cluster() != number
-        ? Optional.of(
-            new Envelope<>(refused.to(), refused.from(), new Message.Chosen(Ballot.NONE, 0)))
+        ? Optional.of(new Envelope<>(refused.to(), refused.from(), ANSWER))
         : Optional.empty();
   }
 

@@ -81,6 +81,7 @@ public final class StateComparison {
     Message message = envelope.message();
     return divergence.isEmpty()
         || message instanceof Message.Ping
+        || message.equals(ClusterId.ANSWER)
         || isAboutDisks(message)
         || (envelope.to().equals(self) && !(message instanceof Message.ToAcceptor));
   }
@@ -144,9 +145,16 @@ public final class StateComparison {
     }
     Verdict verdict = own.getAsLong() == ping.checksum() ? Verdict.EQUAL : Verdict.DIFFERENT;
     compared.put(envelope.from(), new Compared(verdict, now));
-    if (verdict == Verdict.DIFFERENT && divergence.isEmpty()) {
-      divergence = outvoters(envelope, now).map(from -> new Divergence(ping.slot(), from));
-      divergence.ifPresent(host::diverged);
+    if (verdict == Verdict.DIFFERENT) {
+      outvoters(envelope, now).ifPresent(from -> stop(new Divergence(ping.slot(), from)));
+    }
+  }
+
+  /** This replica is diverged from now on, unless it is already. */
+  public synchronized void stop(Divergence found) {
+    if (divergence.isEmpty()) {
+      divergence = Optional.of(found);
+      host.diverged(found);
     }
   }
 

@@ -178,12 +178,17 @@ final class ClusterStatus {
     if (!missing.get().remedies().isEmpty()) {
       lines.add("  type in the console: " + String.join(", ", missing.get().remedies()));
     }
-    if (!up.isEmpty() && missing.get().cut().isEmpty()) {
+    if (!up.isEmpty() && missing.get().cut().isEmpty() && !showsOnlyStrangers()) {
       lines.add(
           "  if no quorum can come back: 'recover' makes a cluster of the survivors"
               + " (docs/recovery.md)");
     }
     return lines;
+  }
+
+  /** Whether the file lists only replicas that a running cluster has stopped. */
+  private boolean showsOnlyStrangers() {
+    return !refusals.lines().isEmpty() && up.values().stream().allMatch(one -> one.has("diverged"));
   }
 
   /** The ring, with silent replicas in brackets, and one line for each problem. */

@@ -131,19 +131,15 @@ class ClusterIdTest implements ClusterId.Host {
   }
 
   @Test
-  void aSoleFounderHasGuessedWrongWhileAnOlderClusterCallsIt() {
+  void aSoleFounderHasGuessedWrongIfAnOlderClusterCallsIt() {
     epoch = Epoch.of(Members.of(List.of(ONE)));
     ClusterId restored = new ClusterId(7, this);
     unknown.firstSlotApplied(9);
-    unknown.hear(from(8, FIRST, PING), 0);
-    assertFalse(unknown.isWrongGuess(0));
 
-    unknown.hear(from(8, NEXT, PING), 0);
-    restored.hear(from(8, NEXT, PING), 0);
-
-    assertTrue(unknown.isWrongGuess(2_999));
-    assertFalse(unknown.isWrongGuess(3_000));
-    assertFalse(restored.isWrongGuess(0));
+    assertTrue(unknown.showsWrongGuess(from(8, NEXT, PING)));
+    assertFalse(unknown.showsWrongGuess(from(8, FIRST, PING)));
+    assertFalse(unknown.showsWrongGuess(from(8, NEXT, new Message.Fetch(5))));
+    assertFalse(restored.showsWrongGuess(from(8, NEXT, PING)));
   }
 
   @Test

@@ -95,6 +95,17 @@ final class ClusterStatusTest {
     }
   }
 
+  /** Its file lists only itself, and the real cluster serves. */
+  @Test
+  void aFounderThatHasGuessedWrongIsNotToldToRecover() throws IOException {
+    String[] fields = {"role.acceptor", "diverged", "diverged", "alone", "refused.2", "other id"};
+    try (FakeReplica one = new FakeReplica(words -> status(1, 0, fields))) {
+      String said = ClusterStatus.query(List.of(one.address(1))).serviceLines().toString();
+
+      assertTrue(said.contains("does not serve") && !said.contains("recover"), said);
+    }
+  }
+
   @Test
   void saysWhereTheTokenDoesNotPass() throws IOException {
     String blocked = "host=h door=2 reachable=yes member=absent token=blocked";
