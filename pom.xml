@@ -1012,7 +1012,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What people install, in target/dist: docs/installing.md. -->
+      <!-- What people install, in target/dist: docs/operate/installing.md. -->
       <id>dist</id>
       <build>
         <plugins>
@@ -1059,7 +1059,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The cost of a lock, beside Redisson and Curator: docs/performance.md. -->
+      <!-- The cost of a lock, beside Redisson and Curator: docs/reference/performance.md. -->
       <id>locks</id>
       <dependencies>
         <dependency>
@@ -1138,7 +1138,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Mutation testing of the pure packages, in place of the tests: docs/verification.md. -->
+      <!-- Mutation testing, in place of the tests: docs/internals/verification.md. -->
       <id>pit</id>
       <properties>
         <!-- The plugin reads the tags that Surefire leaves out, but only as a list. -->
@@ -1206,7 +1206,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The benchmarks in src/jmh, in place of the tests: docs/performance.md. -->
+      <!-- The benchmarks in src/jmh, in place of the tests: docs/reference/performance.md. -->
       <id>jmh</id>
       <dependencies>
         <dependency>

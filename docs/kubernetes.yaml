@@ -1,5 +1,5 @@
-# Five replicas of Synod, in any namespace: kubernetes.md has the commands around this file. Adapt the name of
-# the image, the size of the volumes, and the memory.
+# Five replicas of Synod, in any namespace: operate/kubernetes.md has the commands around this file.
+# Adapt the name of the image, the size of the volumes, and the memory.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -2,7 +2,7 @@
 #
 # A replica that has died leaves its last metrics behind. So most rules ask first whether its
 # `synod_alive_timestamp_seconds` still changes, which no wrong clock can feign. They need a scrape interval of at
-# most 30 s. The annotations say what to do, and docs/monitoring.md says more about them.
+# most 30 s. The annotations say what to do, and docs/operate/monitoring.md says more about them.
 groups:
   - name: synod
     rules:
@@ -19,7 +19,7 @@ groups:
           summary: The store {{ $labels.cluster_name }} does not serve
           description: >-
             No replica leads, so no command is answered. Type 'synod status': it says which replicas
-            are missing, and how to bring them back. See docs/monitoring.md#alarms
+            are missing, and how to bring them back. See docs/operate/monitoring.md#alarms
 
       # Most of the other replicas have to miss it: one that is cut off itself misses everybody.
       - alert: SynodReplicaDown
@@ -34,7 +34,7 @@ groups:
           summary: Replica {{ $labels.peer }} of {{ $labels.cluster_name }} does not answer the others
           description: >-
             Start it again, or repair its network; the end of its log says why it has ended. If its disk or
-            machine is lost, replace it. See docs/monitoring.md#alarms
+            machine is lost, replace it. See docs/operate/monitoring.md#alarms
 
       - alert: SynodStatesDiffer
         expr: |
@@ -46,7 +46,7 @@ groups:
           summary: Replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} and another one have different states
           description: >-
             Type 'synod status': it names the replica whose state is wrong. 'repair N' in the console gives that
-            one the state of the others. See docs/monitoring.md#alarms
+            one the state of the others. See docs/operate/monitoring.md#alarms
 
       - alert: SynodNoMetrics
         expr: |
@@ -62,7 +62,7 @@ groups:
           summary: There are no fresh metrics of replica {{ $labels.peer }} of {{ $labels.cluster_name }}
           description: >-
             The replica runs, but nothing watches its disk and memory. Check its node exporter and its setting
-            'metrics.directory'. See docs/monitoring.md#alarms
+            'metrics.directory'. See docs/operate/monitoring.md#alarms
 
       - alert: SynodReplicaBehind
         expr: |
@@ -75,7 +75,8 @@ groups:
           summary: Replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} does not catch up
           description: >-
             Until it has caught up, one more failure can stop the store. Its disk or network is too slow: 'explain
-            leader' in the console and its log name the reason. See docs/monitoring.md#alarms
+            leader' in the console and its log name the reason.
+            See docs/operate/monitoring.md#alarms
 
       - alert: SynodDiskAlmostFull
         expr: |
@@ -88,7 +89,8 @@ groups:
           summary: The disk of replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} is almost full
           description: >-
             {{ $value | humanize1024 }}B are left. Soon the replica refuses to store more. Enlarge the disk, or
-            delete files that are not Synod's: 'status' names them. See docs/monitoring.md#alarms
+            delete files that are not Synod's: 'status' names them.
+            See docs/operate/monitoring.md#alarms
 
       - alert: SynodMemoryAlmostFull
         expr: |
@@ -101,7 +103,8 @@ groups:
           summary: The memory of replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} is almost full
           description: >-
             The keys take {{ $value | humanizePercentage }} of what they may. At 100% the replica refuses to store
-            more. Delete keys, or give all replicas a larger heap. See docs/monitoring.md#alarms
+            more. Delete keys, or give all replicas a larger heap.
+            See docs/operate/monitoring.md#alarms
 
       - alert: SynodCertificateExpires
         expr: synod_certificate_expiry_timestamp_seconds - time() < 14 * 86400
@@ -112,7 +115,8 @@ groups:
           summary: The certificate of replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} expires
           description: >-
             It is valid for {{ $value | humanizeDuration }} more. Then no replica and no client can connect to this one.
-            Put new certificates in place: they need no restart. See docs/monitoring.md#alarms
+            Put new certificates in place: they need no restart.
+            See docs/operate/monitoring.md#alarms
 
       - alert: SynodClocksApart
         expr: |
@@ -125,4 +129,4 @@ groups:
           summary: The clock of replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} is wrong
           description: >-
             Absolute times such as EXPIREAT may be refused. Correct the clock of the machine, and see whether its NTP
-            service runs. See docs/monitoring.md#alarms
+            service runs. See docs/operate/monitoring.md#alarms

@@ -42,8 +42,8 @@ import redis.clients.jedis.UnifiedJedis;
 import synod.testing.Tools;
 
 /**
- * Programs that find the leader by Sentinel and by Cluster, as docs/clients.md describes it. All
- * write at the same time while the leader is killed. Each goes on, and no acknowledged write is
+ * Programs that find the leader by Sentinel and by Cluster, as docs/use/clients.md describes it.
+ * All write at the same time while the leader is killed. Each goes on, and no acknowledged write is
  * lost.
  */
 @Tag("full")

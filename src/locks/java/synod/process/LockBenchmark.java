@@ -13,7 +13,7 @@ import synod.process.LockServers.Client;
 /**
  * What a lock costs with Synod, with Redisson and a single Redis, and with Curator and ZooKeeper:
  * {@code LockBenchmark DIRECTORY [SECONDS]}. The time is that of each store; see
- * docs/performance.md.
+ * docs/reference/performance.md.
  */
 final class LockBenchmark {
   private static final int ROUNDS = 5;

@@ -34,7 +34,7 @@ public final class LeaderlessWarning {
           "no leader for "
               + Outages.duration(now - fineAt)
               + ": 'status' tells which replicas are missing. If no quorum can come back, 'recover'"
-              + " makes a cluster of the survivors (docs/recovery.md)");
+              + " makes a cluster of the survivors (docs/operate/recovery.md)");
     }
   }
 }

@@ -27,9 +27,9 @@ import synod.paxos.ReplicaId;
 import synod.replica.Replica;
 
 /**
- * The metrics of one replica. {@link #ALL} is the one table of them: {@code docs/monitoring.md}
- * repeats it. They are read from counters that exist anyway, only when somebody asks, and without
- * waiting for a role or a disk.
+ * The metrics of one replica. {@link #ALL} is the one table of them: {@code
+ * docs/operate/monitoring.md} repeats it. They are read from counters that exist anyway, only when
+ * somebody asks, and without waiting for a role or a disk.
  */
 final class Metrics {
   /** The histogram of commands begins at 0.5 ms and ends at 4 s. */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * when the disk is full.
  */
 public final class OtherFiles {
-  /** The content of a data directory, see docs/data-directory.md. */
+  /** The content of a data directory, see docs/operate/data-directory.md. */
   private static final Set<String> OURS =
       Set.of(
           "identity",

@@ -188,7 +188,8 @@ public final class RecoveredState {
           String.format(
               Locale.ROOT,
               "%s has slots up to %d, and the first 'recover' has not read them: it may have newer"
-                  + " writes. Begin again with a copy of it (docs/recovery.md), or move it aside to"
+                  + " writes. Begin again with a copy of it (docs/operate/recovery.md),"
+                  + " or move it aside to"
                   + " give them up",
               survivor.path(),
               survivor.lastSlot()));

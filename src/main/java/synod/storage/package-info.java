@@ -28,7 +28,7 @@
  *   DATA/reserve                space that is released when the disk is full
  * </pre>
  *
- * <p>{@code docs/data-directory.md} tells the operator how to handle damage.
+ * <p>{@code docs/operate/data-directory.md} tells the operator how to handle damage.
  */
 @NullMarked
 package synod.storage;

@@ -11,7 +11,10 @@ import synod.paxos.ProposerSettings.Sizes;
 import synod.paxos.ProposerSettings.Timing;
 import synod.testing.Clocks;
 
-/** What an epoch has behind the change that ends it is void: see "Members" in docs/protocol.md. */
+/**
+ * What an epoch has behind the change that ends it is void: see "Members" in
+ * docs/internals/protocol.md.
+ */
 class EndOfAnEpochTest {
   private static final List<ReplicaId> REPLICAS = Probe.replicas(3);
   private static final Quorums QUORUMS = Quorums.majority(3);

@@ -23,11 +23,11 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 import synod.Synod;
 
-/** Types the commands of {@code docs/recovery.md}. */
+/** Types the commands of {@code docs/operate/recovery.md}. */
 @Tag("full")
 class RecoverIT {
   private static final Path PAGE =
-      Path.of(System.getProperty("synod.home", "."), "docs", "recovery.md");
+      Path.of(System.getProperty("synod.home", "."), "docs", "operate", "recovery.md");
   private static final int ENOUGH = 300;
   private static final int NOT_SERVING = 2;
 

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /**
- * Types the commands of {@code docs/upgrading.md}, on what earlier versions have stored. The steps
- * on several machines are those of {@link MigrateIT}.
+ * Types the commands of {@code docs/operate/upgrading.md}, on what earlier versions have stored.
+ * The steps on several machines are those of {@link MigrateIT}.
  */
 @Tag("full")
 class UpgradingIT {
   private static final Path PAGE =
-      Path.of(System.getProperty("synod.home", "."), "docs", "upgrading.md");
+      Path.of(System.getProperty("synod.home", "."), "docs", "operate", "upgrading.md");
 
   @TempDir Path directory = Path.of("");
   private ReleasedCluster cluster = new ReleasedCluster(directory);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The console examples of docs/locks.md give the answers that stand there. */
+/** The console examples of docs/use/locks.md give the answers that stand there. */
 final class LocksPageTest extends ServerFixture {
 
   @Test
@@ -18,7 +18,7 @@ final class LocksPageTest extends ServerFixture {
     List<String> said = new ArrayList<>();
     boolean inExample = false;
     try (RawClient client = new RawClient(server)) {
-      for (String line : Files.readAllLines(Path.of("docs", "locks.md"))) {
+      for (String line : Files.readAllLines(Path.of("docs", "use", "locks.md"))) {
         inExample = line.startsWith("```") ? line.equals("```console") : inExample;
         if (inExample && !line.startsWith("```")) {
           written.add(line);

@@ -22,7 +22,7 @@ import synod.testing.Tools;
 
 /** {@code SYNOD METRICS}, and the file with the same text. */
 final class MetricsTest extends ServerFixture {
-  private static final Path PAGE = Path.of("docs/monitoring.md");
+  private static final Path PAGE = Path.of("docs/operate/monitoring.md");
   private static final String LABELS = "{cluster_name=\"synod\",replica_id=\"2\"";
 
   private String metrics(RawClient client) throws IOException {
@@ -108,7 +108,8 @@ final class MetricsTest extends ServerFixture {
                         metric.help()))
             .collect(Collectors.joining());
 
-    assertTrue(Files.readString(PAGE).contains(table), "docs/monitoring.md should have\n" + table);
+    assertTrue(
+        Files.readString(PAGE).contains(table), "docs/operate/monitoring.md should have\n" + table);
   }
 
   /** {@code promtool} knows the rules for names, units and types. */

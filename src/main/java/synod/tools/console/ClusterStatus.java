@@ -181,7 +181,7 @@ final class ClusterStatus {
     if (!up.isEmpty() && missing.get().cut().isEmpty() && !showsOnlyStrangers()) {
       lines.add(
           "  if no quorum can come back: 'recover' makes a cluster of the survivors"
-              + " (docs/recovery.md)");
+              + " (docs/operate/recovery.md)");
     }
     return lines;
   }

@@ -297,7 +297,7 @@ final class LeaderExplanation {
     if (tooManyRepair()) {
       advice.add(
           "restore a backup of the replica with the highest 'applied' in 'status': too many repair"
-              + " their state to elect a leader (docs/data-directory.md)");
+              + " their state to elect a leader (docs/operate/data-directory.md)");
     }
     if (!hasLeader && advice.isEmpty()) {
       advice.add("wait a second and ask again; 'elect' starts an election by hand");

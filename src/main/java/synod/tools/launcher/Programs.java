@@ -112,7 +112,7 @@ record Programs(Installation installation) {
         throw new Refused(
             Refused.WRONG_USE,
             "SYNOD_DATA is one replica's directory: see 'On several machines' in"
-                + " docs/operating.md");
+                + " docs/operate/upgrading.md");
       }
     }
     Path libraries = installation.home().resolve("target").resolve("migrate");

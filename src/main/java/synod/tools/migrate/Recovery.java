@@ -107,8 +107,8 @@ final class Recovery {
           String.format(
               Locale.ROOT,
               "%d directories count, and %d are needed to know every acknowledged write. If the"
-                  + " others are on other machines, copy them here and name them all: see 'Upgrade"
-                  + " from commit d908e0a' in docs/operating.md",
+                  + " others are on other machines, copy them here and name them all: see 'From"
+                  + " commit d908e0a' in docs/operate/upgrading.md",
               voters,
               quorum));
     }

@@ -65,7 +65,7 @@ record Plan(Map<Path, DataDirectory.Owner> owners, List<Path> leaving, List<Path
         throw wrong(
             "name the replica of this machine, one of "
                 + all
-                + ": see 'On several machines' in docs/recovery.md");
+                + ": see 'On several machines' in docs/operate/recovery.md");
       }
       return all;
     }

@@ -19,8 +19,8 @@ import synod.store.log.CommandCodec;
 /**
  * W2: each job that a producer has added reaches one worker, or is in its queue at the end, once.
  *
- * <p>A job may be lost only as docs/queues.md says: it was popped for a worker that did not get it,
- * and that worker's process has ended or has reported a loss.
+ * <p>A job may be lost only as docs/use/queues.md says: it was popped for a worker that did not get
+ * it, and that worker's process has ended or has reported a loss.
  */
 final class JobLedger implements Observer {
   /** Begins the name of each job. */

@@ -90,7 +90,7 @@ final class ClusterStatusTest {
               "  down: 2",
               "  type in the console: start 2",
               "  if no quorum can come back: 'recover' makes a cluster of the survivors"
-                  + " (docs/recovery.md)"),
+                  + " (docs/operate/recovery.md)"),
           status.serviceLines());
     }
   }

@@ -34,8 +34,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * or else at another seed of {@link SeedsTest}.
  *
  * <p>{@code -Dbugs.hunt=true} searches from the first seed on, and writes the seeds that it finds
- * into the files and into docs/verification.md. {@code -Dbugs.table=true} writes only that page,
- * from the known seeds. {@code -Dbugs.only=WORD} selects the bugs with this word in their names.
+ * into the files and into docs/internals/verification.md. {@code -Dbugs.table=true} writes only
+ * that page, from the known seeds. {@code -Dbugs.only=WORD} selects the bugs with this word in
+ * their names.
  */
 @Tag("full")
 class BugsTest {
@@ -195,9 +196,9 @@ class BugsTest {
     }
   }
 
-  /** The table in docs/verification.md: which seed catches which bug. */
+  /** The table in docs/internals/verification.md: which seed catches which bug. */
   private static final class BugTable {
-    private static final Path FILE = Path.of("docs/verification.md");
+    private static final Path FILE = Path.of("docs/internals/verification.md");
     private static final String BEGIN = "| bug | patched | caught by | seed | ms | what is seen |";
 
     private final List<String> rows = new ArrayList<>();
@@ -206,7 +207,7 @@ class BugsTest {
       rows.add(
           String.format(
               Locale.ROOT,
-              "| [%s](../src/test/resources/bugs/%s.txt) | %s | %s%s | %d | %d | `%s` |",
+              "| [%s](../../src/test/resources/bugs/%s.txt) | %s | %s%s | %d | %d | `%s` |",
               bug.title(),
               bug.name(),
               bug.files().stream().map(f -> "`" + f + "`").collect(Collectors.joining(", ")),

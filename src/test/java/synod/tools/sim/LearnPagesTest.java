@@ -31,7 +31,8 @@ class LearnPagesTest {
   private static final Path PICTURES = Path.of("docs", "pictures");
   private static final Pattern COMMAND =
       Pattern.compile("(?m)^    ./run-cluster.sh (simulate|compare) (.*--svg docs/pictures/.*)$");
-  private static final Pattern PICTURE = Pattern.compile("\\]\\(pictures/(sim-[a-z-]+\\.svg)\\)");
+  private static final Pattern PICTURE =
+      Pattern.compile("\\]\\(\\.\\./pictures/(sim-[a-z-]+\\.svg)\\)");
   private static final Pattern LABEL = Pattern.compile("`([^`]* (?:s\\d+|x=)[^`]*)`");
   private static final Pattern PRINTED =
       Pattern.compile("(?m)(?:^    (?!\\./run-cluster).*\n|^\n)+");
@@ -52,7 +53,7 @@ class LearnPagesTest {
   @ParameterizedTest
   @ValueSource(strings = {"learn.md"})
   void showsWhatItsCommandsPrint(String name, @TempDir Path drawn) throws IOException {
-    String page = read(Path.of("docs", name));
+    String page = read(Path.of("docs", "internals", name));
     String printed =
         all(COMMAND, page).stream()
             .map(
@@ -97,7 +98,7 @@ class LearnPagesTest {
   @Test
   void quotesLabelsOfThePictureInTheSameSection() throws IOException {
     int quoted = 0;
-    for (String section : read(Path.of("docs", "learn.md")).split("\n## ", -1)) {
+    for (String section : read(Path.of("docs", "internals", "learn.md")).split("\n## ", -1)) {
       StringBuilder pictures = new StringBuilder();
       for (MatchResult picture : all(PICTURE, section)) {
         pictures.append(read(PICTURES.resolve(picture.group(1))));

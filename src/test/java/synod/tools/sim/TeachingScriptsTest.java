@@ -17,7 +17,7 @@ import synod.diagnostics.Fact;
 import synod.diagnostics.Said;
 import synod.tools.diagram.Diagram;
 
-/** Each script of docs/learn.md shows what the page says about it. */
+/** Each script of docs/internals/learn.md shows what the page says about it. */
 class TeachingScriptsTest {
   private static List<Entry> recorded(String name) {
     return recorded(name, Optional.empty());

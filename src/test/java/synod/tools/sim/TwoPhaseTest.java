@@ -112,7 +112,7 @@ class TwoPhaseTest {
     assertEquals(List.of(runs.crash()), deaths(runs.paxos()));
   }
 
-  /** Of the run that docs/learn.md shows. */
+  /** Of the run that docs/internals/learn.md shows. */
   @Test
   void theDiagramsShowTheBlockedParticipantsAndTheAdoptedSlot() {
     Comparison runs =
