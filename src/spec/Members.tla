@@ -1,7 +1,7 @@
 ------------------------------ MODULE Members ------------------------------
 (***************************************************************************)
 (* How the members and quorums of a cluster change while it serves.  The   *)
-(* chapter "Members" of docs/internals/protocol.md has the rules in words.           *)
+(* chapter "Members" of docs/internals/protocol.md has the rules.          *)
 (*                                                                         *)
 (* The log is a sequence of epochs.  Within an epoch the members and the   *)
 (* quorums are fixed, and the log is an ordinary Multi-Paxos.  A change is *)

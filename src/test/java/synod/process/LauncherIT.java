@@ -291,7 +291,7 @@ class LauncherIT {
     return Stream.concat(line.stream(), Stream.of(words)).toList();
   }
 
-  /** As {@code docs/operate/operating.md} says. */
+  /** As {@code docs/operate/members.md} says. */
   @Test
   void aNewcomerJoinsVotesAndLeaves() throws IOException, InterruptedException {
     configure(2);
