@@ -324,6 +324,7 @@ class ElectorTest extends ElectorFixture {
             Message.Successor.class,
             Message.Gone.class,
             Message.Ping.class,
+            Message.CheckedPing.class, // arrives as a ping
             Message.Pong.class,
             Message.Token.class,
             Message.TokenAck.class,

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.paxos.Batch;
+import synod.paxos.Bytes;
 import synod.paxos.DiskStatus;
 import synod.paxos.DiskStatus.Kind;
 import synod.paxos.Envelope;
@@ -197,6 +199,11 @@ class PutBackTest {
 
     putBack();
 
+    assertEquals(Kind.FRESH, runAndStop(), "it does not vote, and waits for slots");
+    try (DataDirectory data = DataDirectory.open(path, Directories.OWNER)) {
+      Directories.apply(data, new Batch(1, 1, Bytes.EMPTY));
+      data.journal().sync();
+    }
     assertEquals(Kind.QUARANTINED, runAndStop());
   }
 

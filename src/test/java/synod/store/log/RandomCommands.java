@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import synod.paxos.Bytes;
+import synod.paxos.ReplicaId;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
 import synod.store.tables.ByteReader;
@@ -13,7 +14,7 @@ import synod.store.tables.ByteWriter;
 /** Random commands of every class. */
 final class RandomCommands {
   /** The number of classes of commands. */
-  static final int CLASSES = 5;
+  static final int CLASSES = 6;
 
   private final Random random;
 
@@ -41,7 +42,11 @@ final class RandomCommands {
               List.of(new Command.Transaction.Watched(bytes(9), number() >>> 1)),
               List.of(words(), words()),
               limitsOfCalls());
-      default -> new Command.ChangeUser(bytes(9), rules(), rules());
+      case 4 -> new Command.ChangeUser(bytes(9), rules(), rules());
+      default ->
+          new Command.Announce(
+              new ReplicaId(1 + random.nextInt(9)),
+              new Command.Capacity(number() >>> 1, number() >>> 1, number() >>> 1));
     };
   }
 
