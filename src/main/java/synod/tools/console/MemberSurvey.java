@@ -107,6 +107,8 @@ final class MemberSurvey {
   enum Standing {
     /** It is a member in the latest epoch, and reaches a leader. */
     SERVING,
+    /** The same with version 0.1, which checks no address, and sends no backup to a client. */
+    SERVING_OLD,
     /** It is a member in the latest epoch. */
     LEADERLESS,
     /** It has not answered. */
@@ -128,6 +130,9 @@ final class MemberSurvey {
     if (!isMember) {
       return Standing.OUTSIDE;
     }
-    return MemberCommands.reachesLeader(answer) ? Standing.SERVING : Standing.LEADERLESS;
+    if (!MemberCommands.reachesLeader(answer)) {
+      return Standing.LEADERLESS;
+    }
+    return MemberCommands.isOfLevelEight(answer) ? Standing.SERVING : Standing.SERVING_OLD;
   }
 }

@@ -3,6 +3,8 @@ package synod.tools.console;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import synod.paxos.Level;
 
 /** Shows which versions run, and ends an upgrade. */
 final class UpgradeCommand {
@@ -28,6 +30,7 @@ final class UpgradeCommand {
     if (words.isEmpty()) {
       show();
     } else if (words.get(0).equalsIgnoreCase("finish")) {
+      requireNoOldVersion();
       new EpochChange(client, screen, List.of("SYNOD", "UPGRADE", "FINISH")).make();
       screen.print("ok: the log has the newest level, and versions without it cannot return");
     } else {
@@ -35,14 +38,21 @@ final class UpgradeCommand {
     }
   }
 
-  private void show() throws Command.Failed {
-    Map<Integer, RespReply> answers = Poll.ask(client.replicas(), TIMEOUT_MS, "SYNOD", "UPGRADE");
+  /** A replica of an older version would answer OK: it knows no higher level than the log has. */
+  private void requireNoOldVersion() throws Command.Failed {
+    for (ReplicaFields replica : levels().values()) {
+      if (replica.has("version") && replica.number("version") < Level.NEWEST) {
+        throw new Command.Failed(
+            "replica " + replica.id() + " runs an older version: upgrade it first");
+      }
+    }
+  }
+
+  private void show() {
+    Map<Integer, ReplicaFields> answers = levels();
     Table table = new Table("id", "level of the log", "newest level of the version");
     for (Address replica : client.replicas()) {
-      Optional<ReplicaFields> levels =
-          Optional.ofNullable(answers.get(replica.id()))
-              .filter(RespReply.Items.class::isInstance)
-              .map(reply -> new ReplicaFields(replica.id(), reply.fields()));
+      Optional<ReplicaFields> levels = Optional.ofNullable(answers.get(replica.id()));
       table.add(
           List.of(
               String.valueOf(replica.id()),
@@ -50,5 +60,18 @@ final class UpgradeCommand {
               levels.map(one -> one.text("version")).orElse("no answer")));
     }
     screen.print(table);
+  }
+
+  /** Of the members that answer, by their ids. */
+  private Map<Integer, ReplicaFields> levels() {
+    Map<Integer, ReplicaFields> levels = new TreeMap<>();
+    Poll.ask(client.replicas(), TIMEOUT_MS, "SYNOD", "UPGRADE")
+        .forEach(
+            (id, reply) -> {
+              if (reply instanceof RespReply.Items) {
+                levels.put(id, new ReplicaFields(id, reply.fields()));
+              }
+            });
+    return levels;
   }
 }

@@ -41,11 +41,12 @@ final class FakeReplica implements Closeable {
     return new Address(id, address.getAddress().getHostAddress(), address.getPort());
   }
 
-  /** All requests but pings and questions for the members, which the console asks by itself. */
+  /** All requests but the pings and the questions for members and levels of the console itself. */
   List<List<String>> requests() {
     synchronized (requests) {
       return requests.stream()
           .filter(words -> !words.equals(PING) && !words.equals(MEMBERS))
+          .filter(words -> !words.equals(List.of("SYNOD", "UPGRADE")))
           .toList();
     }
   }

@@ -190,6 +190,26 @@ final class MemberCommandsTest extends ConsoleFixture {
     }
   }
 
+  /** The old replica would say OK to both, and neither raise the level nor try the address. */
+  @Test
+  void duringAnUpgradeAnOldReplicaDecidesNothing() throws IOException {
+    String leads = "reached=yes leads=yes";
+    String ofOld = lines("epoch", "0", "member.1", leads, "member.2", "-");
+    String ofNew = lines("epoch", "0", "member.1", leads, "member.2", "-", "newest_level", "8");
+    try (FakeReplica old =
+            new FakeReplica(words -> words.contains("MEMBERS") ? ofOld : lines("version", "7"));
+        FakeReplica next = new FakeReplica(words -> words.contains("MEMBERS") ? ofNew : lines())) {
+      Commands commands = commands(old.address(1), next.address(2));
+
+      assertFalse(commands.run("upgrade finish"));
+      assertTrue(commands.run("member add 4 h 1 2 3"), this::output);
+
+      assertEquals(
+          "error: replica 1 runs an older version: upgrade it first", outputLines().get(0));
+      assertEquals(List.of(), old.requests());
+    }
+  }
+
   @Test
   void printsTheReasonOfARefusal() throws IOException {
     try (FakeReplica replica = new FakeReplica(words -> "-ERR replica 7 is no member\r\n")) {
