@@ -155,11 +155,10 @@ public final class ClusterId {
     }
   }
 
+  /** An earlier opinion may arrive late, and nobody asks again, so none ends the trust. */
   private void remember(ReplicaId from, Opinion opinion) {
     if (opinion == Opinion.TRUSTS || opinion == Opinion.VOUCHES) {
       trusting.add(from);
-    } else {
-      trusting.remove(from);
     }
   }
 

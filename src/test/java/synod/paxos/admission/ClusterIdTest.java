@@ -103,6 +103,7 @@ class ClusterIdTest implements ClusterId.Host {
   @Test
   void takesTheIdOfAReplicaThatTrustedItsDiskBeforeItHadOne() {
     unknown.hear(from(0, FIRST, met(Opinion.TRUSTS)), 0);
+    unknown.hear(from(0, FIRST, met(Opinion.ABSTAINS)), 0);
 
     assertTrue(unknown.hear(from(8, FIRST, PING), 0));
     unknown.firstSlotApplied(9);
