@@ -11,11 +11,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisDataException;
+import synod.paxos.Level;
 
 /** Two versions whose levels of the log differ by one, under load. */
 @Tag("full")
 class VersionsIT {
   private static final int ENOUGH = 20;
+  private static final int NEXT = Level.NEWEST + 1;
 
   private static void awaitPuts(Writers writers, Processes processes) {
     long now = System.nanoTime();
@@ -54,7 +56,7 @@ class VersionsIT {
           restart(processes, away, id);
           awaitPuts(writers, processes);
         }
-        assertEquals("{log=7, version=8}", levels(processes, 1));
+        assertEquals("{log=" + Level.NEWEST + ", version=" + NEXT + "}", levels(processes, 1));
 
         List<Integer> back = inTurn(processes).subList(3, 5);
         for (int id : back) {
@@ -73,7 +75,7 @@ class VersionsIT {
           restart(processes, away, id);
         }
         processes.synod(1, "UPGRADE", "FINISH");
-        assertEquals("{log=8, version=8}", levels(processes, 1));
+        assertEquals("{log=" + NEXT + ", version=" + NEXT + "}", levels(processes, 1));
         awaitPuts(writers, processes);
         away.endEqual(writers);
       }
@@ -81,7 +83,9 @@ class VersionsIT {
       processes.process(3).terminate();
       processes.start(3);
       assertEquals(3, processes.process(3).exitCode());
-      assertTrue(!processes.told(3, "needs level 8 of the log").isEmpty(), processes.lastLines());
+      assertTrue(
+          !processes.told(3, "needs level " + NEXT + " of the log").isEmpty(),
+          processes.lastLines());
     }
   }
 }
