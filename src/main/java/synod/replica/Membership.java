@@ -33,6 +33,10 @@ final class Membership {
   private final EpochGate gate;
   private volatile Settings settings;
   private volatile boolean leadsNext;
+
+  /** Whether a cluster has called this replica, which was not started to join one. */
+  private volatile boolean wasCalled;
+
   private volatile Optional<TcpNetwork> links = Optional.empty();
 
   /** {@code configured}: the configuration file. */
@@ -77,9 +81,12 @@ final class Membership {
     return configured;
   }
 
-  /** A replica that joins knows whom to ask, and is no member before the log says so. */
+  /**
+   * A replica that joins knows whom to ask, and is no member before the log says so. One that the
+   * members have called is one until the log says otherwise, and its clients wait meanwhile.
+   */
   boolean isMember() {
-    return !epoch().isUnknown() && epoch().member(self).isPresent();
+    return epoch().isUnknown() ? wasCalled : epoch().member(self).isPresent();
   }
 
   void connectLinks(TcpNetwork network) {
@@ -174,6 +181,7 @@ final class Membership {
   /** The first epoch is over, and this replica has none of its slots. */
   void becomeNewcomer() {
     Epoch first = epoch();
+    wasCalled = true;
     gate.enter(Epoch.unknown(first.members(), first.quorums()));
   }
 
