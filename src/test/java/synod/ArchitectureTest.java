@@ -120,6 +120,19 @@ class ArchitectureTest {
         });
   }
 
+  /** The old encodings stay as they are, whatever changes in the rest of the store. */
+  @Test
+  void theOldEncodingsKnowOnlyTheTablesOfTheStore() {
+    noClasses()
+        .that()
+        .resideInAPackage("synod.store.legacy")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("synod.store..")
+                .and(resideOutsideOfPackages("synod.store.legacy", "synod.store.tables")))
+        .check(CLASSES);
+  }
+
   /** The protocol reads without admission and catch-up, which wrap its roles. */
   @Test
   void theProtocolDoesNotKnowItsSubPackages() {

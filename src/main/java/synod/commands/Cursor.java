@@ -44,7 +44,7 @@ final class Cursor {
   Cursor(Names names, Database database) {
     this.names = names;
     this.known = database.cursors();
-    this.hasBlocks = database.level() >= Level.RANKS;
+    this.hasBlocks = database.rules().cursorsHaveBlocks();
   }
 
   /** The cursor of a name, which is never 0. */

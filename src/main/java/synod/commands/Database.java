@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import synod.paxos.Bytes;
+import synod.paxos.Rules;
 
 /** The keys that a command reads and changes. Expired keys do not exist. */
 public interface Database {
@@ -64,8 +65,8 @@ public interface Database {
   /** Adds work that the database does not see. */
   void addWork(long steps);
 
-  /** The {@link synod.paxos.Level} of the log, by whose rules commands run. */
-  int level();
+  /** The rules of the log at this slot. */
+  Rules rules();
 
   /** The bytes that a command may gather while it runs: fewer where the heaps are small. */
   long workingMemory();

@@ -1,7 +1,6 @@
 package synod.commands;
 
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 
 /**
  * Patterns as in {@code KEYS}: {@code *} stands for any bytes, {@code ?} for one, {@code [a-c]} and
@@ -31,7 +30,7 @@ public final class Glob {
 
   /** For a command, which must call {@link #check} after the last match. */
   static Glob of(Bytes pattern, Database database) {
-    return new Glob(pattern, database.level() < Level.WORDS ? Long.MAX_VALUE : MOST);
+    return new Glob(pattern, database.rules().boundsPatterns() ? MOST : Long.MAX_VALUE);
   }
 
   /** Refuses a command whose pattern has compared too much, since it may have missed matches. */

@@ -122,7 +122,7 @@ final class KeyCommands {
 
   private static Reply randomKey(Words words, Database database) {
     Bytes place =
-        database.level() < Level.WORDS ? oldRandomPlace(database) : database.randomPlace();
+        database.rules().spreadsRandomKeys() ? database.randomPlace() : oldRandomPlace(database);
     Optional<Reply> found = firstFrom(place, database);
     return found.or(() -> firstFrom(Bytes.EMPTY, database)).orElse(Reply.NIL);
   }

@@ -15,6 +15,7 @@ import synod.commands.Database.Items;
 import synod.commands.Database.Items.End;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.paxos.Rules;
 
 /** The commands on lists, without those that search. */
 final class ListCommands {
@@ -98,13 +99,13 @@ final class ListCommands {
 
   /** Both ends belong to the range. Negative indexes count from the end of the list. */
   private record Range(long from, long count) {
-    static Range of(Words words, long size, int level) {
+    static Range of(Words words, long size, Rules rules) {
       long from = words.integer(2);
       long to = words.integer(3);
       long first = Math.max(0, from < 0 ? size + from : from);
       long last = Math.min(size - 1, to < 0 ? size + to : to);
       // For extreme indexes the difference overflows. Older levels keep that result.
-      boolean isEmpty = last < first && level >= Level.RANKS;
+      boolean isEmpty = last < first && rules.handlesExtremeIndexes();
       return new Range(first, isEmpty ? 0 : Math.max(0, last - first + 1));
     }
   }
@@ -113,7 +114,7 @@ final class ListCommands {
     words.integer(2);
     words.integer(3);
     Items list = list(words, database);
-    Range range = Range.of(words, list.size(), database.level());
+    Range range = Range.of(words, list.size(), database.rules());
     MemoryLimit limit = MemoryLimit.ofReply();
     List<Reply> found = new ArrayList<>();
     if (range.count() > 0) {
@@ -235,12 +236,12 @@ final class ListCommands {
     words.integer(2);
     words.integer(3);
     Items list = list(words, database);
-    Range range = Range.of(words, list.size(), database.level());
+    Range range = Range.of(words, list.size(), database.rules());
     if (range.count() == 0) {
       database.key(words.get(1)).delete();
     } else if (range.count() < list.size()) {
       long handled = Math.min(range.count(), list.size() - range.count());
-      if (database.level() < Level.RANKS && handled > MOST_TRIMMED) {
+      if (!database.rules().usesRanks() && handled > MOST_TRIMMED) {
         throw CommandError.of(
             String.format(
                 Locale.ROOT,

@@ -13,7 +13,6 @@ import synod.commands.Database.SortedSet;
 import synod.commands.Database.SortedSet.MemberVisitor;
 import synod.commands.MemberRange.By;
 import synod.commands.SortedSetCommands.Scored;
-import synod.paxos.Level;
 
 /** The commands on ranges of a sorted set: by rank, by score or, among equal scores, by member. */
 final class RangeCommands {
@@ -186,7 +185,7 @@ final class RangeCommands {
   }
 
   private static Ranges ranges(SortedSet set, Database database) {
-    return database.level() >= Level.RANKS ? new RankedRanges(set) : new ScannedRanges(set);
+    return database.rules().usesRanks() ? new RankedRanges(set) : new ScannedRanges(set);
   }
 
   private static RedisCommand.Function rank(boolean descending) {

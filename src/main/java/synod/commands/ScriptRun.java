@@ -10,7 +10,6 @@ import synod.lua.LuaFunction;
 import synod.lua.LuaRun;
 import synod.lua.LuaTable;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 
 /**
  * One run of a script, with the table {@code redis} that calls commands.
@@ -41,14 +40,14 @@ final class ScriptRun {
   ScriptRun(CompiledScripts.Script script, Database database, boolean readOnly, long steps) {
     this.script = script;
     this.database = database;
-    boolean isNew = database.level() >= Level.WORDS;
-    this.readOnly = readOnly || (isNew && script.shebang().isReadOnly());
+    boolean hasFlags = database.rules().hasFullScriptApi();
+    this.readOnly = readOnly || (hasFlags && script.shebang().isReadOnly());
     this.run =
         new LuaRun(
             new LuaRun.Limits(Math.max(0, steps), database.workingMemory(), DEPTH),
             database.random(Integer.MAX_VALUE),
-            database.level());
-    this.values = new ScriptValues(run, database.level());
+            database.rules());
+    this.values = new ScriptValues(run, database.rules());
   }
 
   /** Throws a {@link CommandError} if the script exceeds its limits. */
@@ -97,7 +96,7 @@ final class ScriptRun {
     redis.put("REPL_SLAVE", 2.0);
     redis.put("REPL_NONE", 0.0);
     LOG_LEVELS.forEach(level -> redis.put(level, (double) LOG_LEVELS.indexOf(level)));
-    if (database.level() >= Level.WORDS) {
+    if (database.rules().hasFullScriptApi()) {
       add(redis, "acl_check_cmd", (same, arguments) -> mayCall(arguments));
       redis.put("REDIS_VERSION", Bytes.utf8(RedisCommands.VERSION));
       redis.put("REDIS_VERSION_NUM", (double) VERSION_NUMBER);

@@ -9,6 +9,7 @@ import synod.lua.LuaRun;
 import synod.lua.LuaTable;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.paxos.Rules;
 
 /**
  * Converts replies to values of Lua and back, as Redis does (Redis documentation, "Redis Lua API
@@ -32,9 +33,9 @@ final class ScriptValues {
   private boolean isResp3;
   private long replyBytes;
 
-  ScriptValues(LuaRun run, int level) {
+  ScriptValues(LuaRun run, Rules rules) {
     this.run = run;
-    this.hasAllTypes = level >= Level.ALL_TYPES;
+    this.hasAllTypes = rules.returnsAllTypes();
   }
 
   /** {@code redis.setresp} */

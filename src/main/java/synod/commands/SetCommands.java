@@ -17,7 +17,6 @@ import java.util.Map;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 
 /** The commands on sets. */
 final class SetCommands {
@@ -196,7 +195,7 @@ final class SetCommands {
     }
     Elements set = set(words, database);
     List<Bytes> chosen = at(distinctPlaces(count, set, database), set, database);
-    if (database.level() >= Level.RANKS) {
+    if (database.rules().usesRanks()) {
       set.removeAll(chosen);
     } else {
       chosen.forEach(set::remove);
@@ -238,7 +237,7 @@ final class SetCommands {
     if (count > MAX_CHOSEN) {
       throw CommandError.of("value is out of range: at most " + MAX_CHOSEN + " members at once");
     }
-    if (database.level() >= Level.RANKS) {
+    if (database.rules().chargesForActualWork()) {
       database.addWork(WORK_PER_PLACE * count);
     }
     return new int[(int) count];
@@ -250,9 +249,9 @@ final class SetCommands {
       return List.of();
     }
     int[] sorted = Arrays.stream(places).sorted().distinct().toArray();
-    boolean isSparse = database.level() >= Level.RANKS && sorted.length < set.size() / DENSE;
+    boolean isSparse = database.rules().usesRanks() && sorted.length < set.size() / DENSE;
     MemoryLimit limit =
-        database.level() >= Level.RANKS ? MemoryLimit.ofReply() : MemoryLimit.none();
+        database.rules().chargesForActualWork() ? MemoryLimit.ofReply() : MemoryLimit.none();
     List<Bytes> found = new ArrayList<>(sorted.length);
     if (isSparse) {
       Arrays.stream(sorted).mapToObj(set::nameAt).filter(limit::add).forEachOrdered(found::add);

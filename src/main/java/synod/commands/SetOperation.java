@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 
 /** Combines sets. All lists of members are in the order of their bytes. */
 enum SetOperation {
@@ -36,7 +35,7 @@ enum SetOperation {
 
   List<Bytes> apply(List<Bytes> keys, Database database) {
     MemoryLimit limit = MemoryLimit.ofWork();
-    if (database.level() < Level.RANKS) {
+    if (!database.rules().chargesForActualWork()) {
       return mergeInTurn(keys, limit, database);
     }
     // A repeated key changes no result, and a request could name a large set thousands of times.

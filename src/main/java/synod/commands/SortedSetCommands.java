@@ -125,7 +125,7 @@ final class SortedSetCommands {
   }
 
   private static Bytes text(double score, Database database) {
-    if (database.level() >= Level.WORDS) {
+    if (database.rules().chargesForCopies()) {
       database.addWork(Reals.costOf(score));
     }
     return Bytes.utf8(Reals.text(score));
@@ -149,7 +149,7 @@ final class SortedSetCommands {
     for (int i = at; i < words.size(); i += 2) {
       members.add(new Scored(words.get(i + 1), words.real(i)));
     }
-    if (database.level() >= Level.EVEN_COSTS) {
+    if (database.rules().hasEvenCosts()) {
       database.addWork((long) WORK_PER_ADDED * members.size());
     }
     return new Addition(sortedSet(words, database), options).run(members);
@@ -266,7 +266,7 @@ final class SortedSetCommands {
         set.scanUp(Double.NEGATIVE_INFINITY, visitor);
       }
     }
-    if (popped.size() > 1 && database.level() >= Level.RANKS) {
+    if (popped.size() > 1 && database.rules().usesRanks()) {
       set.removeRange(highest ? set.size() - popped.size() : 0, popped.size());
     } else {
       popped.forEach(each -> set.remove(each.member()));

@@ -73,7 +73,7 @@ final class StreamTrim {
       return 0;
     }
     long wanted = isApproximate ? limit.orElse(DEFAULT_LIMIT) : 0;
-    if (database.level() < Level.RANKS) {
+    if (!database.rules().usesRanks()) {
       return removeEach(stream, wanted, database);
     }
     long due = Math.max(stream.length() - maxLength, stream.countBefore(minId));

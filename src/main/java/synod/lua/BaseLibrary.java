@@ -313,11 +313,11 @@ final class BaseLibrary {
     run.step(source.size());
     run.allocate((long) CODE * source.size());
     run.charge(COMPILER);
-    int frames = run.level < Level.WORDS ? OLD_PARSER : PARSER;
+    int frames = run.rules.hasFullScriptApi() ? PARSER : OLD_PARSER;
     run.enter(frames);
     try {
       LuaScript script = LuaScript.compile(source, chunkName.utf8(), run);
-      if (run.level >= Level.WORDS) {
+      if (run.rules.chargesForCopies()) {
         run.allocate(script.memory());
       }
       return new LuaClosure(run, script.code(), LuaClosure.NO_CELLS);

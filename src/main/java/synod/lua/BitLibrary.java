@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntUnaryOperator;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 
 /** The table {@code bit}: operations on 32 bits, as in LuaBitOp. */
 final class BitLibrary {
@@ -34,7 +33,7 @@ final class BitLibrary {
 
   private static int bits(LuaRun run, Object[] arguments, int number) {
     double aligned = Arguments.number(run, arguments, number) + ALIGNMENT;
-    return run.level < Level.PLAIN_NANS ? ownBits(aligned) : (int) Double.doubleToLongBits(aligned);
+    return run.rules.hidesBitsOfNans() ? (int) Double.doubleToLongBits(aligned) : ownBits(aligned);
   }
 
   /** The bits of a NaN may depend on the processor and on the compiler of the JVM. */

@@ -2,6 +2,7 @@ package synod.lua;
 
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.paxos.Rules;
 
 /**
  * The time and the memory that a run may still use, in units that are the same on every machine:
@@ -22,20 +23,16 @@ public class Budget {
   private final long limit;
   private final long maxSteps;
 
-  /** Whether {@link #charge} counts: logs before {@link Level#WORDS} have no such steps. */
-  private final boolean countsAll;
-
-  /** Whether the costs are those of {@link Level#EVEN_COSTS}. */
-  private final boolean hasEvenCosts;
+  /** The rules of the log by which the script runs. */
+  final Rules rules;
 
   private long steps;
   private long memory;
   private int depth;
   private int numbers;
 
-  Budget(long steps, long memory, int depth, int level) {
-    this.countsAll = level >= Level.WORDS;
-    this.hasEvenCosts = level >= Level.EVEN_COSTS;
+  Budget(long steps, long memory, int depth, Rules rules) {
+    this.rules = rules;
     this.limit = memory;
     this.maxSteps = steps;
     this.steps = steps;
@@ -45,7 +42,7 @@ public class Budget {
 
   /** For a script that is compiled before it runs. */
   public static Budget ofCompiler(long steps) {
-    return new Budget(steps, Long.MAX_VALUE, 0, Level.NEWEST);
+    return new Budget(steps, Long.MAX_VALUE, 0, Rules.NEWEST);
   }
 
   /**
@@ -66,23 +63,23 @@ public class Budget {
    * is copied, searched, converted or compiled beside the nodes of the program.
    */
   public final void charge(long count) {
-    if (countsAll) {
+    if (rules.chargesForCopies()) {
       step(count);
     }
   }
 
   /** Takes the steps off the budget that it takes to read a text as a number. */
   final void chargeParsing(Bytes text) {
-    if (countsAll) {
+    if (rules.chargesForCopies()) {
       int cost = Numerals.costOfParsing(text);
-      step(hasEvenCosts ? cost + cost / 2 + 8 : cost);
+      step(rules.hasEvenCosts() ? cost + cost / 2 + 8 : cost);
     }
   }
 
   /** Takes the steps off the budget that it takes to write a number as text. */
   final void chargeFormatting(double number) {
     int cost = Numerals.costOfFormatting(number);
-    charge(hasEvenCosts && cost >= Numerals.COST_OF_FRACTION ? 2L * cost : cost);
+    charge(rules.hasEvenCosts() && cost >= Numerals.COST_OF_FRACTION ? 2L * cost : cost);
   }
 
   /**

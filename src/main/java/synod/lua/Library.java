@@ -2,6 +2,7 @@ package synod.lua;
 
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.paxos.Rules;
 
 /**
  * The functions that every script sees, in tables that all runs share. Scripts can only read them,
@@ -15,7 +16,7 @@ final class Library {
   static final LuaTable GLOBALS;
 
   static {
-    Budget budget = new Budget(Long.MAX_VALUE, Long.MAX_VALUE, 0, Level.FIRST);
+    Budget budget = new Budget(Long.MAX_VALUE, Long.MAX_VALUE, 0, Rules.of(Level.FIRST));
     LuaTable strings = StringLibrary.create(budget);
     STRINGS = new LuaTable(budget);
     STRINGS.put("__index", strings);

@@ -1,7 +1,7 @@
 package synod.lua;
 
 import synod.paxos.Bytes;
-import synod.paxos.Level;
+import synod.paxos.Rules;
 
 /**
  * One execution of a script: its global variables, its generator of random numbers and its budget.
@@ -18,13 +18,9 @@ public final class LuaRun extends Budget {
   final MathLibrary.Random random;
   final LuaTable globals;
 
-  /** The {@link Level} of the log by whose rules the script runs. */
-  final int level;
-
   /** A run with the globals of Redis, but without {@code KEYS}, {@code ARGV} and {@code redis}. */
-  public LuaRun(Limits limits, long seed, int level) {
-    super(limits.steps(), limits.memory(), limits.depth(), level);
-    this.level = level;
+  public LuaRun(Limits limits, long seed, Rules rules) {
+    super(limits.steps(), limits.memory(), limits.depth(), rules);
     random = new MathLibrary.Random(seed);
     globals = new LuaTable(this, Library.GLOBALS);
     global("_G", globals);
@@ -33,7 +29,7 @@ public final class LuaRun extends Budget {
 
   /** A run by the newest rules. */
   public LuaRun(Limits limits, long seed) {
-    this(limits, seed, Level.NEWEST);
+    this(limits, seed, Rules.NEWEST);
   }
 
   /** Sets a global variable, which the script can read but not replace. */

@@ -29,7 +29,8 @@ package synod.paxos;
  *       command is applied. A slot defers the commands for which it has no time.</td></tr>
  * </table>
  *
- * <p>To change what a slot does: add a level here, and keep the old rule for the levels below.
+ * <p>To change what a slot does: add a level here and a field to {@link Rules}, and keep the old
+ * behaviour where that field is false.
  */
 public final class Level {
   /** The level of batches without one. */

@@ -2,7 +2,6 @@ package synod.store;
 
 import java.util.Optional;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 import synod.store.tables.Changes;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
@@ -29,7 +28,7 @@ public record Audit(StateSummary recorded, StateSummary counted) {
    */
   public boolean isUsable() {
     return isConsistent()
-        || (recorded.level() < Level.SOUND_SESSIONS
+        || (!recorded.rules().endsExpiredSessions()
             && recorded.equals(
                 counted.withCounts(counted.keys(), counted.digest(), recorded.sessions())));
   }

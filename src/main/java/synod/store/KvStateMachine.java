@@ -17,6 +17,7 @@ import synod.paxos.CommandResult;
 import synod.paxos.Epoch;
 import synod.paxos.Invariant;
 import synod.paxos.Level;
+import synod.paxos.Rules;
 import synod.paxos.Snapshots;
 import synod.paxos.StateMachine;
 import synod.store.keys.ChangeHistory;
@@ -175,7 +176,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Keyspace keys = keyspace(before, batch);
     keys.removeExpired(commands.size());
     exactlyOnce.limitTo(capacities.agreed());
-    exactlyOnce.beginSlot(keys.now(), before.levelWith(batch));
+    exactlyOnce.beginSlot(keys.now(), keys.rules());
     List<CommandResult> results = runAll(commands, keys);
     requireHeap(keys.budget());
     Changes committed = commit(keys);
@@ -219,7 +220,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Function<Command, Bytes> run = command -> run(command, keys);
     Meter measured = meter;
     measured.begins();
-    SlotWork work = new SlotWork(keys.level());
+    SlotWork work = new SlotWork(keys.rules());
     for (Command.Numbered command : commands) {
       long session = command.id().session();
       if (work.admits(session)) {
@@ -254,7 +255,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   private StateSummary atLevelOf(Batch batch) {
     StateSummary before = summary;
     int next = before.levelWith(batch);
-    if (before.level() < Level.SOUND_SESSIONS && next >= Level.SOUND_SESSIONS) {
+    if (!before.rules().endsExpiredSessions() && Rules.of(next).endsExpiredSessions()) {
       long time = Math.max(before.time(), batch.time());
       before = SessionRecount.run(before, storage.tables(), time);
       exactlyOnce = ExactlyOnce.load(storage.tables());

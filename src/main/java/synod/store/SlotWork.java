@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.commands.Database;
-import synod.paxos.Level;
+import synod.paxos.Rules;
 
 /**
  * Bounds the work of one slot. A replica does nothing else while it applies a slot, and the long
@@ -23,8 +23,8 @@ final class SlotWork {
   private final Set<Long> deferred = new TreeSet<>();
   private long total;
 
-  SlotWork(int level) {
-    this.isBounded = level >= Level.APPLIED_LIMITS;
+  SlotWork(Rules rules) {
+    this.isBounded = rules.boundsSlots();
   }
 
   /** A command of this session has taken so many steps. */

@@ -1,7 +1,6 @@
 package synod.store;
 
 import java.util.Optional;
-import synod.paxos.Level;
 import synod.store.keys.StoredEpoch;
 import synod.store.sessions.ExactlyOnce;
 import synod.store.sessions.RestoreEpoch;
@@ -42,7 +41,7 @@ public final class StateRepair {
    */
   public static void recount(Tables state) {
     StateSummary before = StateSummary.read(state);
-    boolean isSound = before.level() >= Level.SOUND_SESSIONS;
+    boolean isSound = before.rules().endsExpiredSessions();
     if (isSound) {
       SessionRecount.run(before, state, Long.MIN_VALUE);
     }

@@ -13,7 +13,7 @@ import synod.commands.RedisCommands;
 import synod.commands.Usage;
 import synod.commands.Words;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
+import synod.paxos.Rules;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Room;
 import synod.store.tables.StagedTable;
@@ -48,10 +48,10 @@ final class CallRights {
    * The command has made this call. The script of a worker takes a job and then locks it. If the
    * lock were refused, the job would stay taken, and a full queue would never shrink.
    */
-  void called(Usage usage, int level) {
+  void called(Usage usage, Rules rules) {
     usesReserve |=
         room == Room.RESERVE
-            && level >= Level.LISTS
+            && rules.removalsUseReserve()
             && usage.kind() == Usage.Kind.REMOVE
             && !usage.isIn(Category.SCRIPTING);
   }
@@ -90,10 +90,10 @@ final class CallRights {
   }
 
   /** Empty if there is no such command at this level of the log. */
-  Optional<Boolean> mayCall(List<Bytes> words, int level) {
+  Optional<Boolean> mayCall(List<Bytes> words, Rules rules) {
     Words parsed = new Words(words);
     return RedisCommands.find(parsed)
-        .filter(command -> level >= command.level())
+        .filter(command -> rules.knowsCommandsOf(command.level()))
         .map(RedisCommand::usage)
         .map(
             usage ->

@@ -17,15 +17,14 @@ import synod.commands.Usage;
 import synod.commands.Usage.Kind;
 import synod.commands.Words;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 import synod.paxos.StoreException;
+import synod.store.legacy.OldAnswer;
+import synod.store.legacy.OldCommands;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Transaction;
-import synod.store.log.OldAnswer;
-import synod.store.log.OldCommands;
 import synod.store.log.ReplyCodec;
 import synod.store.tables.ByteSink;
 import synod.store.tables.LimitExceeded;
@@ -94,7 +93,7 @@ public final class Calls {
     Words words = new Words(old.call().words());
     RedisCommand command = RedisCommands.find(words).orElseThrow();
     keys.begin(old.call().limits());
-    return old.form().encode(run(command, words, keys));
+    return old.encoded().form().encode(run(command, words, keys));
   }
 
   /**
@@ -157,7 +156,7 @@ public final class Calls {
 
   private static RedisCommand find(Words words, Keyspace keys) {
     Optional<RedisCommand> command = RedisCommands.find(words);
-    if (command.isEmpty() || keys.level() < command.get().level()) {
+    if (command.isEmpty() || !keys.rules().knowsCommandsOf(command.get().level())) {
       throw unknown(words);
     }
     return command.get();
@@ -204,7 +203,7 @@ public final class Calls {
       mostWork += workOf(call);
       Reply reply = keys.call(call, false);
       // As in Redis. Otherwise a move of a job could remove it without having added it.
-      if (reply.equals(NO_ROOM_REPLY) && keys.level() >= Level.APPLIED_LIMITS) {
+      if (reply.equals(NO_ROOM_REPLY) && keys.rules().abortsWithoutRoom()) {
         throw new CommandError(NO_ROOM);
       }
       bytes += sizeOf(reply);
@@ -245,10 +244,10 @@ public final class Calls {
     check(usage, parsed, readOnly, keys.rights());
     keys.rights().check(usage, parsed);
     Reply reply = run(command, parsed, keys);
-    keys.rights().called(usage, keys.level());
+    keys.rights().called(usage, keys.rules());
     boolean isFree =
         usage.kind() == Kind.READ
-            || (keys.level() < Level.WORDS && OldCommands.NAMES.contains(usage.name()));
+            || (!keys.rules().logsArguments() && OldCommands.NAMES.contains(usage.name()));
     return isFree ? reply : paidFor(reply, keys);
   }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.paxos.Rules;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
 import synod.store.tables.Changes;
@@ -56,9 +57,9 @@ final class ElementTables {
   /**
    * @param isCleared the stored records do not count, because all keys have been deleted
    */
-  ElementTables(Tables tables, Undo undo, boolean isCleared, int level) {
+  ElementTables(Tables tables, Undo undo, boolean isCleared, Rules rules) {
     this.tables = tables;
-    this.hasRanks = level >= Level.RANKS;
+    this.hasRanks = rules.usesRanks();
     this.elements = new StagedTable(tables, Table.ELEMENTS, undo, isCleared);
     this.order = new StagedTable(tables, Table.ORDER, undo, isCleared);
     this.garbage = new StagedTable(tables, Table.GARBAGE, undo, isCleared);

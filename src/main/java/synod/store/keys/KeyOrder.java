@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import synod.commands.CommandError;
 import synod.commands.Database.Names;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 import synod.store.tables.StagedTable;
 import synod.store.tables.Tables.Visitor;
 
@@ -71,7 +70,7 @@ final class KeyOrder implements Names {
       return result;
     } catch (CommandError refusal) {
       // A script could otherwise repeat a scan that ends in an error without paying for it.
-      keys.addWork(keys.level() >= Level.RANKS ? work() - before : 0);
+      keys.addWork(keys.rules().chargesForActualWork() ? work() - before : 0);
       throw refusal;
     }
   }
@@ -83,6 +82,6 @@ final class KeyOrder implements Names {
   }
 
   private long work() {
-    return keys.countsAll() ? records.work() : records.visited();
+    return keys.rules().chargesForCopies() ? records.work() : records.visited();
   }
 }

@@ -17,6 +17,7 @@ import synod.paxos.Bytes;
 import synod.paxos.Epoch;
 import synod.paxos.Level;
 import synod.paxos.LogClock;
+import synod.paxos.Rules;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.tables.Changes;
@@ -52,6 +53,7 @@ public final class Keyspace implements Database {
   private final Tables tables;
   private final StateSummary before;
   private final Batch batch;
+  private final Rules rules;
   private final Helpers helpers;
   private final SlotTime time;
   private final Undo undo = new Undo();
@@ -98,6 +100,7 @@ public final class Keyspace implements Database {
     this.helpers = helpers;
     this.before = before;
     this.batch = batch;
+    this.rules = Rules.of(before.levelWith(batch));
     this.time = new SlotTime(before, batch, age);
     this.limit = new AgreedLimit(tables, undo.budget());
     this.count = before.keys();
@@ -163,8 +166,8 @@ public final class Keyspace implements Database {
   }
 
   @Override
-  public int level() {
-    return before.levelWith(batch);
+  public Rules rules() {
+    return rules;
   }
 
   @Override
@@ -184,7 +187,7 @@ public final class Keyspace implements Database {
 
   @Override
   public OptionalLong nextTime() {
-    return time.next(level());
+    return time.next(rules);
   }
 
   Undo undo() {
@@ -211,7 +214,7 @@ public final class Keyspace implements Database {
 
   ElementTables elements() {
     if (elements == null) {
-      elements = new ElementTables(tables, undo, isCleared, level());
+      elements = new ElementTables(tables, undo, isCleared, rules);
     }
     return elements;
   }
@@ -237,7 +240,7 @@ public final class Keyspace implements Database {
 
   /** Keeps no record, since a transaction may watch the whole state. */
   long versionOf(Bytes name) {
-    boolean isKept = level() < Level.APPLIED_LIMITS || isCleared || keys.containsKey(name);
+    boolean isKept = !rules.boundsSlots() || isCleared || keys.containsKey(name);
     return (isKept ? key(name) : new StagedKey(this, name, stored(name))).version();
   }
 
@@ -249,7 +252,7 @@ public final class Keyspace implements Database {
     }
     keys.put(key.name(), key);
     long bytes = budget.load(key.name(), key.record());
-    if (budget.needed() > SMALL_SLOT && undo.isActive() && level() >= Level.APPLIED_LIMITS) {
+    if (budget.needed() > SMALL_SLOT && undo.isActive() && rules.boundsSlots()) {
       undo.add(
           0,
           () -> {
@@ -292,7 +295,7 @@ public final class Keyspace implements Database {
                   staged == null ? new StagedKey(this, name, Optional.of(record)) : staged;
               return !key.exists() || visitor.test(key);
             });
-    if (level() < Level.RANKS) {
+    if (!rules.chargesForActualWork()) {
       work += (long) WORK_PER_CHANGED_KEY * keys.size();
     }
   }
@@ -306,21 +309,16 @@ public final class Keyspace implements Database {
    * Before {@link Level#RANKS}, each scan has sorted the keys of the slot anew, and paid for it.
    */
   private KeyOrder order() {
-    if (order == null || level() < Level.RANKS) {
+    if (order == null || !rules.chargesForActualWork()) {
       order = new KeyOrder(this, new StagedTable(tables, Table.DATA, new Undo(), isCleared));
       keys.values().forEach(order::changed);
     }
     return order;
   }
 
-  /** Whether copies and searches count as work. They were free before {@link Level#WORDS}. */
-  boolean countsAll() {
-    return level() >= Level.WORDS;
-  }
-
   /** Counts the bytes of a value that is copied. */
   Bytes copied(Bytes value) {
-    if (countsAll()) {
+    if (rules.chargesForCopies()) {
       work += value.size() / StagedTable.COPIED;
     }
     return value;
@@ -335,7 +333,7 @@ public final class Keyspace implements Database {
     if (elements == null) {
       return 0;
     }
-    return countsAll() ? elements.work() : elements.visited();
+    return rules.chargesForCopies() ? elements.work() : elements.visited();
   }
 
   @Override
@@ -405,7 +403,7 @@ public final class Keyspace implements Database {
 
   @Override
   public Optional<Boolean> mayCall(List<Bytes> words) {
-    return rights.mayCall(words, level());
+    return rights.mayCall(words, rules);
   }
 
   @Override
@@ -415,7 +413,7 @@ public final class Keyspace implements Database {
 
   @Override
   public boolean isOverfull() {
-    return rights.room() == Command.Room.OVERFULL && level() >= Level.BOUNDED_WORKERS;
+    return rights.room() == Command.Room.OVERFULL && rules.boundsWorkers();
   }
 
   @Override

@@ -3,8 +3,8 @@ package synod.store.keys;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import synod.paxos.Batch;
-import synod.paxos.Level;
 import synod.paxos.LogClock;
+import synod.paxos.Rules;
 import synod.store.tables.LastTime;
 import synod.store.tables.StateSummary;
 
@@ -34,11 +34,11 @@ final class SlotTime {
   }
 
   /** The answer of {@code TIME} in microseconds: each command gets a later one. */
-  OptionalLong next(int level) {
+  OptionalLong next(Rules rules) {
     if (timeOfDay == LogClock.UNKNOWN) {
       return OptionalLong.empty();
     }
-    if (level < Level.WORDS) {
+    if (!rules.advancesTimeInSlot()) {
       return OptionalLong.of(1000 * timeOfDay);
     }
     long elapsed = age.getAsLong();

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
 import synod.store.tables.Changes;
@@ -143,7 +142,7 @@ public final class StoredScripts implements Database.Scripts {
    */
   @Override
   public CompiledScripts.Script compile(Bytes text) {
-    if (keys.level() < Level.WORDS) {
+    if (!keys.rules().chargesForCopies()) {
       return compiled.get(text);
     }
     CompiledScripts.Script known = paid.get(text);

@@ -3,6 +3,7 @@ package synod.store.log;
 import java.util.List;
 import synod.commands.Reply;
 import synod.paxos.Bytes;
+import synod.store.legacy.OldAnswer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteSink;

@@ -7,6 +7,8 @@ import synod.commands.RedisCommands;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
 import synod.paxos.ReplicaId;
+import synod.paxos.Rules;
+import synod.store.legacy.OldCommand;
 import synod.store.log.Answer.SessionAnswer;
 
 /**
@@ -81,8 +83,14 @@ public sealed interface Command {
     }
   }
 
-  /** The same in the encoding of a log below {@link Level#WORDS}: see {@link OldCommands}. */
-  record OldCall(int code, Bytes fields, Call call, OldAnswer form) implements Command {}
+  /** The same in the encoding of a log below {@link Level#WORDS}. */
+  record OldCall(OldCommand encoded) implements Command {
+    /** The call that means the same. */
+    public Call call() {
+      return new Call(
+          encoded.arguments(), new CallLimits(Integer.MAX_VALUE, encoded.maxValueBytes(), true));
+    }
+  }
 
   /**
    * Runs calls one after the other, unless a watched key has changed. As in Redis, the others take
@@ -179,7 +187,7 @@ public sealed interface Command {
       }
 
       public static Refuse of(Command.Numbered refused, String reason) {
-        return new Refuse(refused.id(), Fingerprint.of(refused.command(), Level.NEWEST), reason);
+        return new Refuse(refused.id(), Fingerprint.of(refused.command(), Rules.NEWEST), reason);
       }
 
       public static Refuse ofUnread(CommandId id, String reason) {

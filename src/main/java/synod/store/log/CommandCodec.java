@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import synod.paxos.Bytes;
 import synod.paxos.Epoch;
+import synod.store.legacy.OldCommands;
 import synod.store.log.Command.SessionRequest;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteSink;
@@ -76,7 +77,7 @@ public final class CommandCodec {
     } else if (command instanceof Command.Transaction) {
       return TRANSACTION;
     } else if (command instanceof Command.OldCall old) {
-      return old.code();
+      return old.encoded().code();
     } else if (command instanceof Command.Announce) {
       return ANNOUNCE;
     }
@@ -89,7 +90,7 @@ public final class CommandCodec {
     } else if (command instanceof Command.Transaction transaction) {
       CallCodec.encode(transaction, to);
     } else if (command instanceof Command.OldCall old) {
-      to.raw(old.fields());
+      to.raw(old.encoded().fields());
     } else if (command instanceof Command.ChangeUser change) {
       CallCodec.encode(change, to);
     } else if (command instanceof SessionRequest request) {
@@ -102,7 +103,7 @@ public final class CommandCodec {
   /** Decodes the fields, up to the end. */
   static Command decodeFields(int code, ByteReader from) {
     if (code >= 1 && code <= OldCommands.LAST_CODE) {
-      return OldCommands.decode(code, from);
+      return new Command.OldCall(OldCommands.decode(code, from));
     }
     return switch (code) {
       case SESSION -> SessionRequestCodec.decode(from);

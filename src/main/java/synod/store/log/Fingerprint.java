@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import synod.commands.Words;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
+import synod.paxos.Rules;
 import synod.store.log.Command.CallLimits;
 import synod.store.tables.Hash64;
 
@@ -20,13 +20,13 @@ public final class Fingerprint {
 
   private Fingerprint() {}
 
-  /** The hash that a log of this level has for a command. */
-  public static long of(Command command, int level) {
-    if (level < Level.SOUND_SESSIONS) {
+  /** The hash that a log with these rules has for a command. */
+  public static long of(Command command, Rules rules) {
+    if (!rules.repeatsIgnoreLimits()) {
       return ofAll(command);
     }
     Command unlimited = withoutLimits(command).orElse(command);
-    return ofAll(level < Level.WORDS ? unlimited : withNameInLowerCase(unlimited));
+    return ofAll(rules.logsArguments() ? withNameInLowerCase(unlimited) : unlimited);
   }
 
   /** Hashes the command and all its fields. */
@@ -39,8 +39,8 @@ public final class Fingerprint {
     if (command instanceof Command.Call call) {
       return Optional.of(new Command.Call(call.words(), NO_LIMITS));
     }
-    return command instanceof Command.OldCall old && OldCommands.hasLimits(old)
-        ? Optional.of(OldCommands.withoutLimits(old))
+    return command instanceof Command.OldCall old && old.encoded().hasLimits()
+        ? Optional.of(new Command.OldCall(old.encoded().withoutLimits()))
         : Optional.empty();
   }
 

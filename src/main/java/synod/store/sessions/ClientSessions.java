@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.paxos.Rules;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
@@ -65,7 +66,7 @@ public final class ClientSessions {
   private long writtenLastId;
   private long lastIdDigest;
   private long now;
-  private int level = Level.FIRST;
+  private Rules rules = Rules.of(Level.FIRST);
 
   private static Bytes key(long id) {
     return new ByteWriter(Long.BYTES).putLong(id).done();
@@ -85,10 +86,10 @@ public final class ClientSessions {
   }
 
   /** Begins a slot with the given time in the log, and removes sessions past their deadline. */
-  void beginSlot(long time, int levelOfSlot) {
+  void beginSlot(long time, Rules rulesOfSlot) {
     now = time;
-    level = levelOfSlot;
-    if (keepsExpired && level < Level.SOUND_SESSIONS) {
+    rules = rulesOfSlot;
+    if (keepsExpired && !rules.endsExpiredSessions()) {
       return;
     }
     for (int i = 0; i < MAX_REMOVED_PER_SLOT && !deadlines.isEmpty(); i++) {
@@ -151,7 +152,7 @@ public final class ClientSessions {
     Command command = numbered.command();
     CommandId id = numbered.id();
     session.acknowledge(id.answeredBelow());
-    SavedAnswer.Copy copy = SavedAnswer.Copy.of(command, level);
+    SavedAnswer.Copy copy = SavedAnswer.Copy.of(command, rules);
     return session.applyOnce(id.number(), copy, () -> keys.apply(command));
   }
 
@@ -170,7 +171,7 @@ public final class ClientSessions {
         .map(
             record ->
                 SavedAnswer.decode(record)
-                    .answerTo(SavedAnswer.Copy.of(repeat.command(), Level.NEWEST)))
+                    .answerTo(SavedAnswer.Copy.of(repeat.command(), Rules.NEWEST)))
         .map(AnswerCodec::decode);
   }
 
@@ -191,7 +192,7 @@ public final class ClientSessions {
   /** Saves the outcome of a command that a gateway gave up, unless there are too many sessions. */
   void saveOutcome(CommandId command, Bytes answer, SessionRequest.Limits limits) {
     long id = command.session();
-    if (level >= Level.SOUND_SESSIONS) {
+    if (rules.endsExpiredSessions()) {
       endIfExpired(id);
     }
     if (find(id).isPresent() || sessions.size() < limits.maxSessions()) {
@@ -266,7 +267,7 @@ public final class ClientSessions {
     StateSummary summary = StateSummary.read(tables);
     ClientSessions loaded =
         new ClientSessions(
-            summary.level() < Level.SOUND_SESSIONS, SessionRecount.isNeeded(summary, tables));
+            !summary.rules().endsExpiredSessions(), SessionRecount.isNeeded(summary, tables));
     tables.scan(Table.CLIENTS, Bytes.EMPTY, loaded::load);
     tables.scan(Table.ANSWERS, Bytes.EMPTY, loaded::loadAnswer);
     return loaded;

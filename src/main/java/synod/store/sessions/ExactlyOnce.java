@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import synod.paxos.Bytes;
 import synod.paxos.CommandResult;
+import synod.paxos.Rules;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.AnswerCodec;
@@ -41,9 +42,9 @@ public final class ExactlyOnce {
     return new ExactlyOnce(GatewaySessions.load(tables), ClientSessions.load(tables));
   }
 
-  /** Begins a slot with the given time in the log and {@link synod.paxos.Level}. */
-  public void beginSlot(long time, int level) {
-    clients.beginSlot(time, level);
+  /** Begins a slot with the given time in the log and the given rules. */
+  public void beginSlot(long time, Rules rules) {
+    clients.beginSlot(time, rules);
   }
 
   /** The answers that are saved from now on have to fit into this capacity. */

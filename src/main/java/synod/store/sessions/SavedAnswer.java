@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import synod.commands.Reply;
 import synod.commands.Words;
 import synod.paxos.Bytes;
-import synod.paxos.Level;
+import synod.paxos.Rules;
+import synod.store.legacy.OldAnswer;
+import synod.store.legacy.OldCommand;
+import synod.store.legacy.OldEncoding;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
@@ -14,9 +17,6 @@ import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Fingerprint;
-import synod.store.log.OldAnswer;
-import synod.store.log.OldCommands;
-import synod.store.log.OldEncoding;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
 
@@ -66,11 +66,11 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
    * @param limited the command, if it has limits
    */
   record Copy(Kind kind, long fingerprint, Optional<Command> limited) {
-    static Copy of(Command command, int level) {
-      boolean isFirst = level < Level.SOUND_SESSIONS;
+    static Copy of(Command command, Rules rules) {
+      boolean isFirst = !rules.repeatsIgnoreLimits();
       return new Copy(
           isFirst ? Kind.OF_FIRST_LEVEL : Kind.APPLIED,
-          Fingerprint.of(command, level),
+          Fingerprint.of(command, rules),
           isFirst ? Optional.empty() : Fingerprint.withoutLimits(command).map(any -> command));
     }
 
@@ -87,12 +87,17 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
 
     /** The command as it may have been hashed when the answer was saved. */
     private static Stream<Command> olderForms(Command command, Kind kind) {
-      Stream<Command.OldCall> old =
-          command instanceof Command.Call call ? OldEncoding.of(call).stream() : Stream.empty();
+      Stream<OldCommand> old =
+          command instanceof Command.Call call ? oldEncoding(call).stream() : Stream.empty();
       return kind == Kind.OF_FIRST_LEVEL
-          ? Stream.concat(Stream.of(command), old)
+          ? Stream.concat(Stream.of(command), old.map(Command.OldCall::new))
           : Stream.concat(
-              old.map(OldCommands::withoutLimits), Fingerprint.withoutLimits(command).stream());
+              old.map(OldCommand::withoutLimits).map(Command.OldCall::new),
+              Fingerprint.withoutLimits(command).stream());
+    }
+
+    private static Optional<OldCommand> oldEncoding(Command.Call call) {
+      return OldEncoding.of(call.words(), call.limits().maxValueBytes());
     }
 
     /** Whether this may be a repeat although the fingerprints differ. */
@@ -103,7 +108,7 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
 
     private static boolean hadLimits(Command command) {
       return !(command instanceof Command.Call call)
-          || OldEncoding.of(call).map(OldCommands::hasLimits).orElse(true);
+          || oldEncoding(call).map(OldCommand::hasLimits).orElse(true);
     }
 
     /**

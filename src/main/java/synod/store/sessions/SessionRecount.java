@@ -36,12 +36,12 @@ public final class SessionRecount {
     this.tables = tables;
     this.time = time;
     this.sum = Audit.sessionDigest(tables);
-    this.keepsOutcomes = before.level() >= Level.SOUND_SESSIONS || sum == before.sessions();
+    this.keepsOutcomes = before.rules().endsExpiredSessions() || sum == before.sessions();
   }
 
   /** Whether this state, of the first level, shows the fault. */
   public static boolean isNeeded(StateSummary summary, Tables tables) {
-    return summary.level() < Level.SOUND_SESSIONS
+    return !summary.rules().endsExpiredSessions()
         && Audit.sessionDigest(tables) != summary.sessions();
   }
 

@@ -7,6 +7,7 @@ import synod.paxos.Batch;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
 import synod.paxos.LogClock;
+import synod.paxos.Rules;
 
 /**
  * A summary of the state at one slot. Two replicas have equal summaries at equal slots (invariants
@@ -91,6 +92,11 @@ public record StateSummary(
   public StateSummary skipTo(long slot) {
     return new StateSummary(
         slot, Hash64.mix(chain, slot), keys, digest, time, timeOfDay, sessions, level, lastTime);
+  }
+
+  /** The rules of the level that this state has reached. */
+  public Rules rules() {
+    return Rules.of(level);
   }
 
   /** The level at the next slot, which contains this batch. */

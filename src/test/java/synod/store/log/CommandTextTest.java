@@ -37,7 +37,8 @@ class CommandTextTest {
     SessionRequest.Limits limits = new SessionRequest.Limits(60_000, 4);
     TreeMap<String, Command> texts = new TreeMap<>();
     texts.put("set k v PX 50", StateMachineFixture.command("SET k v PX 50"));
-    texts.put("getdel k", OldCommands.decode(7, ByteReader.of(Bytes.of(new byte[] {1, 'k'}))));
+    texts.put(
+        "getdel k", CommandCodec.decodeFields(7, ByteReader.of(Bytes.of(new byte[] {1, 'k'}))));
     texts.put(
         "multi [set k v] [get k]",
         new Command.Transaction(

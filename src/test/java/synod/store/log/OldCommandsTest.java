@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import synod.commands.Reply;
 import synod.paxos.Bytes;
 import synod.store.StateMachineFixture;
+import synod.store.legacy.OldAnswer;
 import synod.store.tables.ByteReader;
 import synod.store.tables.MalformedException;
 
@@ -47,7 +48,7 @@ class OldCommandsTest {
     Command.OldCall old = (Command.OldCall) decode(code, fields);
 
     assertEquals(StateMachineFixture.wordsOf(words), old.call().words());
-    assertEquals(form, old.form());
+    assertEquals(form, old.encoded().form());
     assertEquals(old, CommandCodec.decode(CommandCodec.encode(ID, old)).get(0).command());
   }
 

@@ -92,7 +92,7 @@ final class RandomCommands {
   }
 
   private static Command old(int code, ByteWriter fields) {
-    return OldCommands.decode(code, ByteReader.of(fields.done()));
+    return CommandCodec.decodeFields(code, ByteReader.of(fields.done()));
   }
 
   private long number() {

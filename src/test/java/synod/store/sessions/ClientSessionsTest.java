@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
+import synod.store.legacy.OldEncoding;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.AnswerCodec;
@@ -27,7 +28,6 @@ import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
-import synod.store.log.OldEncoding;
 import synod.store.tables.Changes;
 import synod.store.tables.Tables.Table;
 
@@ -291,7 +291,8 @@ class ClientSessionsTest {
   }
 
   private static Command old(String words) {
-    return OldEncoding.of((Command.Call) call(words, CallLimits.NONE)).orElseThrow();
+    Command.Call call = (Command.Call) call(words, CallLimits.NONE);
+    return new Command.OldCall(OldEncoding.of(call.words(), Integer.MAX_VALUE).orElseThrow());
   }
 
   /** The first copy came before the upgrade, the second one comes after it. */

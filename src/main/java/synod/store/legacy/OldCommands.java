@@ -1,4 +1,4 @@
-package synod.store.log;
+package synod.store.legacy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,9 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import synod.commands.Decimal;
 import synod.paxos.Bytes;
-import synod.store.log.Command.CallLimits;
 import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
 import synod.store.tables.MalformedException;
 
 /**
@@ -35,9 +33,7 @@ import synod.store.tables.MalformedException;
  * A key or value is its length (varint) and its bytes. A list begins with its length.
  */
 public final class OldCommands {
-  static final int LAST_CODE = 8;
-
-  private static final int APPEND = 6;
+  public static final int LAST_CODE = 8;
 
   private static final List<List<String>> EXPIRE_CONDITIONS =
       List.of(
@@ -59,10 +55,10 @@ public final class OldCommands {
   private OldCommands() {}
 
   /** Reads the fields of a command. */
-  static Command.OldCall decode(int code, ByteReader from) {
+  public static OldCommand decode(int code, ByteReader from) {
     Bytes fields = from.readRest();
     ByteReader reader = ByteReader.of(fields);
-    Command.OldCall command =
+    OldCommand command =
         switch (code) {
           case 1 -> call(code, fields, OldAnswer.DONE, words("mset", entries(reader)));
           case 2 -> call(code, fields, OldAnswer.AMOUNT, words("del", keys(reader)));
@@ -72,7 +68,7 @@ public final class OldCommands {
             List<Bytes> parts = List.of(reader.readBytes(), Decimal.write(reader.readLong()));
             yield call(code, fields, OldAnswer.AMOUNT, words("incrby", parts));
           }
-          case APPEND -> append(fields, reader);
+          case OldCommand.APPEND -> append(fields, reader);
           case 7 ->
               call(code, fields, OldAnswer.VALUE, words("getdel", List.of(reader.readBytes())));
           default -> call(code, fields, OldAnswer.AMOUNT, expire(reader));
@@ -81,8 +77,8 @@ public final class OldCommands {
     return command;
   }
 
-  private static Command.OldCall call(int code, Bytes fields, OldAnswer form, List<Bytes> words) {
-    return new Command.OldCall(code, fields, new Command.Call(words, CallLimits.NONE), form);
+  private static OldCommand call(int code, Bytes fields, OldAnswer form, List<Bytes> words) {
+    return new OldCommand(code, fields, words, Integer.MAX_VALUE, form);
   }
 
   private static List<Bytes> words(String name, List<Bytes> arguments) {
@@ -99,31 +95,15 @@ public final class OldCommands {
     return flat;
   }
 
-  private static Command.OldCall append(Bytes fields, ByteReader from) {
+  private static OldCommand append(Bytes fields, ByteReader from) {
     List<Bytes> words = words("append", List.of(from.readBytes(), from.readBytes()));
     int longest = (int) Math.min(from.readVarint(), Integer.MAX_VALUE);
-    CallLimits limits = new CallLimits(Integer.MAX_VALUE, longest, true);
-    return new Command.OldCall(APPEND, fields, new Command.Call(words, limits), OldAnswer.AMOUNT);
-  }
-
-  public static boolean hasLimits(Command.OldCall command) {
-    return command.code() == APPEND;
-  }
-
-  /** Returns the same command with 0 in the place of its limit, if it has one. */
-  public static Command.OldCall withoutLimits(Command.OldCall command) {
-    if (!hasLimits(command)) {
-      return command;
-    }
-    List<Bytes> words = command.call().words();
-    int size = ByteWriter.bytesSize(words.get(1)) + ByteWriter.bytesSize(words.get(2)) + 1;
-    Bytes fields = new ByteWriter(size).bytes(words.get(1)).bytes(words.get(2)).varint(0).done();
-    return new Command.OldCall(APPEND, fields, command.call(), command.form());
+    return new OldCommand(OldCommand.APPEND, fields, words, longest, OldAnswer.AMOUNT);
   }
 
   // ---------------------------------------------------------------- options
 
-  private static Command.OldCall set(Bytes fields, ByteReader from) {
+  private static OldCommand set(Bytes fields, ByteReader from) {
     Bytes key = from.readBytes();
     Bytes value = from.readBytes();
     int condition = from.readByte();

@@ -1,4 +1,4 @@
-package synod.store.log;
+package synod.store.legacy;
 
 import java.util.List;
 import java.util.Optional;
@@ -6,7 +6,6 @@ import java.util.TreeSet;
 import synod.commands.Lifetime;
 import synod.commands.Words;
 import synod.paxos.Bytes;
-import synod.store.log.Command.CallLimits;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteSink;
 import synod.store.tables.ByteWriter;
@@ -25,25 +24,25 @@ public final class OldEncoding {
   private static final int VERSION_IS = 2;
 
   private final Words words;
-  private final CallLimits limits;
+  private final int maxValueBytes;
   private final ByteSink to;
 
-  private OldEncoding(Command.Call call, ByteSink to) {
-    this.words = new Words(call.words());
-    this.limits = call.limits();
+  private OldEncoding(List<Bytes> arguments, int maxValueBytes, ByteSink to) {
+    this.words = new Words(arguments);
+    this.maxValueBytes = maxValueBytes;
     this.to = to;
   }
 
   /** Empty if the command had no code of its own. */
-  public static Optional<Command.OldCall> of(Command.Call call) {
-    if (!OldCommands.NAMES.contains(new Words(call.words()).name())) {
+  public static Optional<OldCommand> of(List<Bytes> arguments, int maxValueBytes) {
+    if (!OldCommands.NAMES.contains(new Words(arguments).name())) {
       return Optional.empty();
     }
     try {
       ByteSink.Counter size = new ByteSink.Counter();
-      new OldEncoding(call, size).encode();
+      new OldEncoding(arguments, maxValueBytes, size).encode();
       ByteWriter fields = new ByteWriter(size.size());
-      int code = new OldEncoding(call, fields).encode();
+      int code = new OldEncoding(arguments, maxValueBytes, fields).encode();
       return Optional.of(OldCommands.decode(code, ByteReader.of(fields.done())));
     } catch (RuntimeException invalid) {
       return Optional.empty();
@@ -84,7 +83,7 @@ public final class OldEncoding {
       case "incrby" -> increment(words.integer(2));
       case "decrby" -> increment(-words.integer(2));
       case "append" -> {
-        to.bytes(words.get(1)).bytes(words.get(2)).varint(limits.maxValueBytes());
+        to.bytes(words.get(1)).bytes(words.get(2)).varint(maxValueBytes);
         yield 6;
       }
       case "getdel" -> {

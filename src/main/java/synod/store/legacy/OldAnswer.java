@@ -1,4 +1,4 @@
-package synod.store.log;
+package synod.store.legacy;
 
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +34,11 @@ public enum OldAnswer {
   public static final int OF_AMOUNT = 1;
   private static final int OF_VALUES = 2;
   private static final int OF_VERSION = 3;
+  private static final Bytes ENCODED_DONE = Bytes.of(new byte[] {0});
 
   public Bytes encode(Reply reply) {
     return switch (this) {
-      case DONE -> AnswerCodec.DONE;
+      case DONE -> ENCODED_DONE;
       case AMOUNT -> amount(((Reply.Int) reply).value());
       case WAS_SET -> amount(reply instanceof Reply.Nil ? 0 : 1);
       case VALUE -> {
@@ -73,12 +74,12 @@ public enum OldAnswer {
   // ---------------------------------------------------------------- reading
 
   /** Whether {@link #decode} knows answers that begin with this byte. */
-  static boolean isKind(int kind) {
+  public static boolean isKind(int kind) {
     return kind <= OF_VERSION;
   }
 
   /** The reply that the client got. Only for {@link #WAS_SET} it is 1 for OK, and 0 for nil. */
-  static Reply decode(int kind, ByteReader from) {
+  public static Reply decode(int kind, ByteReader from) {
     return switch (kind) {
       case OF_AMOUNT -> new Reply.Int(from.readLong());
       case OF_VALUES -> {
