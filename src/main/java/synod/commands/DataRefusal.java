@@ -33,6 +33,11 @@ public enum DataRefusal {
     this.beginning = "ERR " + (argument < 0 ? format : format.substring(0, argument));
   }
 
+  /** The text without its code, with {@code %s} in the place of each argument. */
+  public String format() {
+    return format;
+  }
+
   /** The text without its code. */
   public String reason(Object... arguments) {
     return String.format(Locale.ROOT, format, arguments);

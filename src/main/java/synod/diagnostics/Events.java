@@ -34,7 +34,7 @@ public final class Events implements Consumer<Event> {
   private final boolean logs;
   private final List<Consumer<Fact.Happened>> followers = new CopyOnWriteArrayList<>();
   private final List<Runnable> leaderFollowers = new CopyOnWriteArrayList<>();
-  private final Map<Long, CompletableFuture<String>> takeovers = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<TakeoverOutcome>> takeovers = new ConcurrentHashMap<>();
   private final AtomicLong lastTakeover = new AtomicLong();
 
   /** The last ballot of which the log says that this replica leads. */
@@ -79,7 +79,7 @@ public final class Events implements Consumer<Event> {
       leaderFollowers.forEach(Runnable::run);
     }
     if (event instanceof Event.TakeoverEnded ended) {
-      takeovers.values().forEach(waiting -> waiting.complete(ReasonText.of(ended)));
+      takeovers.values().forEach(waiting -> waiting.complete(TakeoverOutcome.of(ended)));
     }
     if (!followers.isEmpty() || !EventText.isFrequent(event)) {
       Fact.Happened happened = EventText.happened(event);
@@ -99,21 +99,18 @@ public final class Events implements Consumer<Event> {
     return () -> leaderFollowers.remove(follower);
   }
 
-  /**
-   * Waits for the end of the next takeover. The callback gets an empty text if this replica leads,
-   * else the reason why it does not.
-   */
-  public void awaitTakeover(Consumer<String> then) {
+  /** Calls back once, at the end of the next takeover or after a timeout. */
+  public void awaitTakeover(Consumer<TakeoverOutcome> then) {
     long id = lastTakeover.incrementAndGet();
-    CompletableFuture<String> end = new CompletableFuture<>();
+    CompletableFuture<TakeoverOutcome> end = new CompletableFuture<>();
     takeovers.put(id, end);
     var unused =
         end.completeOnTimeout(
-                "its elector gave no answer in time", TAKEOVER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                new TakeoverOutcome.Unknown(), TAKEOVER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
             .thenAccept(
-                why -> {
+                outcome -> {
                   takeovers.remove(id);
-                  then.accept(why);
+                  then.accept(outcome);
                 });
   }
 

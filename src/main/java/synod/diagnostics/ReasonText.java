@@ -50,7 +50,7 @@ public final class ReasonText {
   /** Empty if the replica leads. */
   public static String of(Event.TakeoverEnded event) {
     return switch (event.reason()) {
-      case LEADS -> "";
+      case LEADS -> "it leads";
       case NOT_VOTING -> "its disk may not vote";
       case NO_QUORUM -> "it reaches no quorum, only " + ids(event.reach(), ", ");
       case BEHIND -> "it is behind, and catches up";

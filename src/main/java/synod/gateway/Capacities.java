@@ -1,6 +1,5 @@
 package synod.gateway;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import synod.paxos.Level;
@@ -8,6 +7,8 @@ import synod.paxos.ReplicaId;
 import synod.store.keys.StoredCapacities;
 import synod.store.log.Command;
 import synod.store.log.Command.Capacity;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 
 /**
  * What this replica can hold, and what the log says that the members can.
@@ -25,17 +26,11 @@ public record Capacities(Capacity own, Supplier<StoredCapacities> stored) {
   }
 
   /** Why no link carries a command of so many bytes; empty if all do. */
-  Optional<String> refusal(int bytes) {
+  Optional<NotDone> refusal(int bytes) {
     long most = Math.min(own.maxCommand(), stored.get().agreed().maxCommand());
     return bytes <= most
         ? Optional.empty()
-        : Optional.of(
-            String.format(
-                Locale.ROOT,
-                "the command takes %d bytes in the log, with its watched keys, and at most %d are"
-                    + " sent (links.max-message); nothing has changed",
-                bytes,
-                most));
+        : Optional.of(NotDone.of(Cause.LARGE_COMMAND, bytes, most));
   }
 
   /** Empty if the state knows the capacity of this replica, or cannot take it. */

@@ -15,6 +15,8 @@ import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 
 /**
  * Owns all commands and reads of this replica's clients until they have an outcome. None is lost
@@ -60,10 +62,8 @@ import synod.store.log.Outcome;
  */
 public final class Gateway implements Role<Message.ToGateway> {
   /** The outcome of a command or read that was not sent before its replica stopped. */
-  public static final Outcome STOPPED =
-      new Outcome.NotDone("BUSY this replica is stopping; the command was not sent. Try another");
+  public static final Outcome STOPPED = NotDone.of(Cause.STOPPING);
 
-  private static final String OVERLOAD = " bytes of commands are waiting for their answers";
   private static final int MAX_DOUBLINGS = 3;
   private static final int READ_BYTES = 256;
 
@@ -148,11 +148,11 @@ public final class Gateway implements Role<Message.ToGateway> {
   /** Accepts a command of a client. The next {@link #flush} sends it. */
   public void write(Command command, Consumer<Outcome> then) {
     if (isFull()) {
-      then.accept(new Outcome.NotDone(busy()));
+      then.accept(overload());
       return;
     }
     int size = CommandCodec.size(command);
-    Optional<String> tooLarge = capacities.refusal(size);
+    Optional<NotDone> tooLarge = capacities.refusal(size);
     if (tooLarge.isPresent()) {
       refuse(command, tooLarge.get(), then);
       return;
@@ -161,11 +161,11 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   /** Only the log can refuse a numbered command: another replica may have sent a copy. */
-  private void refuse(Command command, String reason, Consumer<Outcome> then) {
-    SessionRequest.Refuse.inPlaceOf(command, "ERR " + reason)
+  private void refuse(Command command, NotDone reason, Consumer<Outcome> then) {
+    SessionRequest.Refuse.inPlaceOf(command, reason)
         .ifPresentOrElse(
             refusal -> commands.add(refusal, now + settings.timing().timeoutMs(), then),
-            () -> then.accept(new Outcome.NotDone(reason)));
+            () -> then.accept(reason));
   }
 
   /**
@@ -174,7 +174,7 @@ public final class Gateway implements Role<Message.ToGateway> {
    */
   public void read(Consumer<Outcome> then) {
     if (isFull()) {
-      then.accept(new Outcome.NotDone(busy()));
+      then.accept(overload());
       return;
     }
     reads.add(now + settings.timing().timeoutMs(), then);
@@ -194,13 +194,13 @@ public final class Gateway implements Role<Message.ToGateway> {
     return commands.bytes() + (long) READ_BYTES * reads.size() >= settings.pendingBytes();
   }
 
-  private String busy() {
-    return "BUSY " + settings.pendingBytes() + OVERLOAD;
+  private NotDone overload() {
+    return NotDone.of(Cause.OVERLOAD, settings.pendingBytes());
   }
 
   /** Whether a request was refused because too many others wait, and not for want of a quorum. */
   public static boolean isOverload(Outcome outcome) {
-    return outcome instanceof Outcome.NotDone refusal && refusal.reason().endsWith(OVERLOAD);
+    return outcome instanceof NotDone refusal && refusal.cause() == Cause.OVERLOAD;
   }
 
   /**

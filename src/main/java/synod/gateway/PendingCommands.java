@@ -15,6 +15,8 @@ import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.Outcome;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 import synod.store.log.SessionId;
 import synod.store.sessions.SequenceMap;
 
@@ -48,17 +50,11 @@ final class PendingCommands {
   /** The number of the command that opens the session. */
   private static final long OPENING = 1;
 
-  private static final String NO_LEADER =
-      "BUSY no leader is known; the command was not sent. Is a majority of the replicas running?";
-  private static final String BEHIND =
-      "BUSY this replica is still catching up; the command was not sent. Try another replica";
   private static final String NO_ANSWER = "no answer in time; the command may still take effect";
   private static final String SUPERSEDED =
       "an earlier process of this replica ended the session; the command may have taken effect";
   private static final String STOPPING =
       "this replica is stopping; the command may still take effect";
-  private static final String RULED_OUT =
-      "a question about the outcome arrived before the command and ruled it out";
 
   private final Deque<Pending> unsent = new ArrayDeque<>();
   private final SequenceMap<Pending> sent = new SequenceMap<>();
@@ -235,7 +231,7 @@ final class PendingCommands {
   private static Outcome outcome(Answer answer, boolean tookLong) {
     return answer instanceof SessionAnswer.Refusal refusal
             && refusal.reason() == SessionAnswer.Reason.GIVEN_UP
-        ? new Outcome.NotDone(RULED_OUT)
+        ? NotDone.of(Cause.RULED_OUT)
         : new Outcome.Done(answer, tookLong);
   }
 
@@ -250,7 +246,7 @@ final class PendingCommands {
   void giveUp(long now, boolean isLeaderKnown) {
     giveUpSent(now, NO_ANSWER);
     while (!unsent.isEmpty() && unsent.element().deadline() <= now) {
-      conclude(unsent.remove(), new Outcome.NotDone(isLeaderKnown ? BEHIND : NO_LEADER));
+      conclude(unsent.remove(), NotDone.of(isLeaderKnown ? Cause.BEHIND : Cause.NO_LEADER));
     }
   }
 

@@ -15,9 +15,7 @@ import synod.store.log.Outcome;
  */
 final class PendingReads {
   private static final Outcome CONFIRMED = new Outcome.Done(new Answer.Replied(Reply.OK));
-  private static final Outcome NO_QUORUM =
-      new Outcome.NotDone(
-          "BUSY no quorum answered in time. Is a majority of the replicas running?");
+  private static final Outcome NO_QUORUM = Outcome.NotDone.of(Outcome.Cause.NO_QUORUM);
 
   /**
    * The lower bits of an id count the questions of one process. Successive incarnations usually

@@ -13,6 +13,7 @@ import synod.diagnostics.LogLine;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.Subscription;
+import synod.diagnostics.TakeoverOutcome;
 import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Batch;
@@ -32,13 +33,6 @@ import synod.store.tables.StateSummary;
  * they say otherwise. Callbacks run on threads of the replica and must not block.
  */
 public interface Replica {
-  /** Why a replica that is no member refuses requests. Launchers of any version compare it. */
-  String NO_MEMBER =
-      "BUSY this replica is no member of the cluster and only learns: ask another one";
-
-  /** Why a replica whose state is wrong refuses requests. */
-  String DIVERGED = "BUSY the state of this replica differs from the others: ask another one";
-
   ReplicaId self();
 
   // ---------------------------------------------------------------- clients
@@ -191,7 +185,7 @@ public interface Replica {
 
   /**
    * Asks the leader to hand over to this replica. No command fails because of it. The callback is
-   * called once: with an empty text if this replica leads, else with the reason why it does not.
+   * called once.
    */
-  void lead(Consumer<String> then);
+  void lead(Consumer<TakeoverOutcome> then);
 }

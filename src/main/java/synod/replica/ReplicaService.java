@@ -17,6 +17,7 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.StatusBoard;
 import synod.diagnostics.Subscription;
+import synod.diagnostics.TakeoverOutcome;
 import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Batch;
@@ -33,6 +34,8 @@ import synod.store.keys.ChangeHistory;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 import synod.store.tables.StateSummary;
 
 /**
@@ -106,7 +109,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     if (refusesAll(then)) {
       return;
     }
-    Optional<String> refusal = resources.refusal(command);
+    Optional<NotDone> refusal = resources.refusal(command);
     Optional<Command> admitted =
         refusal.isEmpty()
             ? Optional.of(command)
@@ -116,7 +119,7 @@ final class ReplicaService implements Replica, AutoCloseable {
       ticker.wake();
       roles.gateway().tell(new ControlMessage.Write(admitted.get(), end));
     } else {
-      end.accept(new Outcome.NotDone(refusal.orElseThrow()));
+      end.accept(refusal.orElseThrow());
     }
   }
 
@@ -125,7 +128,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     boolean isDiverged = parts.checks().isDiverged();
     boolean refuses = isDiverged || !parts.membership().isMember();
     if (refuses) {
-      then.accept(new Outcome.NotDone(isDiverged ? DIVERGED : NO_MEMBER));
+      then.accept(NotDone.of(isDiverged ? Cause.DIVERGED : Cause.NO_MEMBER));
     }
     return refuses;
   }
@@ -389,7 +392,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public void lead(Consumer<String> then) {
+  public void lead(Consumer<TakeoverOutcome> then) {
     events.awaitTakeover(then);
     ticker.wake();
     roles.elector().tell(new Envelope<>(self(), self(), new Message.TakeOver()));

@@ -9,6 +9,8 @@ import synod.commands.Usage;
 import synod.commands.Words;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 
 /**
  * Refuses commands that make the state grow while memory or disk space is short, so that the disks
@@ -124,14 +126,14 @@ final class ResourceGuard {
 
   /** Why the state must not grow any more; empty if the disk has enough space. */
   Optional<String> shortOfDisk() {
+    return refusalOfDisk()
+        .map(why -> String.format(Locale.ROOT, Cause.SPACE_LEFT, why.amounts().toArray()));
+  }
+
+  private Optional<NotDone> refusalOfDisk() {
     long needed = neededSpace(lastReclaimable);
     return lastFree < needed
-        ? Optional.of(
-            String.format(
-                Locale.ROOT,
-                "only %d MiB are left for it, %d are needed for the log and the next snapshot",
-                lastFree / MEBIBYTE,
-                needed / MEBIBYTE))
+        ? Optional.of(NotDone.of(Cause.DISK_SHORT, lastFree / MEBIBYTE, needed / MEBIBYTE))
         : Optional.empty();
   }
 
@@ -170,18 +172,16 @@ final class ResourceGuard {
         : shortOfDiskAt().map(why -> "its disk is almost full: " + why);
   }
 
-  /** Why the command is refused, in the format of Redis; empty if it is not. */
-  Optional<String> refusal(Command command) {
+  /** Why the command is refused; empty if it is not. */
+  Optional<NotDone> refusal(Command command) {
     if (lastFree < LAST_RESERVE) {
-      return Optional.of("BUSY the disk of this replica is full: it makes room, try again");
+      return Optional.of(NotDone.of(Cause.DISK_FULL));
     }
     return refusal().filter(why -> grows(command));
   }
 
-  private Optional<String> refusal() {
-    return used() > limit()
-        ? Optional.of("OOM command not allowed when used memory > 'maxmemory'.")
-        : shortOfDisk().map(why -> "MISCONF the disk of this replica is almost full: " + why);
+  private Optional<NotDone> refusal() {
+    return used() > limit() ? Optional.of(NotDone.of(Cause.NO_MEMORY)) : refusalOfDisk();
   }
 
   private static boolean grows(Command command) {

@@ -12,8 +12,10 @@ import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.Words;
+import synod.diagnostics.ReasonText;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
+import synod.diagnostics.TakeoverOutcome;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.replica.Replica;
@@ -72,12 +74,18 @@ final class AdminCommands {
 
   private void lead(Call call) {
     requireVoter("does not lead");
-    replica.lead(
-        reason ->
-            call.answer(
-                reason.isEmpty()
-                    ? Reply.OK
-                    : Reply.error("replica " + replica.self() + " does not lead: " + reason)));
+    replica.lead(outcome -> call.answer(replyTo(outcome)));
+  }
+
+  private Reply replyTo(TakeoverOutcome outcome) {
+    if (outcome instanceof TakeoverOutcome.Done) {
+      return Reply.OK;
+    }
+    String reason =
+        outcome instanceof TakeoverOutcome.NotDone not
+            ? ReasonText.of(not.end())
+            : "its elector gave no answer in time";
+    return Reply.error("replica " + replica.self() + " does not lead: " + reason);
   }
 
   private void readmit(Call call) {

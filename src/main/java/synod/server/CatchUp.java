@@ -1,7 +1,6 @@
 package synod.server;
 
 import java.util.Optional;
-import synod.commands.Reply;
 import synod.commands.Trait;
 import synod.commands.Usage.Kind;
 import synod.replica.Replica;
@@ -21,7 +20,7 @@ final class CatchUp implements Hold {
   private boolean isReading;
 
   /** A failed attempt. It settles all requests that had arrived when it began. */
-  private record Failure(long beganAt, Reply reply) {
+  private record Failure(long beganAt, Outcome outcome) {
     boolean settles(Call call) {
       return call.arrivedAt() - beganAt <= 0;
     }
@@ -54,10 +53,10 @@ final class CatchUp implements Hold {
   }
 
   @Override
-  public synchronized Optional<Reply> refusal(Call call) {
+  public synchronized Optional<Outcome> refusal(Call call) {
     return isDone || needsNoOther(call)
         ? Optional.empty()
-        : failure.filter(last -> last.settles(call)).map(Failure::reply);
+        : failure.filter(last -> last.settles(call)).map(Failure::outcome);
   }
 
   /** Confirms that this replica is up to date, unless that is under way. */
@@ -77,7 +76,7 @@ final class CatchUp implements Hold {
     synchronized (this) {
       isReading = false;
       isDone = outcome instanceof Outcome.Done;
-      failure = Optional.of(new Failure(beganAt, Outcomes.ofOutcome(outcome, none -> Reply.NIL)));
+      failure = Optional.of(new Failure(beganAt, outcome));
     }
     ended.run();
   }

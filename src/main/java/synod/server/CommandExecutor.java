@@ -6,6 +6,7 @@ import synod.commands.Reply;
 import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.paxos.Bytes;
+import synod.store.log.Outcome;
 
 /** Executes the commands of all connections, or refuses them. Thread-safe. */
 final class CommandExecutor {
@@ -59,7 +60,7 @@ final class CommandExecutor {
     Optional<Reply> refusal = refusal(call);
     if (refusal.isPresent()) {
       call.client().transaction().fail();
-      call.reject(DoCommand.refusal(call, refusal.get()));
+      call.reject(refusal.get());
     } else if (call.client().transaction().isOpen() && !call.has(Trait.NOT_QUEUED)) {
       call.answer(transactions.queue(call));
     } else {
@@ -69,7 +70,7 @@ final class CommandExecutor {
 
   private Optional<Reply> refusal(Call call) {
     if (call.request().refusal().isPresent() && !DoCommand.refuses(call)) {
-      return call.request().refusal().map(Outcomes::notDone);
+      return call.request().refusal().map(refusal -> DoCommand.refusal(call, refusal));
     }
     if (call.spec().isEmpty()) {
       return Optional.of(Reply.error(CommandTable.unknown(call.words())));
@@ -79,9 +80,9 @@ final class CommandExecutor {
       return Optional.of(usage.wrongArity().reply());
     }
     for (Hold hold : holds) {
-      Optional<Reply> refusal = hold.refusal(call);
+      Optional<Outcome> refusal = hold.refusal(call);
       if (refusal.isPresent()) {
-        return refusal;
+        return Optional.of(DoCommand.refusal(call, refusal.get()));
       }
     }
     Optional<Reply> denial = access.refusal(call);

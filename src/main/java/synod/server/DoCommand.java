@@ -68,7 +68,7 @@ final class DoCommand {
     List<Bytes> words = numbered.words();
     CommandSpec spec = spec(words);
     Call carried = call.carried(numbered.id(), words, spec);
-    Optional<String> unread = call.request().refusal();
+    Optional<Outcome.NotDone> unread = call.request().refusal();
     Optional<Reply> denial = access.refusal(call, spec, words);
     if (unread.isPresent()) {
       refuseUnread(carried, numbered.id(), unread.get());
@@ -113,10 +113,9 @@ final class DoCommand {
   }
 
   /** Refuses a command with words that were too long to be read. */
-  private void refuseUnread(Call call, CommandId id, String reason) {
-    Reply.Failure refusal = (Reply.Failure) Outcomes.notDone(reason);
+  private void refuseUnread(Call call, CommandId id, Outcome.NotDone refusal) {
     new NumberedCommand(replica, access, call, reply -> reply)
-        .refuse(SessionRequest.Refuse.ofUnread(id, refusal.text()), false);
+        .refuse(SessionRequest.Refuse.ofUnread(id, refusal.error()), false);
   }
 
   /**
@@ -126,19 +125,25 @@ final class DoCommand {
   static boolean refuses(Call call) {
     return isNumbered(call)
         && !call.client().transaction().isOpen()
-        && call.request().refusal().filter(DoCommand::isTemporary).isEmpty();
+        && call.request().refusal().filter(Outcome.NotDone::isTemporary).isEmpty();
   }
 
-  /** The reply to a request that is refused before its execution begins. */
-  static Reply refusal(Call call, Reply refusal) {
-    if (!isNumbered(call)
-        || !(refusal instanceof Reply.Failure failure && isTemporary(failure.text()))) {
-      return refusal;
-    }
+  /**
+   * The reply to a request that is refused before its execution begins. If a numbered command may
+   * be sent again, its outcome is unknown: an earlier copy may be done.
+   */
+  static Reply refusal(Call call, Outcome refusal) {
+    Outcome told =
+        isNumbered(call) && refusal instanceof Outcome.NotDone not && not.isTemporary()
+            ? unknown(call, not)
+            : refusal;
+    return Outcomes.ofOutcome(told, none -> Reply.NIL);
+  }
+
+  private static Outcome unknown(Call call, Outcome.NotDone refusal) {
     try {
       CommandId id = Numbered.of(call).id();
-      return Outcomes.ofOutcome(
-          new Outcome.Unknown(id.session(), id.number(), failure.text()), answer -> refusal);
+      return new Outcome.Unknown(id.session(), id.number(), refusal.reason());
     } catch (CommandError mistake) {
       return refusal;
     }
@@ -153,10 +158,6 @@ final class DoCommand {
 
   private static boolean isNumbered(Call call) {
     return call.size() > FIRST_ARGUMENT + 1 && call.is(0, "synod") && call.is(1, "do");
-  }
-
-  private static boolean isTemporary(String reason) {
-    return reason.startsWith("BUSY ");
   }
 
   // ---------------------------------------------------------------- arguments

@@ -37,9 +37,6 @@ import synod.store.log.Outcome;
  * </ul>
  */
 final class Outcomes {
-  /** Codes that clients act on. Other reasons become an {@code ERR}. */
-  private static final List<String> CODES = List.of("BUSY ", "OOM ", "MISCONF ", "TRYAGAIN ");
-
   private Outcomes() {}
 
   // ---------------------------------------------------------------- outcomes
@@ -65,7 +62,7 @@ final class Outcomes {
       return done.apply(ended.answer());
     }
     if (outcome instanceof Outcome.NotDone not) {
-      return notDone(not.reason());
+      return notDone(not);
     }
     Outcome.Unknown unknown = (Outcome.Unknown) outcome;
     return new Reply.Failure(
@@ -77,10 +74,8 @@ final class Outcomes {
             unknown.reason()));
   }
 
-  static Reply notDone(String reason) {
-    return CODES.stream().anyMatch(reason::startsWith)
-        ? new Reply.Failure(reason)
-        : Reply.error(reason);
+  static Reply notDone(Outcome.NotDone refusal) {
+    return new Reply.Failure(refusal.error());
   }
 
   /** The reply to a change of the members, the quorums or the level. */

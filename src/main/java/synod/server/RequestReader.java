@@ -6,9 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import synod.commands.DataRefusal;
 import synod.paxos.Bytes;
 import synod.server.RequestDecoder.ProtocolError;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 
 /**
  * Assembles requests from the pieces that the {@link RequestDecoder} finds.
@@ -32,7 +33,7 @@ final class RequestReader {
    * @param bytes the memory that it takes
    * @param refusal the error, if the request was too large and is incomplete
    */
-  record Request(List<Bytes> words, int bytes, Optional<String> refusal) {}
+  record Request(List<Bytes> words, int bytes, Optional<NotDone> refusal) {}
 
   private final ServerSettings.Limits limits;
   private final MemoryBudget.Share memory;
@@ -41,7 +42,7 @@ final class RequestReader {
   private int missingWords;
   private int bytes;
   private long charged;
-  private Optional<String> refusal = Optional.empty();
+  private Optional<NotDone> refusal = Optional.empty();
   private boolean isComplete;
 
   RequestReader(ServerSettings.Limits limits, MemoryBudget.Share memory) {
@@ -77,18 +78,18 @@ final class RequestReader {
       throw new ProtocolError("expected '*', got '$'");
     }
     if (length > limits.maxValueBytes()) {
-      refuse(DataRefusal.LONG_ARGUMENT.reason(length, limits.maxValueBytes()));
+      refuse(NotDone.of(Cause.LONG_ARGUMENT, length, limits.maxValueBytes()));
     } else if ((long) bytes + length + WORD_OVERHEAD > limits.maxPipelinedBytes()) {
-      refuse(DataRefusal.LONG_REQUEST.reason(limits.maxPipelinedBytes()));
+      refuse(NotDone.of(Cause.LONG_REQUEST, limits.maxPipelinedBytes()));
     }
     word.begin(length, refusal.isEmpty());
   }
 
   private void refuseWords(long count) {
-    refuse(DataRefusal.MANY_WORDS.reason(count, limits.maxElements()));
+    refuse(NotDone.of(Cause.MANY_WORDS, count, limits.maxElements()));
   }
 
-  private void refuse(String reason) {
+  private void refuse(NotDone reason) {
     if (refusal.isEmpty()) {
       refusal = Optional.of(reason);
     }
@@ -108,10 +109,7 @@ final class RequestReader {
     if (memory.tryReserve(more)) {
       charged += more;
     } else {
-      refuse(
-          "BUSY requests and replies take all "
-              + limits.maxMemoryBytes()
-              + " bytes of door.max-memory");
+      refuse(NotDone.of(Cause.CLIENT_MEMORY, limits.maxMemoryBytes()));
       word.discard();
     }
   }

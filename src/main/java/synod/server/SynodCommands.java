@@ -23,6 +23,7 @@ import synod.paxos.Bytes;
 import synod.paxos.DiskStatus;
 import synod.replica.Replica;
 import synod.store.Audit;
+import synod.store.log.Outcome;
 import synod.store.tables.StateSummary;
 
 /**
@@ -264,7 +265,7 @@ final class SynodCommands {
       throw CommandError.of("SYNOD STALE GET key is all that may be stale");
     }
     if (!replica.status().comparison().diverged().isEmpty()) {
-      call.answer(Outcomes.notDone(Replica.DIVERGED));
+      call.answer(Outcomes.notDone(Outcome.NotDone.of(Outcome.Cause.DIVERGED)));
       return;
     }
     call.answer(new Reply.Deferred(() -> readStale(call)));

@@ -15,6 +15,7 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.StatusBoard;
 import synod.diagnostics.Subscription;
+import synod.diagnostics.TakeoverOutcome;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
@@ -263,7 +264,7 @@ final class TestReplica implements Replica {
   }
 
   @Override
-  public void lead(Consumer<String> then) {
+  public void lead(Consumer<TakeoverOutcome> then) {
     process.events().awaitTakeover(then);
     process.tell(new Message.TakeOver());
   }

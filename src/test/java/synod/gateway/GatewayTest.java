@@ -2,7 +2,6 @@ package synod.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -186,7 +185,7 @@ class GatewayTest extends GatewayFixture {
 
     assertEquals(1, outcomes.size());
     Outcome.NotDone busy = assertInstanceOf(Outcome.NotDone.class, outcomes.get(0));
-    assertTrue(busy.reason().startsWith("BUSY "), busy.reason());
+    assertEquals(Outcome.Cause.OVERLOAD, busy.cause());
 
     applied(1, 1);
     put("z");

@@ -17,6 +17,7 @@ import synod.store.log.AnswerCodec;
 import synod.store.log.Answers;
 import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
+import synod.store.log.Outcome.Cause;
 
 /** The limits, the timeouts and the retries of a gateway. */
 class GatewayWaitsTest extends GatewayFixture {
@@ -31,7 +32,7 @@ class GatewayWaitsTest extends GatewayFixture {
   /** The number of requests that were refused because the gateway was full. */
   private long busy() {
     return outcomes.stream()
-        .filter(outcome -> outcome instanceof Outcome.NotDone not && not.reason().contains("bytes"))
+        .filter(outcome -> outcome instanceof Outcome.NotDone not && not.cause() == Cause.OVERLOAD)
         .count();
   }
 
@@ -297,22 +298,16 @@ class GatewayWaitsTest extends GatewayFixture {
     gateway.flush(out);
     gateway.tick(GIVE_UP, out);
 
-    assertEquals(List.of(notSent("this replica is still catching up")), reasons());
+    assertEquals(List.of(Cause.BEHIND), causes());
 
     leader(Ballot.NONE);
     gateway.write(command("b"), outcomes::add);
     gateway.tick(2 * GIVE_UP, out);
 
-    assertEquals(
-        List.of(notSent("this replica is still catching up"), notSent("no leader is known")),
-        reasons());
+    assertEquals(List.of(Cause.BEHIND, Cause.NO_LEADER), causes());
   }
 
-  private static String notSent(String why) {
-    return "BUSY " + why;
-  }
-
-  private List<String> reasons() {
-    return outcomes.stream().map(it -> ((Outcome.NotDone) it).reason().split(";", -1)[0]).toList();
+  private List<Cause> causes() {
+    return outcomes.stream().map(it -> ((Outcome.NotDone) it).cause()).toList();
   }
 }

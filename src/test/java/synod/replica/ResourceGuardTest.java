@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 
 class ResourceGuardTest {
   private static final Command PUT = Command.Call.of("set", "k", "k");
@@ -49,26 +51,26 @@ class ResourceGuardTest {
     return new SessionRequest.Execute(new Command.Numbered(new CommandId(1, 1, 1), command));
   }
 
-  private String refusal(Command command) {
+  private Optional<Cause> refusal(Command command) {
     guard.check();
-    return guard.refusal(command).orElse("");
+    return guard.refusal(command).map(NotDone::cause);
   }
 
   @Test
   void admitsAllCommandsWhileThereIsSpace() {
-    assertEquals("", refusal(PUT));
-    assertEquals("", refusal(inSession(PUT)));
+    assertEquals(Optional.empty(), refusal(PUT));
+    assertEquals(Optional.empty(), refusal(inSession(PUT)));
   }
 
   @Test
   void refusesAllButDeletesWhenTheMemoryIsFull() {
     used = 101;
     for (Command growing : List.of(PUT, inSession(PUT), Command.Call.of("incr", "k"))) {
-      assertTrue(refusal(growing).startsWith("OOM command not allowed"), growing::toString);
+      assertEquals(Optional.of(Cause.NO_MEMORY), refusal(growing), growing::toString);
     }
-    assertEquals("", refusal(DELETE));
-    assertEquals("", refusal(inSession(DELETE)));
-    assertEquals("", refusal(Command.Call.of("getdel", "k")));
+    assertEquals(Optional.empty(), refusal(DELETE));
+    assertEquals(Optional.empty(), refusal(inSession(DELETE)));
+    assertEquals(Optional.empty(), refusal(Command.Call.of("getdel", "k")));
   }
 
   @Test
@@ -108,22 +110,22 @@ class ResourceGuardTest {
   @Test
   void refusesAllButDeletesWhenTheDiskIsTooFullForASnapshot() {
     free = ResourceGuard.LOG_RESERVE + used - 1;
-    assertTrue(refusal(PUT).startsWith("MISCONF the disk of this replica is almost full"));
-    assertEquals("", refusal(DELETE));
+    assertEquals(Optional.of(Cause.DISK_SHORT), refusal(PUT));
+    assertEquals(Optional.empty(), refusal(DELETE));
     assertEquals(2, rooms);
 
     free++;
 
-    assertEquals("", refusal(PUT));
+    assertEquals(Optional.empty(), refusal(PUT));
     assertEquals(Optional.empty(), guard.shortOfDisk());
     assertEquals(2, rooms);
 
     reclaimable = 20;
 
-    assertTrue(refusal(PUT).startsWith("MISCONF"));
+    assertEquals(Optional.of(Cause.DISK_SHORT), refusal(PUT));
 
     free = ResourceGuard.LOG_RESERVE / 3;
 
-    assertTrue(refusal(DELETE).startsWith("BUSY"));
+    assertEquals(Optional.of(Cause.DISK_FULL), refusal(DELETE));
   }
 }

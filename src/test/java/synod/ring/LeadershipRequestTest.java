@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import synod.diagnostics.ReasonText;
 import synod.paxos.Ballot;
 import synod.paxos.Event;
+import synod.paxos.Event.TakeoverEnded.Reason;
 import synod.paxos.Message;
+import synod.paxos.ReplicaId;
 
 /** An operator wants this replica to lead, while replica 3 leads. */
 class LeadershipRequestTest extends ElectorFixture {
@@ -28,8 +29,8 @@ class LeadershipRequestTest extends ElectorFixture {
     }
   }
 
-  private List<String> ends() {
-    return events(Event.TakeoverEnded.class).stream().map(ReasonText::of).toList();
+  private List<Reason> ends() {
+    return events(Event.TakeoverEnded.class).stream().map(Event.TakeoverEnded::reason).toList();
   }
 
   @Test
@@ -43,7 +44,7 @@ class LeadershipRequestTest extends ElectorFixture {
     assertEquals(List.of(new Message.Lead(THEIRS.round(), 0)), said(Message.Lead.class));
     receive(new Message.Leading(new Ballot(6, SELF)));
     run(10, 10);
-    assertEquals(List.of(""), ends());
+    assertEquals(List.of(Reason.LEADS), ends());
   }
 
   @Test
@@ -82,7 +83,7 @@ class LeadershipRequestTest extends ElectorFixture {
 
     receive(new Message.TakeOver());
 
-    assertEquals(List.of(""), ends());
+    assertEquals(List.of(Reason.LEADS), ends());
   }
 
   @Test
@@ -92,7 +93,7 @@ class LeadershipRequestTest extends ElectorFixture {
 
     receive(new Message.TakeOver());
 
-    assertEquals(List.of("its disk may not vote"), ends());
+    assertEquals(List.of(Reason.NOT_VOTING), ends());
   }
 
   @Test
@@ -117,7 +118,7 @@ class LeadershipRequestTest extends ElectorFixture {
     receive(new Message.TakeOver());
     runFollowing(10, LeadershipRequest.PATIENCE_MS + 100);
 
-    assertEquals(List.of("it is behind, and catches up"), ends());
+    assertEquals(List.of(Reason.BEHIND), ends());
   }
 
   @Test
@@ -127,7 +128,9 @@ class LeadershipRequestTest extends ElectorFixture {
 
     run(10, LeadershipRequest.PATIENCE_MS + 10);
 
-    assertEquals(List.of("it reaches no quorum, only 2"), ends());
+    assertEquals(
+        List.of(new Event.TakeoverEnded(Reason.NO_QUORUM, List.of(new ReplicaId(2)))),
+        events(Event.TakeoverEnded.class));
   }
 
   @Test
@@ -137,7 +140,7 @@ class LeadershipRequestTest extends ElectorFixture {
 
     runFollowing(10, LeadershipRequest.PATIENCE_MS + 100);
 
-    assertEquals(List.of("the leader did not hand over in time"), ends());
+    assertEquals(List.of(Reason.NOT_HANDED_OVER), ends());
     said.clear();
     runFollowing(LeadershipRequest.PATIENCE_MS + 110, LeadershipRequest.PATIENCE_MS + 900);
     assertTrue(said(Message.HandOver.class).isEmpty());

@@ -23,12 +23,14 @@ import synod.diagnostics.LogLine;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.Subscription;
+import synod.diagnostics.TakeoverOutcome;
 import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Epoch;
+import synod.paxos.Event.TakeoverEnded;
 import synod.paxos.Level;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
@@ -422,9 +424,15 @@ public final class MemoryReplica implements Replica {
   }
 
   @Override
-  public void lead(Consumer<String> then) {
+  public void lead(Consumer<TakeoverOutcome> then) {
     emit("takeover-ended");
-    settle(() -> then.accept(leader().equals(Optional.of(self())) ? "" : "it is behind"));
+    settle(() -> then.accept(takeover()));
+  }
+
+  private TakeoverOutcome takeover() {
+    return leader().equals(Optional.of(self()))
+        ? new TakeoverOutcome.Done()
+        : new TakeoverOutcome.NotDone(new TakeoverEnded(TakeoverEnded.Reason.BEHIND, List.of()));
   }
 
   @Override

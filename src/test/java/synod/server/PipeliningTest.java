@@ -179,17 +179,28 @@ final class PipeliningTest extends ServerFixture {
 
   @Test
   void answersBusyIfTheReplicaIsOverloaded() throws IOException {
-    replica.endWith(new Outcome.NotDone("BUSY too much is waiting"));
+    Outcome.NotDone refusal = Outcome.NotDone.of(Outcome.Cause.OVERLOAD, 100);
+    replica.endWith(refusal);
     try (RawClient client = new RawClient(server)) {
-      assertEquals("-BUSY too much is waiting", client.call("SET", "k", "v").reply());
+      assertEquals("-" + refusal.error(), client.call("SET", "k", "v").reply());
     }
   }
 
   @Test
   void answersErrIfItWasNotDoneForAnotherReason() throws IOException {
-    replica.endWith(new Outcome.NotDone("no quorum\r\n+OK"));
+    Outcome.NotDone refusal = Outcome.NotDone.of(Outcome.Cause.RULED_OUT);
+    replica.endWith(refusal);
     try (RawClient client = new RawClient(server)) {
-      assertEquals("-ERR no quorum  +OK", client.call("GET", "k").reply());
+      assertEquals("-ERR " + refusal.reason(), client.call("GET", "k").reply());
+    }
+  }
+
+  @Test
+  void aLineBreakInAnErrorDoesNotBeginAnotherReply() throws IOException {
+    replica.endWith(new Outcome.Unknown(5, 17, "no quorum\r\n+OK"));
+    try (RawClient client = new RawClient(server)) {
+      assertEquals(
+          "-UNKNOWN session=5 number=17 no quorum  +OK", client.call("SET", "k", "v").reply());
     }
   }
 

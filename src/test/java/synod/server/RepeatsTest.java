@@ -118,10 +118,10 @@ final class RepeatsTest extends ServerFixture {
 
   @Test
   void aReplicaThatCannotAskTheLogDoesNotDenyAnEarlierCopy() throws IOException {
-    replica.endWith(new Outcome.NotDone("BUSY no leader is known"));
+    Outcome.NotDone refusal = Outcome.NotDone.of(Outcome.Cause.NO_LEADER);
+    replica.endWith(refusal);
 
-    assertEquals(
-        "-UNKNOWN session=1 number=1 BUSY no leader is known", ask(app, "SYNOD DO 1 INCR n"));
-    assertEquals("-BUSY no leader is known", ask(app, "INCR n"));
+    assertEquals("-UNKNOWN session=1 number=1 " + refusal.error(), ask(app, "SYNOD DO 1 INCR n"));
+    assertEquals("-" + refusal.error(), ask(app, "INCR n"));
   }
 }

@@ -90,7 +90,7 @@ final class TrackingLimitsTest extends TrackingFixture {
     assertEquals(List.of(14, 18), overdueSeconds(check, 11, 20));
     replica.releaseAll();
     assertEquals(List.of(), overdueSeconds(check, 21, 30));
-    replica.endWith(new Outcome.NotDone("BUSY no quorum"));
+    replica.endWith(Outcome.NotDone.of(Outcome.Cause.NO_QUORUM));
     assertEquals(List.of(34), overdueSeconds(check, 31, 35));
   }
 

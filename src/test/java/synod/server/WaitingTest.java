@@ -215,7 +215,7 @@ final class WaitingTest extends WaitingFixture {
   @Test
   void aReplicaWithoutAQuorumEndsItsWaits() throws Exception {
     try (RawClient client = waiting("BLPOP", "jobs", "0")) {
-      replica.endWith(new Outcome.NotDone("BUSY no quorum answered in time"));
+      replica.endWith(Outcome.NotDone.of(Outcome.Cause.NO_QUORUM));
 
       assertTrue(client.reply().startsWith("-UNBLOCKED this replica gets no answer"));
     }

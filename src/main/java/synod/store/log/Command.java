@@ -198,9 +198,9 @@ public sealed interface Command {
        * Returns what a replica sends in place of a command that it refuses. Empty if it sends
        * nothing: the command has no number, or the client has to try again under the same one.
        */
-      public static Optional<Command> inPlaceOf(Command refused, String reason) {
-        return refused instanceof Execute execute && !reason.startsWith("BUSY ")
-            ? Optional.of(of(execute.numbered(), reason))
+      public static Optional<Command> inPlaceOf(Command refused, Outcome.NotDone refusal) {
+        return refused instanceof Execute execute && !refusal.isTemporary()
+            ? Optional.of(of(execute.numbered(), refusal.error()))
             : Optional.empty();
       }
     }

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.client.Access;
-import synod.replica.Replica;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 
 /**
  * Sends commands to the cluster, through any replica or through the one that {@code use} selected.
@@ -163,7 +164,8 @@ final class ClusterClient {
 
   private RespReply call(List<String> words, boolean repeatable) throws Command.Failed {
     RespReply reply = callFirstReachable(words, repeatable);
-    if (selected.isEmpty() && reply.equals(new RespReply.Failure(Replica.NO_MEMBER))) {
+    if (selected.isEmpty()
+        && reply.equals(new RespReply.Failure(NotDone.of(Cause.NO_MEMBER).error()))) {
       askForMembers();
       reply = callFirstReachable(words, repeatable);
     }

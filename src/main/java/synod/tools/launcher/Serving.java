@@ -10,7 +10,9 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import synod.replica.Replica;
+import org.jspecify.annotations.Nullable;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 
 /**
  * Asks replicas whether the store serves through them.
@@ -46,16 +48,20 @@ record Serving(Duration limit) {
       socket.getOutputStream().write(QUESTION);
       String line =
           new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
-      if (("-" + Replica.DIVERGED).equals(line)) {
+      if (isRefusal(Cause.DIVERGED, line)) {
         return Answer.DIVERGED;
       }
       if (line == null || !line.startsWith(YES)) {
-        return ("-" + Replica.NO_MEMBER).equals(line) ? Answer.LEARNS : Answer.NONE;
+        return isRefusal(Cause.NO_MEMBER, line) ? Answer.LEARNS : Answer.NONE;
       }
       return Answer.SERVES;
     } catch (IOException e) {
       return Answer.NONE;
     }
+  }
+
+  private static boolean isRefusal(Cause cause, @Nullable String line) {
+    return ("-" + NotDone.of(cause).error()).equals(line);
   }
 
   /** In seconds with one decimal. */

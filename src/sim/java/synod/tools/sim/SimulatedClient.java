@@ -273,7 +273,7 @@ final class SimulatedClient {
     } else if (outcome instanceof Outcome.Unknown unknown) {
       one.mayTakeEffect = true;
       unknown(one, attempt, unknown);
-    } else if (((Outcome.NotDone) outcome).reason().startsWith("BUSY ")) {
+    } else if (((Outcome.NotDone) outcome).isTemporary()) {
       again(one);
     } else {
       refused(one);

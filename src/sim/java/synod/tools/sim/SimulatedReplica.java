@@ -33,7 +33,10 @@ import synod.store.log.Outcome;
  * SimulatedProcess} that runs on it, if one does.
  */
 final class SimulatedReplica implements Storage.Listener, MemberView {
-  private static final String NO_ROOM = "OOM no room";
+  private static final Outcome.NotDone NO_ROOM = Outcome.NotDone.of(Outcome.Cause.NO_MEMORY);
+
+  /** Its text in the simulated log. The runs of recorded seeds depend on these bytes. */
+  private static final String NO_ROOM_IN_LOG = "OOM no room";
 
   private final ReplicaId self;
   private final World world;
@@ -247,10 +250,16 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
   /** A replica that is short of memory refuses the command, or has the log refuse it. */
   void write(Command command, Consumer<Outcome> then) {
     Optional<Command> admitted =
-        isShortFor(command) ? Refuse.inPlaceOf(command, NO_ROOM) : Optional.of(command);
+        isShortFor(command)
+            ? Refuse.inPlaceOf(command, NO_ROOM).map(SimulatedReplica::withShortText)
+            : Optional.of(command);
     admitted.ifPresentOrElse(
-        one -> process.orElseThrow().write(one, then),
-        () -> then.accept(new Outcome.NotDone(NO_ROOM)));
+        one -> process.orElseThrow().write(one, then), () -> then.accept(NO_ROOM));
+  }
+
+  private static Command withShortText(Command command) {
+    Refuse refusal = (Refuse) command;
+    return new Refuse(refusal.id(), refusal.fingerprint(), NO_ROOM_IN_LOG);
   }
 
   private boolean isShortFor(Command command) {

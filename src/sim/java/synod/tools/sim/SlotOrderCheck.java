@@ -102,7 +102,7 @@ final class SlotOrderCheck implements Observer {
 
   /** A client that asked for an outcome gets this answer. */
   void asked(Outcome told) {
-    boolean answered = !(told instanceof Outcome.NotDone not) || not.reason().startsWith("BUSY ");
+    boolean answered = !(told instanceof Outcome.NotDone not) || not.isTemporary();
     Invariant.check(answered, "I13: a question about an outcome is answered so: %s", told);
   }
 

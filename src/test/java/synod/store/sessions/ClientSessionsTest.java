@@ -28,11 +28,14 @@ import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 import synod.store.tables.Changes;
 import synod.store.tables.Tables.Table;
 
 /** Rule 17 for the sessions of clients: a number takes effect once. */
 class ClientSessionsTest {
+  private static final NotDone NO_MEMORY = NotDone.of(Cause.NO_MEMORY);
   private static final Answer ONE = Answers.integer(1);
   private static final Answer TWO = Answers.integer(2);
 
@@ -342,8 +345,8 @@ class ClientSessionsTest {
     long session = log.open();
     Command.Numbered add = new Command.Numbered(new CommandId(session, 1, 0), increment("a"));
     Command copy = new SessionRequest.Execute(add);
-    Command refusal = SessionRequest.Refuse.inPlaceOf(copy, "OOM no room").orElseThrow();
-    Answer first = refusedFirst ? new Answer.Refused("OOM no room") : ONE;
+    Command refusal = SessionRequest.Refuse.inPlaceOf(copy, NO_MEMORY).orElseThrow();
+    Answer first = refusedFirst ? new Answer.Refused(NO_MEMORY.error()) : ONE;
 
     assertEquals(first, log.apply(refusedFirst ? refusal : copy));
     log.reopen();
@@ -373,8 +376,9 @@ class ClientSessionsTest {
     var add =
         new SessionRequest.Execute(new Command.Numbered(new CommandId(1, 1, 0), increment("a")));
 
-    assertEquals(Optional.empty(), SessionRequest.Refuse.inPlaceOf(add, "BUSY the disk is full"));
-    assertEquals(Optional.empty(), SessionRequest.Refuse.inPlaceOf(increment("a"), "OOM no room"));
+    assertEquals(
+        Optional.empty(), SessionRequest.Refuse.inPlaceOf(add, NotDone.of(Cause.DISK_FULL)));
+    assertEquals(Optional.empty(), SessionRequest.Refuse.inPlaceOf(increment("a"), NO_MEMORY));
   }
 
   @Test
