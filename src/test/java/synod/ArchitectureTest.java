@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -20,6 +21,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -133,6 +135,46 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
+  @Test
+  void thePackagesOfTheServerHaveAnOrder() {
+    inOrder(
+        "synod.server",
+        ITSELF,
+        "net",
+        "general",
+        "discovery",
+        "monitoring",
+        "admin",
+        "pubsub",
+        "data",
+        "tracking",
+        "auth",
+        "call");
+  }
+
+  /** Stands for the parent among its sub-packages. */
+  private static final String ITSELF = "";
+
+  /** Each package uses only those after it. The list must name all packages of the parent. */
+  private static void inOrder(String parent, String... names) {
+    String[] packages =
+        Arrays.stream(names)
+            .map(name -> name.equals(ITSELF) ? parent : parent + "." + name)
+            .toArray(String[]::new);
+    JavaClasses members = CLASSES.that(resideInAPackage(parent + ".."));
+    classes().should().resideInAnyPackage(packages).check(members);
+    slices().matching("synod.(**)").should().beFreeOfCycles().check(members);
+    for (int i = 1; i < packages.length; i++) {
+      noClasses()
+          .that()
+          .resideInAPackage(packages[i])
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(Arrays.copyOf(packages, i))
+          .check(members);
+    }
+  }
+
   /** The protocol reads without admission and catch-up, which wrap its roles. */
   @Test
   void theProtocolDoesNotKnowItsSubPackages() {
@@ -194,9 +236,9 @@ class ArchitectureTest {
     onlyIn(
         List.of("synod", "synod.replica", "synod.config", "synod.akka"), "com.typesafe.config..");
     onlyIn(List.of("synod.replica", "synod.tools.sim"), "com.fasterxml..");
-    onlyIn(List.of("synod.server", "synod.transport"), "io.netty..");
+    onlyIn(List.of("synod.server", "synod.server.net", "synod.transport"), "io.netty..");
     onlyIn(List.of("synod.tools.console"), "org.jline..");
-    onlyIn(List.of("synod.server", "synod.tools.load"), "org.HdrHistogram..");
+    onlyIn(List.of("synod.server.call", "synod.tools.load"), "org.HdrHistogram..");
   }
 
   private static void onlyIn(List<String> owners, String... libraries) {

@@ -11,15 +11,27 @@
  * </pre>
  *
  * {@link synod.server.ServerParts} makes what all connections share, and gives each class the
- * others that it needs. Uses point down only. The exception is what defines a command: {@code
- * Call}, {@code CommandSpec}, {@code CommandTable} and {@code Subcommands} know each other.
+ * others that it needs. Each package uses only those below it in this list:
  *
- * <p>{@link synod.Main} opens a {@link synod.server.Server}. Programs that read {@code SYNOD
- * STATUS} may parse it with {@link synod.server.StatusFields}. Everything else is package-private.
+ * <pre>
+ *   net          sockets, the order of requests and replies
+ *   general      commands about the connection and the server
+ *   discovery    Sentinel and Cluster
+ *   monitoring   INFO, metrics, explanations
+ *   admin        members, upgrade, backup, repair
+ *   pubsub       channels and watched keys
+ *   data         reads and writes, transactions, sessions, blocking commands
+ *   tracking     the caches of clients
+ *   auth         log-ins and rights
+ *   call         request, client, table of commands, settings
+ * </pre>
+ *
+ * <p>{@link synod.Main} opens a {@link synod.server.Server}. The classes of these packages are
+ * public for each other, and are no interface for applications.
  *
  * <p>Invariants: 1. a client receives its replies in the order of its requests; 2. reads and writes
  * of one client do not overlap in the replica; 3. every buffer has a bound ({@link
- * synod.server.ServerSettings.Limits}); 4. an unknown outcome is never reported as a failure.
+ * synod.server.call.ServerSettings.Limits}); 4. an unknown outcome is never reported as a failure.
  */
 @NullMarked
 package synod.server;

@@ -19,7 +19,7 @@ import synod.paxos.Level;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.server.Server;
-import synod.server.ServerSettings;
+import synod.server.call.ServerSettings;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;

@@ -22,7 +22,7 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.server.StatusFields;
+import synod.server.admin.StatusFields;
 import synod.storage.DataDirectory;
 import synod.testing.FreePorts;
 

@@ -21,6 +21,7 @@ import synod.gateway.ChangeOutcome;
 import synod.paxos.Ballot;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
+import synod.server.admin.StatusFields;
 
 final class CommandsTest extends ServerFixture {
   private static final Fact.Happened LED =

@@ -35,6 +35,7 @@ import synod.paxos.Level;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.replica.Replica;
+import synod.server.admin.MemberPlanTest;
 import synod.store.Audit;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
@@ -126,7 +127,7 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Applies a command as a snapshot brings it: the followers get no events. */
-  synchronized void skip(String... words) {
+  public synchronized void skip(String... words) {
     followers.forEach(machine::unfollow);
     apply(Command.Call.of(words));
     followers.forEach(machine::follow);
@@ -134,7 +135,7 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Applies these commands of other replicas around the next write, and holds its answer. */
-  synchronized void surroundNextWrite(UnaryOperator<Command> before, Command after) {
+  public synchronized void surroundNextWrite(UnaryOperator<Command> before, Command after) {
     nextWrite =
         Optional.of(
             command -> {
@@ -210,7 +211,7 @@ public final class MemoryReplica implements Replica {
   }
 
   /** The next write gets no answer in time, whether it reaches the log or not. */
-  synchronized void loseNextAnswer(boolean isApplied) {
+  public synchronized void loseNextAnswer(boolean isApplied) {
     losses.add(isApplied);
   }
 
@@ -248,7 +249,7 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Advances the time of the log. Each command adds one ms as well. */
-  synchronized void advance(long ms) {
+  public synchronized void advance(long ms) {
     time += ms;
     apply(Command.Call.of("ping"));
   }
@@ -259,7 +260,7 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Waits until so many requests are held. */
-  synchronized void awaitHeld(int count) throws InterruptedException {
+  public synchronized void awaitHeld(int count) throws InterruptedException {
     long end = System.nanoTime() + 10_000_000_000L;
     while (held.size() < count) {
       if (System.nanoTime() > end) {
@@ -269,11 +270,11 @@ public final class MemoryReplica implements Replica {
     }
   }
 
-  synchronized int held() {
+  public synchronized int held() {
     return held.size();
   }
 
-  synchronized void releaseNewest() {
+  public synchronized void releaseNewest() {
     run(held.removeLast());
   }
 
@@ -286,15 +287,15 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Sets the outcome of all further commands and queries. */
-  synchronized void endWith(Outcome next) {
+  public synchronized void endWith(Outcome next) {
     outcome = Optional.of(next);
   }
 
-  synchronized void setAcceptor(String state) {
+  public synchronized void setAcceptor(String state) {
     acceptor = state;
   }
 
-  synchronized void lead(Optional<ReplicaId> next) {
+  public synchronized void lead(Optional<ReplicaId> next) {
     leader = next;
     leaderFollowers.forEach(Runnable::run);
   }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import synod.server.call.ServerSettings;
 import synod.testing.RedisServer;
 import synod.tools.console.Main;
 
@@ -29,7 +30,7 @@ final class MovingStreamsTest extends ServerFixture {
   private Jedis store;
 
   @Override
-  ServerSettings.Limits limits() {
+  public ServerSettings.Limits limits() {
     return ServerSettings.Limits.DEFAULTS;
   }
 

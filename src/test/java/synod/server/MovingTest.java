@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.params.SetParams;
+import synod.server.call.ServerSettings;
 import synod.testing.RedisServer;
 import synod.tools.console.Main;
 
@@ -34,7 +35,7 @@ final class MovingTest extends ServerFixture {
   private static final int MANY = 1500;
 
   @Override
-  ServerSettings.Limits limits() {
+  public ServerSettings.Limits limits() {
     return ServerSettings.Limits.DEFAULTS;
   }
 

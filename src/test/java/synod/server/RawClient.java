@@ -10,36 +10,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A socket that sends any bytes and reads replies as text. */
-final class RawClient implements AutoCloseable {
-  final Socket socket;
+public final class RawClient implements AutoCloseable {
+  public final Socket socket;
   private final InputStream in;
 
-  RawClient(Server server) throws IOException {
+  public RawClient(Server server) throws IOException {
     this(server.port());
   }
 
-  RawClient(int port) throws IOException {
+  public RawClient(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(20_000);
     socket.setTcpNoDelay(true);
     in = new BufferedInputStream(socket.getInputStream());
   }
 
-  RawClient send(String text) throws IOException {
+  public RawClient send(String text) throws IOException {
     return send(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  RawClient send(byte[] bytes) throws IOException {
+  public RawClient send(byte[] bytes) throws IOException {
     socket.getOutputStream().write(bytes);
     return this;
   }
 
   /** Sends a request as clients do: an array of bulk strings. */
-  RawClient call(String... words) throws IOException {
+  public RawClient call(String... words) throws IOException {
     return send(frame(words));
   }
 
-  static String frame(String... words) {
+  public static String frame(String... words) {
     StringBuilder frame = new StringBuilder("*" + words.length + "\r\n");
     for (String word : words) {
       frame.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
@@ -48,7 +48,7 @@ final class RawClient implements AutoCloseable {
   }
 
   /** Reads a reply: bulk strings as they are, lines with their type, aggregates in brackets. */
-  String reply() throws IOException {
+  public String reply() throws IOException {
     String line = line();
     int count = line.length() > 1 && "$=*%>~".indexOf(line.charAt(0)) >= 0 ? count(line) : 0;
     return switch (line.charAt(0)) {
@@ -98,7 +98,7 @@ final class RawClient implements AutoCloseable {
     return in.read();
   }
 
-  boolean isClosedByServer() throws IOException {
+  public boolean isClosedByServer() throws IOException {
     return in.read() < 0;
   }
 

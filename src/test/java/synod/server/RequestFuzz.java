@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.server.call.ServerSettings;
 import synod.testing.Stranger;
 import synod.transport.EventLoopThread;
 

@@ -3,15 +3,16 @@ package synod.server;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import synod.server.call.ServerSettings;
 import synod.transport.EventLoopThread;
 
 /** A server with small limits on a free port, in front of an in-memory store. */
-abstract class ServerFixture {
-  static final int MIB = 1024 * 1024;
+public abstract class ServerFixture {
+  public static final int MIB = 1024 * 1024;
 
-  final EventLoopThread loop = EventLoopThread.start("server");
-  final MemoryReplica replica = new MemoryReplica();
-  Server server;
+  public final EventLoopThread loop = EventLoopThread.start("server");
+  public final MemoryReplica replica = new MemoryReplica();
+  public Server server;
 
   @BeforeEach
   void startServer() {
@@ -24,7 +25,7 @@ abstract class ServerFixture {
     loop.close();
   }
 
-  ServerSettings.Limits limits() {
+  public ServerSettings.Limits limits() {
     return new ServerSettings.Limits(
         64, MIB, 4 * MIB, 16 * MIB, 64, 64, Duration.ofSeconds(20), Duration.ZERO);
   }

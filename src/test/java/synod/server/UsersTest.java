@@ -26,9 +26,11 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
-import synod.server.FailedLogins.Origin;
-import synod.server.ServerSettings.Access;
-import synod.server.ServerSettings.Monitoring;
+import synod.server.call.Client;
+import synod.server.call.MemoryBudget;
+import synod.server.call.ServerSettings;
+import synod.server.call.ServerSettings.Access;
+import synod.server.call.ServerSettings.Monitoring;
 
 /** Users, passwords and rights at the server. */
 final class UsersTest extends ServerFixture {
@@ -191,41 +193,6 @@ final class UsersTest extends ServerFixture {
       ask(admin, "ACL SETUSER default >secret");
     }
     assertFalse(parts.access().isClosedTo(other));
-  }
-
-  @Test
-  void eachFailureMakesTheNextLogInWaitLonger() {
-    FailedLogins failures = new FailedLogins();
-    Origin bob = new Origin("a", "bob");
-    assertEquals(0, failures.reserve(bob));
-    for (int i = 0; i < 20; i++) {
-      failures.end(bob, false);
-    }
-    long first = failures.reserve(bob);
-    assertTrue(first == 5000, () -> first + " ms");
-    long second = failures.reserve(bob);
-    assertTrue(second > first && second <= 2 * first, () -> second + " ms");
-    assertEquals(0, failures.reserve(new Origin("b", "bob")));
-    assertEquals(0, failures.reserve(new Origin("a", "eve")));
-    for (int i = 0; i < FailedLogins.MAX_ORIGINS; i++) {
-      failures.end(new Origin("c" + i, "bob"), false);
-    }
-    assertEquals(0, failures.reserve(bob));
-  }
-
-  /** The time of an answer must not tell whether a guess is right. */
-  @Test
-  void onlyATrustedOriginIsLetInAtOnce() {
-    FailedLogins failures = new FailedLogins();
-    Origin bob = new Origin("a", "bob");
-    assertTrue(failures.isTrusted(bob));
-    failures.begin(bob);
-    assertFalse(failures.isTrusted(bob));
-    failures.end(bob, false);
-    assertFalse(failures.isTrusted(bob));
-    failures.begin(bob);
-    failures.end(bob, true);
-    assertTrue(failures.isTrusted(bob));
   }
 
   /** A password may have been set while the replica was away. */

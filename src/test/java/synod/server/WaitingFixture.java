@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 
 /** A server with clients that wait. */
-abstract class WaitingFixture extends ServerFixture {
-  RawClient connect() throws IOException {
+public abstract class WaitingFixture extends ServerFixture {
+  public RawClient connect() throws IOException {
     return new RawClient(server);
   }
 
-  static void await(String what, Callable<Boolean> condition) throws Exception {
+  public static void await(String what, Callable<Boolean> condition) throws Exception {
     long end = System.nanoTime() + 10_000_000_000L;
     while (!condition.call()) {
       assertTrue(System.nanoTime() < end, what);
@@ -20,27 +20,27 @@ abstract class WaitingFixture extends ServerFixture {
   }
 
   /** A client that waits already. */
-  RawClient waiting(String... words) throws Exception {
+  public RawClient waiting(String... words) throws Exception {
     RawClient client = connect();
     await(client, words);
     return client;
   }
 
   /** Returns the id of the client, which waits then. */
-  String await(RawClient client, String... words) throws Exception {
+  public String await(RawClient client, String... words) throws Exception {
     String id = client.call("CLIENT", "ID").reply().substring(1);
     client.call(words);
     await("the client waits", () -> ask("CLIENT", "LIST", "ID", id).contains(" flags=b "));
     return id;
   }
 
-  String ask(String... words) throws IOException {
+  public String ask(String... words) throws IOException {
     try (RawClient client = connect()) {
       return client.call(words).reply();
     }
   }
 
-  int slots() {
+  public int slots() {
     return replica.log(1, Integer.MAX_VALUE).size();
   }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
+import synod.server.call.Connections;
 
 /** A web page can make a browser on the same machine send requests to the server. */
 final class WebPageTest extends ServerFixture {

@@ -1,0 +1,192 @@
+package synod.server.admin;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.acl.User;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.diagnostics.ReasonText;
+import synod.diagnostics.RoleName;
+import synod.diagnostics.Status;
+import synod.diagnostics.TakeoverOutcome;
+import synod.paxos.Epoch;
+import synod.paxos.ReplicaId;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.CommandSpec;
+import synod.server.call.Outcomes;
+
+/**
+ * The subcommands of {@code SYNOD} that control this replica: elections, readmission, and faults
+ * for tests and demonstrations.
+ */
+public final class AdminCommands {
+  private static final Logger LOG = LoggerFactory.getLogger(AdminCommands.class);
+  private static final String QUARANTINED = "quarantined";
+
+  private final Replica replica;
+
+  public AdminCommands(Replica replica) {
+    this.replica = replica;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        CommandSpec.local("elect", 2, "Starts an election", this::elect).in(Category.OPERATOR),
+        CommandSpec.local("lead", 2, "Moves the leadership to this replica", this::lead)
+            .in(Category.OPERATOR),
+        CommandSpec.local(
+                "readmit",
+                2,
+                "Lets an acceptor with a lost disk answer again, if safe",
+                this::readmit)
+            .in(Category.OPERATOR),
+        CommandSpec.local("crash", 3, "role: makes the role throw", this::crash)
+            .in(Category.OPERATOR),
+        CommandSpec.local("cut", 3, "replica: drops all messages to and from it", this::cut)
+            .in(Category.OPERATOR),
+        CommandSpec.local("heal", -2, "[replica]: ends cut, for one or all", this::heal)
+            .in(Category.OPERATOR));
+  }
+
+  // ---------------------------------------------------------------- elections and disks
+
+  private void elect(Call call) {
+    requireVoter("starts no election");
+    replica.elect();
+    call.answer(Reply.OK);
+  }
+
+  private void requireVoter(String otherwise) {
+    if (MemberCommands.onlyLearns(replica)) {
+      throw CommandError.of(
+          "replica "
+              + replica.self()
+              + " "
+              + otherwise
+              + ": it only learns; 'members' shows the voters");
+    }
+  }
+
+  private void lead(Call call) {
+    requireVoter("does not lead");
+    replica.lead(outcome -> call.answer(replyTo(outcome)));
+  }
+
+  private Reply replyTo(TakeoverOutcome outcome) {
+    if (outcome instanceof TakeoverOutcome.Done) {
+      return Reply.OK;
+    }
+    String reason =
+        outcome instanceof TakeoverOutcome.NotDone not
+            ? ReasonText.of(not.end())
+            : "its elector gave no answer in time";
+    return Reply.error("replica " + replica.self() + " does not lead: " + reason);
+  }
+
+  private void readmit(Call call) {
+    String state =
+        replica.status().roles().stream()
+            .filter(role -> role.name() == RoleName.ACCEPTOR)
+            .map(Status.Role::state)
+            .findFirst()
+            .orElse("unknown");
+    if (!state.equals(QUARANTINED)) {
+      throw CommandError.of(
+          String.format(
+              Locale.ROOT,
+              "nothing to readmit: the disk of replica %s is %s, not %s",
+              replica.self(),
+              state,
+              QUARANTINED));
+    }
+    Epoch now = replica.members();
+    MemberPlan.requireMember(now, replica.self());
+    replica.change(
+        now.next(now.level(), now.members(), now.quorums()),
+        Set.of(replica.self()),
+        outcome -> call.answer(Outcomes.ofChange(outcome, Reply.OK)));
+  }
+
+  // ---------------------------------------------------------------- faults
+
+  private void crash(Call call) {
+    RoleName role = RoleName.of(call.text(2)).orElseThrow(() -> unknownRole(call));
+    replica.crash(role);
+    call.answer(Reply.OK);
+  }
+
+  private static CommandError unknownRole(Call call) {
+    return CommandError.of(
+        String.format(
+            Locale.ROOT,
+            "unknown role '%s'. Try one of: %s",
+            Words.quoted(call.word(2)),
+            Arrays.stream(RoleName.values())
+                .map(RoleName::toString)
+                .collect(Collectors.joining(", "))));
+  }
+
+  private void cut(Call call) {
+    ReplicaId peer = peer(call);
+    LOG.warn("the link to replica {} is cut by {}", peer, author(call));
+    replica.cut(peer);
+    call.answer(Reply.OK);
+  }
+
+  private void heal(Call call) {
+    switch (call.size()) {
+      case 2 -> {
+        LOG.info("all links are healed by {}", author(call));
+        replica.healAll();
+      }
+      case 3 -> {
+        ReplicaId peer = peer(call);
+        LOG.info("the link to replica {} is healed by {}", peer, author(call));
+        replica.heal(peer);
+      }
+      default -> throw CommandError.of("SYNOD HEAL [replica] takes one replica, or none for all");
+    }
+    call.answer(Reply.OK);
+  }
+
+  /** Such as {@code user ann from 10.0.0.7:40312}. */
+  static String author(Call call) {
+    Client client = call.client();
+    return String.format(
+        Locale.ROOT,
+        "user %s from %s%s",
+        client.user().map(User::name).orElse("(none)"),
+        client.address(),
+        client.name().isEmpty() ? "" : " (" + client.name() + ")");
+  }
+
+  private ReplicaId peer(Call call) {
+    List<ReplicaId> peers =
+        replica.status().ring().stream()
+            .map(Status.Peer::id)
+            .filter(id -> !id.equals(replica.self()))
+            .toList();
+    return peers.stream()
+        .filter(id -> id.toString().equals(call.text(2)))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                CommandError.of(
+                    String.format(
+                        Locale.ROOT,
+                        "'%s' is no other replica. Try one of: %s",
+                        Words.quoted(call.word(2)),
+                        peers.stream()
+                            .map(ReplicaId::toString)
+                            .collect(Collectors.joining(", ")))));
+  }
+}

@@ -1,0 +1,110 @@
+package synod.server.admin;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import synod.paxos.Epoch;
+import synod.paxos.Epoch.Address;
+import synod.paxos.Epoch.Member;
+import synod.paxos.Quorums;
+import synod.paxos.ReplicaId;
+
+/** Tells an operator what a change of the members does and costs, before it is made. */
+record MemberChangeText(Epoch now, Epoch next, List<ReplicaId> onNewDisks) {
+  private static final List<String> NUMBERS =
+      List.of("none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine");
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add(voters() + ": " + cost());
+    if (!next.quorums().equals(now.quorums()) && !isMajority(next)) {
+      lines.add("an election needs " + count(next.quorums().phase1(), "voter"));
+    }
+    next.members().forEach(member -> addTo(lines, member));
+    now.members().stream()
+        .filter(member -> next.member(member.id()).isEmpty())
+        .forEach(
+            member ->
+                lines.add(
+                    "replica "
+                        + member.id()
+                        + " leaves: stop it and erase its disk after the OK, not before"));
+    return List.copyOf(lines);
+  }
+
+  private String voters() {
+    String before = voters(now);
+    String after = voters(next);
+    return before.equals(after)
+        ? "voters " + after + " as before"
+        : "voters " + after + " in place of " + before;
+  }
+
+  private static String voters(Epoch epoch) {
+    return epoch.voters().replicas().stream()
+        .map(ReplicaId::toString)
+        .collect(Collectors.joining(" "));
+  }
+
+  private String cost() {
+    String failures = compared(mayFail(now), mayFail(next), number(mayFail(now)));
+    int disks = next.quorums().phase2();
+    String before = now.quorums().phase2() == disks ? "" : number(now.quorums().phase2());
+    return String.format(
+        Locale.ROOT,
+        "%s may fail%s, and a write waits for %s%s",
+        number(mayFail(next)),
+        failures,
+        count(disks, "disk"),
+        before.isEmpty() ? "" : " instead of " + before);
+  }
+
+  private static String compared(int before, int after, String word) {
+    return before == after ? "" : " instead of " + word;
+  }
+
+  /** An election and the first slot of the new leader need both quorums. */
+  private static int mayFail(Epoch epoch) {
+    Quorums quorums = epoch.quorums();
+    return epoch.voters().replicas().size() - Math.max(quorums.phase1(), quorums.phase2());
+  }
+
+  private static boolean isMajority(Epoch epoch) {
+    return epoch.quorums().equals(Quorums.majority(epoch.voters().replicas().size()));
+  }
+
+  private void addTo(List<String> lines, Member member) {
+    Optional<Member> before = now.member(member.id());
+    String replica = "replica " + member.id();
+    if (!member.votes() && before.filter(old -> !old.votes()).isEmpty()) {
+      lines.add(replica + " only learns: it serves clients, and no write waits for it");
+    }
+    if (before.filter(old -> !old.address().equals(member.address())).isPresent()) {
+      lines.add(replica + " moves to " + text(member.address()));
+    }
+    if (onNewDisks.contains(member.id())) {
+      lines.add(replica + " goes on with the disk that it has now; an older one never votes again");
+    }
+  }
+
+  /** Such as {@code 10.0.0.4, ports 2554 2564 7004}. */
+  static String text(Address at) {
+    return String.format(
+        Locale.ROOT,
+        "%s, ports %d %d %d",
+        at.host(),
+        at.arteryPort(),
+        at.linkPort(),
+        at.clientPort());
+  }
+
+  private static String count(int count, String noun) {
+    return number(count) + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  private static String number(int number) {
+    return number < NUMBERS.size() ? NUMBERS.get(number) : String.valueOf(number);
+  }
+}

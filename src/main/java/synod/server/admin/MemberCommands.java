@@ -1,0 +1,211 @@
+package synod.server.admin;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.diagnostics.Status;
+import synod.gateway.ChangeOutcome;
+import synod.paxos.Bytes;
+import synod.paxos.Epoch;
+import synod.paxos.Epoch.Member;
+import synod.paxos.Level;
+import synod.paxos.ReplicaId;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Outcomes;
+
+/**
+ * The subcommands of {@code SYNOD} that show and change the members of the cluster:
+ *
+ * <pre>
+ *   SYNOD MEMBERS                 fields and values, a field member.ID for each member, and one
+ *                                 newcomer.ID for each replica that learns here and is none yet
+ *   SYNOD MEMBER ADD member...    the words of a member: see {@link MemberWords}
+ *   SYNOD MEMBER REMOVE id...
+ *   SYNOD MEMBER REPLACE id...    they go on with the disks that they have now
+ *   SYNOD MEMBER MOVE member...
+ *   SYNOD MEMBER SET member...    the whole new list
+ *   SYNOD QUORUMS phase1 phase2
+ * </pre>
+ *
+ * <p>A change is answered when it is in force, which takes up to 15 s: by lines that say what it
+ * does, and then {@code OK}.
+ */
+public final class MemberCommands {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberCommands.class);
+
+  /** Clients ask for the members once a second. Until then, those that leave must run on. */
+  private static final Executor WHEN_CLIENTS_KNOW =
+      CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
+
+  private final Replica replica;
+
+  public MemberCommands(Replica replica) {
+    this.replica = replica;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        CommandSpec.local("members", 2, "The members, and where they are", this::members)
+            .in(Category.CONNECTION),
+        CommandSpec.local(
+                "member",
+                -4,
+                "ADD|REMOVE|REPLACE|MOVE|SET id... [DRYRUN]: changes the members",
+                this::member)
+            .in(Category.OPERATOR),
+        CommandSpec.local(
+                "quorums", -4, "phase1 phase2 [DRYRUN]: changes the quorums", this::quorums)
+            .in(Category.OPERATOR));
+  }
+
+  // ---------------------------------------------------------------- MEMBERS
+
+  private void members(Call call) {
+    Epoch epoch = replica.members();
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("epoch", String.valueOf(epoch.number()));
+    fields.put("first_slot", String.valueOf(epoch.first()));
+    fields.put("level", String.valueOf(replica.level()));
+    fields.put("quorums", epoch.quorums().phase1() + " " + epoch.quorums().phase2());
+    fields.put("self", String.valueOf(replica.self()));
+    fields.put("newest_level", String.valueOf(Level.NEWEST));
+    Status status = replica.status();
+    fields.put("applied", String.valueOf(status.applied()));
+    epoch.members().forEach(member -> fields.put("member." + member.id(), line(member, status)));
+    replica.newcomers().forEach((id, at) -> fields.put("newcomer." + id, address(at)));
+    call.answer(Reply.fields(fields));
+  }
+
+  private static String address(Epoch.Address at) {
+    return String.format(
+        Locale.ROOT,
+        "host=%s artery=%d link=%d client=%d",
+        at.host(),
+        at.arteryPort(),
+        at.linkPort(),
+        at.clientPort());
+  }
+
+  private static String line(Member member, Status status) {
+    return String.format(
+        Locale.ROOT,
+        "%s priority=%d role=%s disk=%s reached=%s leads=%s",
+        address(member.address()),
+        member.priority(),
+        member.votes() ? "voter" : "learner",
+        member
+            .disk()
+            .map(disk -> String.format(Locale.ROOT, "%016x", disk.directory()))
+            .orElse("unknown"),
+        isReached(member.id(), status) ? "yes" : "no",
+        status.leader().filter(member.id()::equals).isPresent() ? "yes" : "no");
+  }
+
+  /** Whether this replica has no vote, whatever its disk is like. */
+  public static boolean onlyLearns(Replica replica) {
+    return !replica.members().voters().replicas().contains(replica.self());
+  }
+
+  /** The fields of {@code SYNOD STATUS}, with the members that only learn. */
+  public static Map<String, String> statusFields(Replica replica, Status status) {
+    Map<String, String> fields = StatusFields.of(status);
+    fields.put(
+        "learners",
+        replica.members().members().stream()
+            .filter(member -> !member.votes())
+            .map(member -> member.id().toString())
+            .collect(Collectors.joining(" ")));
+    if (onlyLearns(replica)) {
+      fields.computeIfPresent(
+          "role.acceptor", (name, line) -> "learning" + line.substring(line.indexOf(' ')));
+    }
+    return fields;
+  }
+
+  public static boolean isReached(ReplicaId id, Status status) {
+    return id.equals(status.self())
+        || status.ring().stream().anyMatch(peer -> peer.id().equals(id) && peer.reachable());
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  private void member(Call call) {
+    String what = call.text(2).toUpperCase(Locale.ROOT);
+    if (what.equals("QUORUMS")) {
+      throw CommandError.of("say SYNOD QUORUMS phase1 phase2, without MEMBER");
+    }
+    MemberWords words = MemberWords.parse(texts(call, 3));
+    if (List.of("ADD", "REPLACE").contains(what) && !words.isDryRun()) {
+      requireAccepted(words);
+    }
+    change(call, what, words);
+  }
+
+  /** The change would wait in vain, since a refused replica cannot tell its disk. */
+  private void requireAccepted(MemberWords words) {
+    Map<ReplicaId, String> refused = replica.status().refused();
+    words.members().stream()
+        .map(MemberWords.Named::id)
+        .filter(refused::containsKey)
+        .findFirst()
+        .ifPresent(
+            id -> {
+              throw CommandError.of("replica " + id + " is refused: " + refused.get(id));
+            });
+  }
+
+  private void quorums(Call call) {
+    change(call, "QUORUMS", MemberWords.parseQuorums(texts(call, 2)));
+  }
+
+  private static List<String> texts(Call call, int from) {
+    return call.words().subList(from, call.size()).stream().map(Bytes::utf8).toList();
+  }
+
+  private void change(Call call, String what, MemberWords words) {
+    Status status = replica.status();
+    var here = new MemberPlan.Asked(replica.self(), id -> isReached(id, status));
+    MemberPlan plan = MemberPlan.of(replica.members(), here, what, words);
+    if (words.isDryRun()) {
+      call.answer(Reply.texts(plan.text()));
+    } else {
+      List<String> done = new ArrayList<>(plan.text());
+      done.add("OK");
+      // A silent member would keep the disk that it had.
+      boolean isReplaced = what.equals("REPLACE");
+      Set<ReplicaId> needed =
+          words.members().stream()
+              .map(MemberWords.Named::id)
+              .filter(id -> isReplaced)
+              .collect(Collectors.toSet());
+      change(plan, needed, call, Reply.texts(done));
+    }
+  }
+
+  private void change(MemberPlan plan, Set<ReplicaId> needed, Call call, Reply done) {
+    LOG.info("{} asks for other members: {}", AdminCommands.author(call), plan.next().describe());
+    Executor then =
+        plan.next().ids().containsAll(replica.members().ids()) ? Runnable::run : WHEN_CLIENTS_KNOW;
+    replica.change(
+        plan.next(),
+        needed,
+        outcome -> {
+          Executor when = outcome instanceof ChangeOutcome.Done ? then : Runnable::run;
+          when.execute(() -> call.answer(Outcomes.ofChange(outcome, done)));
+        });
+  }
+}

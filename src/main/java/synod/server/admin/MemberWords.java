@@ -1,0 +1,180 @@
+package synod.server.admin;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import synod.commands.CommandError;
+import synod.paxos.Epoch.Address;
+import synod.paxos.Quorums;
+import synod.paxos.ReplicaId;
+
+/**
+ * The words behind {@code SYNOD MEMBER ADD}, {@code SET} and so on:
+ *
+ * <pre>
+ *   member...  [QUORUMS phase1 phase2]  [EPOCH n]  [DRYRUN]
+ *   member:    id  [host artery-port link-port client-port]  [VOTER|LEARNER]  [PRIORITY n]
+ * </pre>
+ *
+ * @param quorums empty unless given
+ * @param epoch the epoch that the operator has seen and wants to change; empty for any
+ */
+record MemberWords(
+    List<Named> members, Optional<Quorums> quorums, Optional<Integer> epoch, boolean isDryRun) {
+  /** The bounds of the configuration file. */
+  private static final int MAX_ID = 1000;
+
+  private static final int MAX_PRIORITY = 1000;
+  private static final int MAX_PORT = 65_535;
+  private static final int MAX_HOST = 255;
+  private static final int MAX_EPOCH = 999_999_999;
+
+  private static final String DRY_RUN = "DRYRUN";
+
+  /** A member as the operator describes it. What is empty stays as it is. */
+  record Named(
+      ReplicaId id,
+      Optional<Address> address,
+      Optional<Boolean> votes,
+      Optional<Integer> priority) {
+    /** Whether nothing but the id was said. */
+    boolean isPlain() {
+      return address.isEmpty() && votes.isEmpty() && priority.isEmpty();
+    }
+  }
+
+  static MemberWords parse(List<String> words) {
+    return new Reader(words).read();
+  }
+
+  /** The words of {@code SYNOD QUORUMS}, which names no members. */
+  static MemberWords parseQuorums(List<String> words) {
+    List<String> all = new ArrayList<>(List.of("QUORUMS"));
+    all.addAll(words);
+    return parse(all);
+  }
+
+  /** State: the position of the next word. */
+  private static final class Reader {
+    private final List<String> words;
+    private int at;
+
+    private Reader(List<String> words) {
+      this.words = words;
+    }
+
+    private MemberWords read() {
+      List<Named> members = new ArrayList<>();
+      Set<ReplicaId> ids = new TreeSet<>();
+      while (isNumber()) {
+        Named member = member();
+        if (!ids.add(member.id())) {
+          throw CommandError.of("replica " + member.id() + " is named twice");
+        }
+        members.add(member);
+      }
+      Optional<Quorums> quorums = Optional.empty();
+      if (skip("QUORUMS")) {
+        quorums =
+            Optional.of(
+                new Quorums(
+                    number("a phase-1 quorum", 1, MAX_ID), number("a phase-2 quorum", 1, MAX_ID)));
+      }
+      Optional<Integer> epoch =
+          skip("EPOCH") ? Optional.of(number("an epoch", 0, MAX_EPOCH)) : Optional.empty();
+      boolean isDryRun = skip(DRY_RUN);
+      if (at < words.size()) {
+        throw CommandError.of(
+            "'"
+                + words.get(at)
+                + "' is not understood there. A member is: ID [HOST ARTERY-PORT LINK-PORT"
+                + " CLIENT-PORT] [VOTER|LEARNER] [PRIORITY n]");
+      }
+      return new MemberWords(List.copyOf(members), quorums, epoch, isDryRun);
+    }
+
+    private Named member() {
+      ReplicaId id = new ReplicaId(number("an id", 1, MAX_ID));
+      Optional<Address> address = hasHost() ? Optional.of(address(id)) : Optional.empty();
+      Optional<Boolean> votes = Optional.empty();
+      Optional<Integer> priority = Optional.empty();
+      boolean isMore = true;
+      while (isMore) {
+        if (skip("LEARNER")) {
+          votes = Optional.of(false);
+        } else if (skip("VOTER")) {
+          votes = Optional.of(true);
+        } else if (skip("PRIORITY")) {
+          priority = Optional.of(number("a priority", 0, MAX_PRIORITY));
+        } else {
+          isMore = false;
+        }
+      }
+      return new Named(id, address, votes, priority);
+    }
+
+    private boolean hasHost() {
+      return at < words.size()
+          && !isNumber()
+          && !Set.of("LEARNER", "VOTER", "PRIORITY", "QUORUMS", "EPOCH", DRY_RUN)
+              .contains(words.get(at).toUpperCase(Locale.ROOT));
+    }
+
+    private Address address(ReplicaId id) {
+      String host = words.get(at++).toLowerCase(Locale.ROOT);
+      if (!isHost(host)) {
+        throw CommandError.of(
+            "'" + host + "' is no name or address under which other machines find replica " + id);
+      }
+      return new Address(
+          host,
+          number("the artery-port of replica " + id, 1, MAX_PORT),
+          number("the link-port of replica " + id, 1, MAX_PORT),
+          number("the client port of replica " + id, 1, MAX_PORT));
+    }
+
+    /** Akka writes addresses as URIs: with another host, a member would never get a token. */
+    private static boolean isHost(String host) {
+      String inUri = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
+      try {
+        return host.length() <= MAX_HOST
+            && !host.matches("[0.:]+|.*%.*")
+            && inUri.equals(new URI("akka://synod@" + inUri + ":1").getHost());
+      } catch (URISyntaxException e) {
+        return false;
+      }
+    }
+
+    private boolean isNumber() {
+      return at < words.size() && words.get(at).matches("[0-9]+");
+    }
+
+    private int number(String what, int min, int max) {
+      boolean isThere = at < words.size() && !words.get(at).equalsIgnoreCase(DRY_RUN);
+      String word = isThere ? words.get(at++) : "";
+      int number = word.matches("[0-9]{1,9}") ? Integer.parseInt(word) : -1;
+      if (number < min || number > max) {
+        throw CommandError.of(
+            String.format(
+                Locale.ROOT,
+                "%s is a number from %d to %d%s",
+                what,
+                min,
+                max,
+                word.isEmpty() ? ", and is missing" : ", not '" + word + "'"));
+      }
+      return number;
+    }
+
+    private boolean skip(String keyword) {
+      boolean isThere = at < words.size() && words.get(at).equalsIgnoreCase(keyword);
+      at += isThere ? 1 : 0;
+      return isThere;
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package synod.server.admin;
+
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.diagnostics.RoleName;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+
+/** {@code SYNOD REPAIR}: the first half of the console's {@code repair}. */
+public final class RepairCommand {
+  private static final Logger LOG = LoggerFactory.getLogger(RepairCommand.class);
+
+  /** The states of an acceptor whose disk no quorum counts on. */
+  private static final List<String> WITHOUT_VOTE = List.of("diverged", "quarantined", "learning");
+
+  private final Replica replica;
+
+  public RepairCommand(Replica replica) {
+    this.replica = replica;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        CommandSpec.local(
+                "repair",
+                2,
+                "Ends this replica; its next start sets its state aside, and learns a new one",
+                this::repair)
+            .in(Category.OPERATOR));
+  }
+
+  private void repair(Call call) {
+    boolean mayVote =
+        replica.status().roles().stream()
+            .noneMatch(
+                role -> role.name() == RoleName.ACCEPTOR && WITHOUT_VOTE.contains(role.state()));
+    if (mayVote) {
+      throw CommandError.of(
+          "nothing to repair: replica "
+              + replica.self()
+              + " is a voter, and no majority has another state");
+    }
+    LOG.warn("{} asks for the repair of this replica", AdminCommands.author(call));
+    replica.repair(() -> call.answer(Reply.OK));
+  }
+}

@@ -1,0 +1,179 @@
+package synod.server.auth;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import synod.acl.Denial;
+import synod.acl.User;
+import synod.commands.Reply;
+import synod.commands.Trait;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.CommandSpec;
+import synod.server.call.CommandTable;
+import synod.server.call.Connection;
+import synod.server.call.Connections;
+
+/**
+ * Decides which commands a client may run.
+ *
+ * <p>Invariant: a client has the rights that its user has at this replica now.
+ */
+public final class AccessControl {
+  /** The error for a client from another machine, as long as nobody needs a password. */
+  public static final String CLOSED =
+      "DENIED this server takes clients from its own machine only, because the user 'default' needs"
+          + " no password. Set one: 'requirepass' of 'door' in conf/synod.conf, or ACL SETUSER"
+          + " default >PASSWORD on the server's machine. To do without, set 'insecure = true' in"
+          + " conf/synod.conf";
+
+  /** A health check: see {@link #isReadinessQuestion}. */
+  private static final List<String> READINESS = List.of("SYNOD", "READY", "VOTER");
+
+  private final Users users;
+  private final CommandTable commands;
+  private final boolean isProtected;
+  private final AccessLog log = new AccessLog();
+
+  /**
+   * @param isProtected whether clients from other machines need a password
+   */
+  public AccessControl(Users users, CommandTable commands, boolean isProtected) {
+    this.users = users;
+    this.commands = commands;
+    this.isProtected = isProtected;
+  }
+
+  public Users users() {
+    return users;
+  }
+
+  public AccessLog log() {
+    return log;
+  }
+
+  // ---------------------------------------------------------------- commands
+
+  /** The error for a request that the client may not make. */
+  public Optional<Reply> refusal(Call call) {
+    return refusal(call, call.spec().orElseThrow(), call.words());
+  }
+
+  /** The error for a command that a request carries. */
+  public Optional<Reply> refusal(Call call, CommandSpec spec, List<Bytes> words) {
+    Client client = call.client();
+    if (client.mayDoEverything()) {
+      return Optional.empty();
+    }
+    if (client.isLocal() && isReadinessQuestion(words)) {
+      return Optional.empty();
+    }
+    if (client.mayOnlyAskReadiness()) {
+      return Optional.of(Reply.error(Client.NO_TLS));
+    }
+    if (spec.has(Trait.NEEDS_NO_LOGIN, words)) {
+      return Optional.empty();
+    }
+    Optional<User> user = client.user();
+    if (user.isEmpty()) {
+      return Optional.of(
+          isClosedTo(client) ? new Reply.Failure(CLOSED) : Client.notLoggedIn().reply());
+    }
+    Optional<Denial> denial = check(user.get(), spec, words);
+    denial.ifPresent(denied -> log(denied, call));
+    return denial.map(denied -> new Reply.Failure("NOPERM " + denied.text()));
+  }
+
+  /** Every client on this machine may ask it, also without TLS. */
+  private static boolean isReadinessQuestion(List<Bytes> words) {
+    return words.size() <= READINESS.size()
+        && words.size() > 1
+        && IntStream.range(0, words.size())
+            .allMatch(i -> words.get(i).utf8().equalsIgnoreCase(READINESS.get(i)));
+  }
+
+  /** Checks a request of a user. A command without its subcommand answers an error, or its help. */
+  Optional<Denial> check(User user, CommandSpec spec, List<Bytes> words) {
+    CommandSpec resolved = spec.resolve(words);
+    return resolved.subcommands().isPresent()
+        ? Optional.empty()
+        : user.check(spec.fullName(words), resolved.usage(), new Words(words));
+  }
+
+  /** Whether a client may run a command that it has not asked for. */
+  public boolean mayRun(Client client, List<Bytes> words) {
+    CommandSpec spec = commands.find(words.get(0)).orElseThrow();
+    return client.mayDoEverything()
+        || client.user().filter(user -> check(user, spec, words).isEmpty()).isPresent();
+  }
+
+  private void log(Denial denial, Call call) {
+    String context = call.client().transaction().isOpen() ? "multi" : "toplevel";
+    String reason = denial.reason().text();
+    log.add(
+        new AccessLog.Refusal(reason, context, denial.object(), denial.user()),
+        call.connection().describe());
+  }
+
+  // ---------------------------------------------------------------- connections
+
+  /** Whether clients from other machines are refused, because they would need no password. */
+  public boolean isClosedTo(Client client) {
+    return isProtected && !client.isLocal() && isOpenToAll();
+  }
+
+  private static boolean isOpenToAll(User user) {
+    return user.login().isOn() && user.login().needsNoPassword();
+  }
+
+  /** Whether clients need no password. */
+  public boolean isOpenToAll() {
+    return users.find(User.DEFAULT, false).filter(AccessControl::isOpenToAll).isPresent();
+  }
+
+  /** A new client is the user default, if that needs no password. */
+  public synchronized void begin(Client client) {
+    Optional<User> user = users.find(User.DEFAULT, false).filter(AccessControl::isOpenToAll);
+    client.setUser(isClosedTo(client) ? Optional.empty() : user);
+  }
+
+  /** Gives all clients the present rights of their users. */
+  public synchronized void update(Connections connections, CatchUp catchUp) {
+    connections.all().forEach(connection -> update(connection, catchUp));
+  }
+
+  /**
+   * A password that was changed ends no connection. But before this replica has caught up, the
+   * client may have used one that was changed long ago.
+   */
+  private void update(Connection connection, CatchUp catchUp) {
+    Client client = connection.client();
+    Optional<User> before = client.user();
+    if (before.isPresent()) {
+      Optional<User> now =
+          users.find(before.get().name(), client.isLocal()).filter(user -> user.login().isOn());
+      boolean isOutdated =
+          !catchUp.isDone() && !now.map(User::login).equals(before.map(User::login));
+      if (isOutdated) {
+        begin(client);
+      } else {
+        client.setUser(now);
+      }
+      if (isOutdated || !now.map(User::rights).equals(before.map(User::rights))) {
+        connection.rightsChanged();
+      }
+    }
+  }
+
+  /** Returns false if the user has changed while the password was checked. */
+  synchronized boolean enter(Client client, User user) {
+    Optional<User> now = users.find(user.name(), client.isLocal());
+    boolean isSame = now.equals(Optional.of(user));
+    if (isSame) {
+      client.setUser(now);
+    }
+    return isSame;
+  }
+}

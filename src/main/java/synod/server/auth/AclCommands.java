@@ -1,0 +1,276 @@
+package synod.server.auth;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import synod.acl.User;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.commands.Trait;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.CommandTable;
+import synod.server.call.Outcomes;
+import synod.server.call.StoreEvents;
+import synod.server.call.Subcommands;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+
+/**
+ * {@code ACL}: users as Redis has them. {@code SETUSER} computes the new rules here, and replaces
+ * the old ones in the state if they are still the same. Otherwise it begins anew.
+ */
+public final class AclCommands {
+  /** Others would have to change the same user as often at the same time. */
+  private static final Answer CHANGED = new Answer.Replied(Reply.of(true));
+
+  private static final int MAX_TRIES = 20;
+
+  private static final int MAX_BITS = 4096;
+  private static final int DEFAULT_BITS = 256;
+  private static final int DEFAULT_ENTRIES = 10;
+
+  private final Replica replica;
+  private final StoreEvents events;
+  private final AccessControl access;
+  private final Logins logins;
+  private final Passwords passwords;
+  private final CommandTable table;
+
+  public AclCommands(
+      Replica replica,
+      StoreEvents events,
+      AccessControl access,
+      Logins logins,
+      CommandTable table) {
+    this.replica = replica;
+    this.events = events;
+    this.access = access;
+    this.logins = logins;
+    this.passwords = logins.passwords();
+    this.table = table;
+  }
+
+  public List<CommandSpec> specs() {
+    Subcommands acl =
+        new Subcommands(
+            "acl",
+            Category.SLOW,
+            List.of(
+                CommandSpec.exclusive(
+                        "setuser", -3, "user [rule...]: makes or changes a user", this::setUser)
+                    .in(Category.ADMIN),
+                CommandSpec.exclusive("deluser", -3, "user...: deletes users", this::deleteUsers)
+                    .in(Category.ADMIN),
+                CommandSpec.local("getuser", 3, "user: its rules", this::getUser)
+                    .in(Category.ADMIN),
+                CommandSpec.local("list", 2, "All users with their rules", this::list)
+                    .in(Category.ADMIN),
+                CommandSpec.local("users", 2, "The names of all users", this::users)
+                    .in(Category.ADMIN),
+                CommandSpec.local("whoami", 2, "The user of this connection", AclCommands::whoAmI)
+                    .in(Category.SLOW),
+                CommandSpec.local("cat", -2, "[category]: its commands, or all", this::categories)
+                    .in(Category.SLOW),
+                CommandSpec.local(
+                        "log", -2, "[count|RESET]: refused log-ins and commands", this::log)
+                    .in(Category.ADMIN),
+                CommandSpec.local("genpass", -2, "[bits]: a new password", this::newPassword)
+                    .in(Category.SLOW),
+                CommandSpec.local(
+                        "dryrun", -4, "user command...: whether it may run it", this::dryRun)
+                    .in(Category.ADMIN)));
+    return List.of(acl.spec("Users and their rights").with(Trait.HAS_SECRETS));
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  private void setUser(Call call) {
+    String name = call.text(2);
+    if (name.chars().anyMatch(each -> each <= ' ')) {
+      throw CommandError.of("Usernames can't contain spaces or null characters");
+    }
+    withNewestUsers(call, () -> setUser(call, name, 1));
+  }
+
+  private void setUser(Call call, String name, int attempt) {
+    Optional<Bytes> before = access.users().stored(name);
+    User user = access.users().toChange(name);
+    Set<String> commands = table.withSubcommands().keySet();
+    for (Bytes rule : call.words().subList(3, call.size())) {
+      user = user.with(passwords.seal(rule, user.login().passwords()), commands);
+    }
+    Optional<Bytes> after = Optional.of(Bytes.utf8(user.rules()));
+    change(
+        call,
+        new Command.ChangeUser(Bytes.utf8(name), before, after),
+        isDone -> {
+          if (isDone) {
+            call.answer(Reply.OK);
+          } else if (attempt < MAX_TRIES) {
+            withNewestUsers(call, () -> setUser(call, name, attempt + 1));
+          } else {
+            call.answer(new Reply.Failure("TRYAGAIN others change this user all the time"));
+          }
+        });
+  }
+
+  private void deleteUsers(Call call) {
+    List<String> names = call.words().subList(2, call.size()).stream().map(Bytes::utf8).toList();
+    if (names.contains(User.DEFAULT)) {
+      throw CommandError.of("The 'default' user cannot be removed");
+    }
+    withNewestUsers(call, () -> deleteUsers(call, names, 0));
+  }
+
+  private void deleteUsers(Call call, List<String> names, int deleted) {
+    if (names.isEmpty()) {
+      call.answer(new Reply.Int(deleted));
+      return;
+    }
+    List<String> others = names.subList(1, names.size());
+    Optional<Bytes> before = access.users().stored(names.get(0));
+    if (before.isEmpty()) {
+      deleteUsers(call, others, deleted);
+    } else {
+      change(
+          call,
+          new Command.ChangeUser(Bytes.utf8(names.get(0)), before, Optional.empty()),
+          isDone -> deleteUsers(call, others, isDone ? deleted + 1 : deleted));
+    }
+  }
+
+  /** Runs work once this replica knows all earlier changes. */
+  private void withNewestUsers(Call call, Runnable work) {
+    replica.read(events.after(outcome -> continueAfter(call, outcome, answer -> work.run())));
+  }
+
+  private void change(Call call, Command.ChangeUser change, Consumer<Boolean> then) {
+    replica.write(
+        change,
+        events.after(
+            outcome ->
+                continueAfter(call, outcome, answer -> then.accept(answer.equals(CHANGED)))));
+  }
+
+  private void continueAfter(Call call, Outcome outcome, Consumer<Answer> then) {
+    if (outcome instanceof Outcome.Done done) {
+      logins.answerLater(call, () -> then.accept(done.answer()));
+    } else {
+      call.answer(Outcomes.ofOutcome(outcome, answer -> Reply.NIL));
+    }
+  }
+
+  // ---------------------------------------------------------------- users
+
+  private void getUser(Call call) {
+    Optional<User> found = access.users().find(call.text(2), false);
+    call.answer(found.map(AclCommands::describe).orElse(Reply.NIL));
+  }
+
+  private static Reply describe(User user) {
+    return new Reply.Pairs(
+        List.of(
+            Reply.text("flags"),
+            new Reply.Members(user.flags().stream().map(Reply::text).toList()),
+            Reply.text("passwords"),
+            Reply.texts(user.login().passwords()),
+            Reply.text("commands"),
+            Reply.text(user.rights().commandRules()),
+            Reply.text("keys"),
+            Reply.text(user.rights().keyRules()),
+            Reply.text("channels"),
+            Reply.text(user.rights().channelRules()),
+            Reply.text("selectors"),
+            new Reply.Array(List.of())));
+  }
+
+  private void list(Call call) {
+    List<String> lines = new ArrayList<>();
+    access.users().all().forEach((name, user) -> lines.add("user " + name + " " + user.rules()));
+    call.answer(Reply.texts(lines));
+  }
+
+  private void users(Call call) {
+    call.answer(Reply.texts(List.copyOf(access.users().all().keySet())));
+  }
+
+  private static void whoAmI(Call call) {
+    call.answer(call.client().user().map(user -> Reply.text(user.name())).orElse(Reply.NIL));
+  }
+
+  // ---------------------------------------------------------------- help for operators
+
+  private void categories(Call call) {
+    if (call.size() == 2) {
+      call.answer(Reply.texts(Stream.of(Category.values()).map(Category::text).toList()));
+      return;
+    }
+    Category wanted =
+        Category.find(call.text(2).toLowerCase(Locale.ROOT))
+            .orElseThrow(
+                () -> CommandError.of("Unknown category '" + Words.quoted(call.word(2)) + "'"));
+    List<String> names = new ArrayList<>();
+    table
+        .withSubcommands()
+        .forEach(
+            (name, spec) -> {
+              if (spec.usage().rights().categories().contains(wanted)) {
+                names.add(name);
+              }
+            });
+    call.answer(Reply.texts(names));
+  }
+
+  private void log(Call call) {
+    if (call.size() == 3 && call.is(2, "RESET")) {
+      access.log().clear();
+      call.answer(Reply.OK);
+    } else {
+      long count = call.size() == 2 ? DEFAULT_ENTRIES : Words.integer(call.word(2));
+      call.answer(access.log().latest((int) Math.max(0, Math.min(count, Integer.MAX_VALUE))));
+    }
+  }
+
+  private void newPassword(Call call) {
+    long bits = call.size() == 2 ? DEFAULT_BITS : Words.integer(call.word(2));
+    if (bits < 1 || bits > MAX_BITS) {
+      throw CommandError.of(
+          "ACL GENPASS argument must be the number of bits for the output password, a positive"
+              + " number up to 4096");
+    }
+    call.answer(Reply.text(passwords.generate((int) bits)));
+  }
+
+  private void dryRun(Call call) {
+    List<Bytes> words = call.words().subList(3, call.size());
+    User user =
+        access
+            .users()
+            .find(call.text(2), false)
+            .orElseThrow(
+                () -> CommandError.of("User '" + Words.quoted(call.word(2)) + "' not found"));
+    CommandSpec spec =
+        table
+            .find(words.get(0))
+            .orElseThrow(
+                () -> CommandError.of("Command '" + Words.quoted(words.get(0)) + "' not found"));
+    if (!spec.resolve(words).usage().accepts(words.size())) {
+      throw CommandError.of("wrong number of arguments for '" + spec.fullName(words) + "' command");
+    }
+    call.answer(
+        access
+            .check(user, spec, words)
+            .map(denial -> Reply.text(denial.details()))
+            .orElse(Reply.OK));
+  }
+}

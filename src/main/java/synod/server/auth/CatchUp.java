@@ -1,0 +1,86 @@
+package synod.server.auth;
+
+import java.util.Optional;
+import synod.commands.Trait;
+import synod.commands.Usage.Kind;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.Hold;
+import synod.server.call.StoreEvents;
+import synod.store.log.Outcome;
+
+/**
+ * Holds commands back until this replica has caught up after its start. Before, it may not know
+ * that a user was deleted, or that there is a password now. Commands that need no other replica run
+ * at once, since an operator needs them when too few replicas run. Thread-safe.
+ */
+public final class CatchUp implements Hold {
+  private final Replica replica;
+  private final StoreEvents events;
+  private final Runnable ended;
+  private volatile boolean isDone;
+  private Optional<Failure> failure = Optional.empty();
+  private boolean isReading;
+
+  /** A failed attempt. It settles all requests that had arrived when it began. */
+  private record Failure(long beganAt, Outcome outcome) {
+    boolean settles(Call call) {
+      return call.arrivedAt() - beganAt <= 0;
+    }
+  }
+
+  /**
+   * @param ended is called after each attempt, on the event loop
+   */
+  public CatchUp(Replica replica, StoreEvents events, Runnable ended) {
+    this.events = events;
+    this.replica = replica;
+    this.ended = ended;
+  }
+
+  public boolean isDone() {
+    return isDone;
+  }
+
+  @Override
+  public boolean admits(Call call) {
+    if (isDone || needsNoOther(call) || refusal(call).isPresent()) {
+      return true;
+    }
+    // A replica that serves no client refuses at once, and a connection at work is not woken.
+    return tryAgain() || refusal(call).isPresent();
+  }
+
+  private static boolean needsNoOther(Call call) {
+    return call.kind() == Kind.LOCAL || call.has(Trait.PASSES_CATCH_UP);
+  }
+
+  @Override
+  public synchronized Optional<Outcome> refusal(Call call) {
+    return isDone || needsNoOther(call)
+        ? Optional.empty()
+        : failure.filter(last -> last.settles(call)).map(Failure::outcome);
+  }
+
+  /** Confirms that this replica is up to date, unless that is under way. */
+  public boolean tryAgain() {
+    synchronized (this) {
+      if (isReading || isDone) {
+        return isDone;
+      }
+      isReading = true;
+    }
+    long beganAt = System.nanoTime();
+    replica.read(events.after(outcome -> end(outcome, beganAt)));
+    return isDone;
+  }
+
+  private void end(Outcome outcome, long beganAt) {
+    synchronized (this) {
+      isReading = false;
+      isDone = outcome instanceof Outcome.Done;
+      failure = Optional.of(new Failure(beganAt, outcome));
+    }
+    ended.run();
+  }
+}

@@ -1,0 +1,123 @@
+package synod.server.auth;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/** Counts the failed log-ins of each origin, and makes the next ones wait. Thread-safe. */
+final class FailedLogins {
+  private static final Logger LOG = LoggerFactory.getLogger(FailedLogins.class);
+
+  /** Beyond it, the origin with the oldest failure is forgotten. */
+  static final int MAX_ORIGINS = 1000;
+
+  private static final long FIRST_DELAY_MS = 25;
+  private static final long MAX_DELAY_MS = 5000;
+  private static final int MAX_DOUBLINGS = 16;
+
+  /** An origin without a failure for so long starts anew. */
+  private static final long MEMORY_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Log-ins that would have to wait longer are refused. */
+  static final long MAX_WAIT_MS = 30_000;
+
+  /**
+   * One address that tries to log in as one user. Its neighbours and other users are not slowed.
+   */
+  record Origin(String host, String user) {}
+
+  /** The failures of one origin, the time of the last one, and that of the next check. */
+  private record Failures(int count, long lastAt, long nextAt) {
+    long delayMs() {
+      return Math.min(MAX_DELAY_MS, FIRST_DELAY_MS << Math.min(count - 1, MAX_DOUBLINGS));
+    }
+  }
+
+  private final Map<Origin, Failures> failed = new LinkedHashMap<>();
+
+  /** How many log-ins of an origin are being checked. */
+  private final Map<Origin, Integer> checked = new HashMap<>();
+
+  private long loggedAt = System.nanoTime() - LOG_NANOS;
+  private long notLogged;
+
+  private Optional<Failures> find(Origin origin, long now) {
+    return Optional.ofNullable(failed.get(origin))
+        .filter(failures -> now - failures.lastAt() < MEMORY_NANOS);
+  }
+
+  /**
+   * Gives a log-in of this origin its time, behind those that wait already. The pause before it is
+   * twice as long after each failure.
+   *
+   * @return how many ms it has to wait
+   */
+  synchronized long reserve(Origin origin) {
+    long now = System.nanoTime();
+    Optional<Failures> found = find(origin, now);
+    if (found.isEmpty()) {
+      return 0;
+    }
+    Failures failures = found.get();
+    long busyMs = Math.max(0, TimeUnit.NANOSECONDS.toMillis(failures.nextAt() - now));
+    long waitMs = busyMs + failures.delayMs();
+    if (waitMs <= MAX_WAIT_MS) {
+      long nextAt = now + TimeUnit.MILLISECONDS.toNanos(waitMs);
+      failed.put(origin, new Failures(failures.count(), failures.lastAt(), nextAt));
+    }
+    return waitMs;
+  }
+
+  /**
+   * Whether a password that was right before may be compared at once. Otherwise a stranger could
+   * tell it by the time of the answer, and try thousands a second.
+   */
+  synchronized boolean isTrusted(Origin origin) {
+    return !checked.containsKey(origin) && find(origin, System.nanoTime()).isEmpty();
+  }
+
+  synchronized void begin(Origin origin) {
+    checked.merge(origin, 1, Integer::sum);
+  }
+
+  synchronized void end(Origin origin, boolean succeeded) {
+    checked.computeIfPresent(origin, (same, count) -> count == 1 ? null : count - 1);
+    if (succeeded) {
+      failed.remove(origin);
+    } else {
+      add(origin);
+    }
+  }
+
+  private void add(Origin origin) {
+    long now = System.nanoTime();
+    Failures before = find(origin, now).orElse(new Failures(0, now, now));
+    failed.remove(origin);
+    failed.put(origin, new Failures(before.count() + 1, now, before.nextAt()));
+    if (failed.size() > MAX_ORIGINS) {
+      failed.remove(failed.keySet().iterator().next());
+    }
+    log(origin, now);
+  }
+
+  private void log(Origin origin, long now) {
+    notLogged++;
+    if (now - loggedAt >= LOG_NANOS) {
+      LOG.warn(
+          "a log-in as '{}' from {} failed; failures since the last such line: {}",
+          Words.quoted(Bytes.utf8(origin.user())).replaceAll("\\p{Cntrl}", "."),
+          origin.host(),
+          notLogged);
+      loggedAt = now;
+      notLogged = 0;
+    }
+  }
+}

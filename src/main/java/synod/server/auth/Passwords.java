@@ -1,0 +1,170 @@
+package synod.server.auth;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
+import synod.acl.UserRules;
+import synod.paxos.Bytes;
+
+/**
+ * Salted hashes of passwords. To compute one takes a tenth of a second on purpose, so it must not
+ * happen on the event loop. Passwords that have matched before are found at once, because clients
+ * open many connections. Thread-safe.
+ *
+ * <p>The password is hashed with SHA-256 first. Redis keeps only that, and shows it to its
+ * administrators. Thus users of a Redis can move here with their passwords: {@code #hash}.
+ */
+public final class Passwords {
+  /**
+   * Each check tries so many. More would protect weak passwords better if a backup is stolen, but a
+   * client that moves to another replica has to wait for a check there.
+   */
+  private static final int ITERATIONS = 100_000;
+
+  /** A hash that no password matches. */
+  static final List<String> DECOYS =
+      List.of(ITERATIONS + ":" + "0".repeat(32) + ":" + "0".repeat(64));
+
+  private static final int SALT_BYTES = 16;
+  private static final int HASH_BITS = 256;
+  private static final HexFormat HEX = HexFormat.of();
+
+  private final SecureRandom random = new SecureRandom();
+  private final SecretKeySpec key = new SecretKeySpec(randomBytes(32), "HmacSHA256");
+
+  /** By salted hash, a cheap keyed hash of the password that has matched it. */
+  private final Map<String, Bytes> matched = new ConcurrentHashMap<>();
+
+  private byte[] randomBytes(int count) {
+    byte[] bytes = new byte[count];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
+  /** A new password with so many bits. */
+  String generate(int bits) {
+    int digits = (bits + 3) / 4;
+    return HEX.formatHex(randomBytes((digits + 1) / 2)).substring(0, digits);
+  }
+
+  /** The hash that Redis keeps, in hexadecimal. It must stay secret. */
+  static String digest(Bytes password) {
+    try {
+      return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(password.array()));
+    } catch (GeneralSecurityException missing) {
+      throw new IllegalStateException(missing);
+    }
+  }
+
+  /** Computes a salted hash in the form of {@link UserRules#HASH}. */
+  private String hash(String digest) {
+    return hash(digest, ITERATIONS);
+  }
+
+  /**
+   * A hash of a password that this process knows anyway. It protects nothing, and costs nothing.
+   */
+  String hashOfConfigured(String password) {
+    return hash(digest(Bytes.utf8(password)), 1);
+  }
+
+  private String hash(String digest, int iterations) {
+    byte[] salt = randomBytes(SALT_BYTES);
+    String hash = iterations + ":" + HEX.formatHex(salt) + ":" + derive(digest, salt, iterations);
+    matched.put(hash, cheapHash(digest));
+    return hash;
+  }
+
+  private static String derive(String digest, byte[] salt, int iterations) {
+    PBEKeySpec spec = new PBEKeySpec(digest.toCharArray(), salt, iterations, HASH_BITS);
+    try {
+      SecretKeyFactory factory = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256");
+      return HEX.formatHex(factory.generateSecret(spec).getEncoded());
+    } catch (GeneralSecurityException missing) {
+      throw new IllegalStateException(missing);
+    }
+  }
+
+  /**
+   * Replaces the password in a rule of {@code ACL SETUSER} by its salted hash. Other rules stay.
+   *
+   * @param hashes of the user
+   */
+  String seal(Bytes rule, List<String> hashes) {
+    String text = rule.utf8();
+    if (text.matches("[#!][0-9a-f]{64}")) {
+      return seal(text.charAt(0) == '#', text.substring(1), hashes);
+    }
+    if (text.startsWith(">") || text.startsWith("<")) {
+      Bytes password = Bytes.of(Arrays.copyOfRange(rule.array(), 1, rule.size()));
+      return seal(text.charAt(0) == '>', digest(password), hashes);
+    }
+    return text;
+  }
+
+  private String seal(boolean adds, String digest, List<String> hashes) {
+    Optional<String> known = find(hashes, digest);
+    if (adds) {
+      return "#" + known.orElseGet(() -> hash(digest));
+    }
+    return "!"
+        + known.orElseThrow(
+            () ->
+                UserRules.error(
+                    "<(redacted)",
+                    "The password you are trying to remove from the user does not exist"));
+  }
+
+  private Bytes cheapHash(String digest) {
+    try {
+      Mac mac = Mac.getInstance(key.getAlgorithm());
+      mac.init(key);
+      return Bytes.of(mac.doFinal(digest.getBytes(StandardCharsets.US_ASCII)));
+    } catch (GeneralSecurityException missing) {
+      throw new IllegalStateException(missing);
+    }
+  }
+
+  /** Finds the hash that this password has matched before. */
+  Optional<String> findKnown(Collection<String> hashes, String digest) {
+    Bytes cheap = cheapHash(digest);
+    return hashes.stream()
+        .filter(hash -> cheap.equals(matched.getOrDefault(hash, Bytes.EMPTY)))
+        .findFirst();
+  }
+
+  /** Finds the hash that the password matches. Takes a tenth of a second for each. */
+  Optional<String> find(Collection<String> hashes, String digest) {
+    return findKnown(hashes, digest)
+        .or(() -> hashes.stream().filter(hash -> matches(hash, digest)).findFirst());
+  }
+
+  private boolean matches(String hash, String digest) {
+    String[] parts = hash.split(":", 3);
+    byte[] found =
+        derive(digest, HEX.parseHex(parts[1]), Integer.parseInt(parts[0]))
+            .getBytes(StandardCharsets.US_ASCII);
+    boolean isEqual = MessageDigest.isEqual(found, parts[2].getBytes(StandardCharsets.US_ASCII));
+    if (isEqual) {
+      matched.put(hash, cheapHash(digest));
+    }
+    return isEqual;
+  }
+
+  /** Forgets the passwords that have matched any other hash. */
+  void keepOnly(Collection<String> hashes) {
+    matched.keySet().retainAll(hashes);
+  }
+}

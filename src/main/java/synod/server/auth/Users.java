@@ -1,0 +1,135 @@
+package synod.server.auth;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.acl.User;
+import synod.commands.CommandError;
+import synod.paxos.Bytes;
+import synod.replica.Replica;
+import synod.server.call.ServerSettings;
+import synod.server.call.StoreEvents;
+
+/**
+ * The users in the state of this replica, and those of its configuration file. They change when the
+ * replica applies a change, so all replicas have the same ones. Thread-safe.
+ */
+public final class Users implements StoreEvents.Listener {
+  /**
+   * The user that can log in from this machine only, with the password {@code door.rescue}. It may
+   * do everything, and is the way back after all other passwords are lost.
+   */
+  static final String RESCUE = "rescue";
+
+  private static final Logger LOG = LoggerFactory.getLogger(Users.class);
+
+  private final Replica replica;
+  private final Passwords passwords;
+  private final Optional<String> configured;
+  private final Optional<User> rescue;
+  private final Runnable changed;
+  private volatile Map<String, Bytes> stored = Map.of();
+  private volatile Map<String, User> users = Map.of();
+
+  /**
+   * Call {@link #skipped} once this object follows the store.
+   *
+   * @param changed is called after each change
+   */
+  public Users(
+      Replica replica, Passwords passwords, ServerSettings.Access access, Runnable changed) {
+    this.replica = replica;
+    this.passwords = passwords;
+    this.configured = access.password().map(passwords::hashOfConfigured);
+    this.rescue =
+        access.rescue().map(passwords::hashOfConfigured).map(hash -> unlimited(RESCUE, hash));
+    this.changed = changed;
+  }
+
+  private static User unlimited(String name, String password) {
+    return User.unlimited(name, Optional.of(password));
+  }
+
+  @Override
+  public void usersChanged() {
+    load();
+    changed.run();
+  }
+
+  @Override
+  public void skipped() {
+    usersChanged();
+  }
+
+  /** No change of a user is dropped. */
+  @Override
+  public void overflowed() {}
+
+  private synchronized void load() {
+    Map<String, Bytes> rules = replica.state().users();
+    Map<String, User> next = new TreeMap<>();
+    rules.forEach((name, text) -> next.put(name, parse(name, text)));
+    next.put(User.DEFAULT, withConfiguredPassword(ofDefault(next.get(User.DEFAULT))));
+    stored = rules;
+    users = next;
+    List<String> hashes = new ArrayList<>(configured.stream().toList());
+    rescue.ifPresent(user -> hashes.addAll(user.login().passwords()));
+    next.values().forEach(user -> hashes.addAll(user.login().passwords()));
+    passwords.keepOnly(hashes);
+  }
+
+  /** A later version may know more rules. A user that is not understood may do nothing. */
+  private static User parse(String name, Bytes rules) {
+    try {
+      return User.parse(name, rules.utf8());
+    } catch (CommandError unknown) {
+      LOG.warn("the user {} is off here: {}", name, unknown.text());
+      return User.create(name);
+    }
+  }
+
+  private static User ofDefault(@Nullable User found) {
+    return found == null ? User.unlimited(User.DEFAULT, Optional.empty()) : found;
+  }
+
+  /** The configured password holds until there is one in the state. */
+  private User withConfiguredPassword(User user) {
+    return configured.isPresent() && user.login().needsNoPassword()
+        ? user.with("resetpass", Set.of()).with("#" + configured.get(), Set.of())
+        : user;
+  }
+
+  /** All users but {@link #RESCUE}, by name. */
+  Map<String, User> all() {
+    return users;
+  }
+
+  /**
+   * Finds a user.
+   *
+   * @param isLocal whether the client is on this machine
+   */
+  public Optional<User> find(String name, boolean isLocal) {
+    return name.equals(RESCUE) && rescue.isPresent() && isLocal
+        ? rescue
+        : Optional.ofNullable(users.get(name));
+  }
+
+  /** The user that a change begins with: the stored one, or a new one. */
+  User toChange(String name) {
+    return stored(name)
+        .map(rules -> User.parse(name, rules.utf8()))
+        .orElseGet(() -> name.equals(User.DEFAULT) ? ofDefault(null) : User.create(name));
+  }
+
+  /** The rules in the state; empty if it has no such user. */
+  Optional<Bytes> stored(String name) {
+    return Optional.ofNullable(stored.get(name));
+  }
+}

@@ -1,0 +1,347 @@
+package synod.server.call;
+
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import synod.acl.User;
+import synod.commands.CommandError;
+import synod.paxos.Bytes;
+
+/**
+ * The state of a client's connection that commands read and set, such as its name and protocol. Any
+ * thread may read it. Only the event loop writes, except for the session.
+ */
+public final class Client {
+  /** The reason with which a client is refused if it speaks without TLS to a port with TLS. */
+  public static final String NO_TLS =
+      "this port speaks TLS: connect with it, such as by 'redis-cli --tls' or 'rediss://'";
+
+  private static final String LOOPBACK_6 = "0:0:0:0:0:0:0:1";
+
+  private final long id;
+  private final String address;
+  private final String localAddress;
+  private final String host;
+  private final boolean isLocal;
+  private final MemoryBudget.Share memory;
+  private final Transaction transaction;
+  private final LongCommands longCommands = new LongCommands();
+  private final ModeProbe modeProbe = new ModeProbe();
+  private final long connectedAt = System.nanoTime();
+  private volatile int protocol = 2;
+  private volatile long session;
+  private volatile String lastCommand = "NULL";
+  private volatile boolean monitoring;
+  private volatile boolean waiting;
+  private volatile boolean mayOnlyAskReadiness;
+  private volatile Identity identity = new Identity(Optional.empty(), false);
+  private volatile Replies replies = Replies.ALL;
+  private volatile String name = "";
+  private volatile String libraryName = "";
+  private volatile String libraryVersion = "";
+  private volatile Optional<ClientTracker> tracker = Optional.empty();
+  private volatile Optional<Feed> invalidations = Optional.empty();
+
+  public Client(
+      long id, SocketAddress address, SocketAddress localAddress, MemoryBudget.Share memory) {
+    this.memory = memory;
+    this.transaction = new Transaction(memory);
+    this.id = id;
+    this.address = hostAndPort(address);
+    this.host = host(address);
+    this.isLocal =
+        host.startsWith("127.") || host.equals(LOOPBACK_6) || host.equals(host(localAddress));
+    this.localAddress = hostAndPort(localAddress);
+  }
+
+  private static String hostAndPort(SocketAddress address) {
+    String text = String.valueOf(address);
+    return text.substring(text.indexOf('/') + 1);
+  }
+
+  private static String host(SocketAddress address) {
+    return address instanceof InetSocketAddress inet
+        ? inet.getAddress().getHostAddress()
+        : String.valueOf(address);
+  }
+
+  /** The client's address without the port. */
+  public String host() {
+    return host;
+  }
+
+  /** Whether the client is on this machine. The address of its server is that of both then. */
+  public boolean isLocal() {
+    return isLocal;
+  }
+
+  public long id() {
+    return id;
+  }
+
+  /** The client's host and port. */
+  public String address() {
+    return address;
+  }
+
+  public String localAddress() {
+    return localAddress;
+  }
+
+  public void setLastCommand(String command) {
+    lastCommand = command;
+    modeProbe.asks(command);
+  }
+
+  public String lastCommand() {
+    return lastCommand;
+  }
+
+  /** Names the client for an operator, in the words of CLIENT LIST. */
+  public String label() {
+    return String.format(
+        Locale.ROOT,
+        "id=%d addr=%s user=%s%s",
+        id,
+        address,
+        user().map(User::name).orElse("(none)"),
+        name.isEmpty() ? "" : " name=" + name);
+  }
+
+  public MemoryBudget.Share memory() {
+    return memory;
+  }
+
+  public Transaction transaction() {
+    return transaction;
+  }
+
+  public LongCommands longCommands() {
+    return longCommands;
+  }
+
+  /** Present while {@code CLIENT TRACKING} is on. */
+  public Optional<ClientTracker> tracker() {
+    return tracker;
+  }
+
+  public void setTracker(Optional<ClientTracker> next) {
+    tracker = next;
+  }
+
+  /** The id in {@code REDIRECT}: 0 without one, -1 without tracking. */
+  public long redirect() {
+    return tracker.map(ClientTracker::redirect).orElse(-1L);
+  }
+
+  /** Present once the client has tracked keys, or another one has redirected to it. */
+  public Optional<Feed> invalidations() {
+    return invalidations;
+  }
+
+  /** Whether messages about its cache must precede the next reply. */
+  public boolean hasInvalidationsDue() {
+    return invalidations.isPresent() && protocol() == 3 && invalidations.get().hasNext();
+  }
+
+  public void setInvalidations(Feed queue) {
+    invalidations = Optional.of(queue);
+  }
+
+  boolean isMonitoring() {
+    return monitoring;
+  }
+
+  public void setMonitoring(boolean on) {
+    monitoring = on;
+  }
+
+  /** Whether a command of the client waits until a key has something. */
+  public boolean isWaiting() {
+    return waiting;
+  }
+
+  public void setWaiting(boolean on) {
+    waiting = on;
+  }
+
+  /** Called if the client speaks without TLS to a port that needs it. */
+  public void refuseAllButReadiness() {
+    mayOnlyAskReadiness = true;
+  }
+
+  public boolean mayOnlyAskReadiness() {
+    return mayOnlyAskReadiness;
+  }
+
+  /** The RESP version: 2 or 3. */
+  public int protocol() {
+    return protocol;
+  }
+
+  public void setProtocol(int version) {
+    protocol = version;
+  }
+
+  /** The session in which the client numbers its commands, or 0. */
+  public long session() {
+    return session;
+  }
+
+  /** Thread-safe: the replica calls back from any thread. */
+  public void setSession(long sessionId) {
+    session = sessionId;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public void setName(String newName) {
+    name = newName;
+  }
+
+  public void setLibraryName(String library) {
+    libraryName = library;
+  }
+
+  /** Whether the library would take this store for a cluster that it was not told of. */
+  public boolean takesWhatItFinds() {
+    return modeProbe.takesWhatItFinds(libraryName) || ModeProbe.isRedisInsight(name);
+  }
+
+  public void setLibraryVersion(String version) {
+    libraryVersion = version;
+  }
+
+  /** The user, and whether it may do everything, so that no request has to be checked. */
+  private record Identity(Optional<User> user, boolean isUnlimited) {}
+
+  /** Empty if the client has to log in. */
+  public Optional<User> user() {
+    return identity.user();
+  }
+
+  public void setUser(Optional<User> user) {
+    identity = new Identity(user, user.filter(one -> one.rights().areUnlimited()).isPresent());
+  }
+
+  public boolean mayDoEverything() {
+    return identity.isUnlimited() && !mayOnlyAskReadiness;
+  }
+
+  public boolean mayRead(Bytes key) {
+    Identity now = identity;
+    return now.isUnlimited() || now.user().filter(user -> user.rights().allowRead(key)).isPresent();
+  }
+
+  public static CommandError notLoggedIn() {
+    return new CommandError("NOAUTH Authentication required.");
+  }
+
+  /** The name of the user if its rights are limited, else nothing. */
+  public Bytes limitedUser() {
+    Identity now = identity;
+    return now.isUnlimited()
+        ? Bytes.EMPTY
+        : Bytes.utf8(now.user().map(User::name).orElseThrow(Client::notLoggedIn));
+  }
+
+  /** Which requests get a reply. */
+  public enum Replies {
+    ALL,
+    NONE,
+    /** The next request gets none. */
+    NOT_NEXT
+  }
+
+  public Replies replies() {
+    return replies;
+  }
+
+  public void setReplies(Replies next) {
+    replies = next;
+  }
+
+  /** Whether the request that starts now gets a reply. */
+  public boolean takesReply() {
+    boolean takes = replies == Replies.ALL;
+    replies = replies == Replies.NOT_NEXT ? Replies.ALL : replies;
+    return takes;
+  }
+
+  /** Restores the state of a new connection. */
+  public void reset() {
+    replies = Replies.ALL;
+    protocol = 2;
+    session = 0;
+    name = "";
+    transaction.end();
+    transaction.release();
+  }
+
+  /**
+   * What {@code CLIENT LIST} says about the connection itself.
+   *
+   * @param idle for so many seconds
+   * @param channels subscriptions besides those to patterns
+   * @param unread bytes of a request that is incomplete
+   * @param unsent bytes of replies and messages
+   * @param memory for all of these
+   */
+  public record Traffic(
+      long idle, int channels, int patterns, long unread, long unsent, long memory) {}
+
+  /**
+   * The line of CLIENT LIST, with all fields of Redis 7: some libraries need them. Those about the
+   * inner life of Redis are 0.
+   */
+  public String describe(Traffic traffic) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("id", id);
+    fields.put("addr", address);
+    fields.put("laddr", localAddress);
+    fields.put("fd", 0);
+    fields.put("name", name);
+    fields.put("age", (System.nanoTime() - connectedAt) / 1_000_000_000);
+    fields.put("idle", traffic.idle());
+    fields.put("flags", flags(traffic));
+    fields.put("db", 0);
+    fields.put("sub", traffic.channels());
+    fields.put("psub", traffic.patterns());
+    fields.put("ssub", 0);
+    fields.put("multi", transaction.size());
+    fields.put("qbuf", traffic.unread());
+    fields.put("qbuf-free", 0);
+    fields.put("argv-mem", 0);
+    fields.put("multi-mem", transaction.bytes());
+    fields.put("rbs", 0);
+    fields.put("rbp", 0);
+    fields.put("obl", 0);
+    fields.put("oll", 0);
+    fields.put("omem", traffic.unsent());
+    fields.put("tot-mem", traffic.memory());
+    fields.put("events", "r");
+    fields.put("cmd", lastCommand);
+    fields.put("user", user().map(User::name).orElse("(none)"));
+    fields.put("redir", redirect());
+    fields.put("resp", protocol);
+    fields.put("lib-name", libraryName);
+    fields.put("lib-ver", libraryVersion);
+    return fields.entrySet().stream().map(Map.Entry::toString).collect(Collectors.joining(" "));
+  }
+
+  private String flags(Traffic traffic) {
+    String flags =
+        (monitoring ? "O" : "")
+            + (waiting ? "b" : "")
+            + (traffic.channels() + traffic.patterns() > 0 ? "P" : "")
+            + (transaction.isOpen() ? "x" : "")
+            + tracker.map(ClientTracker::flags).orElse("");
+    return flags.isEmpty() ? "N" : flags;
+  }
+}

@@ -1,0 +1,23 @@
+package synod.server.call;
+
+import java.util.List;
+import synod.paxos.Bytes;
+
+/** The channels, patterns and keys that one client listens to. Only the event loop uses it. */
+public interface ClientSubscriptions {
+  /** Returns the number of channels and patterns, as all replies about them do. */
+  int subscribe(Bytes channel, boolean isPattern);
+
+  int unsubscribe(Bytes channel, boolean isPattern);
+
+  /** All channels, or all patterns. */
+  List<Bytes> all(boolean arePatterns);
+
+  /** Returns false if some changes since that version are no longer known. */
+  boolean watch(Bytes key, boolean isPrefix, long from);
+
+  void unwatch(Bytes key, boolean isPrefix);
+
+  /** Ends all subscriptions and drops all messages. */
+  void close();
+}

@@ -1,0 +1,78 @@
+package synod.server.call;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import synod.commands.Category;
+import synod.commands.Keys;
+import synod.commands.Trait;
+import synod.commands.Usage;
+import synod.commands.Usage.Channels;
+import synod.commands.Usage.Kind;
+import synod.commands.Wait;
+import synod.paxos.Bytes;
+
+/**
+ * A command of the server: its usage, its handler and its statistics.
+ *
+ * @param subcommands empty if the command has none
+ */
+public record CommandSpec(
+    Usage usage, Consumer<Call> handler, Optional<Subcommands> subcommands, CommandStats stats) {
+
+  public CommandSpec(Usage usage, Consumer<Call> handler, Optional<Subcommands> subcommands) {
+    this(usage, handler, subcommands, new CommandStats());
+  }
+
+  public CommandSpec(Usage usage, Consumer<Call> handler) {
+    this(usage, handler, Optional.empty());
+  }
+
+  /** A command whose handler must end before the next request of the connection starts. */
+  public static CommandSpec exclusive(
+      String name, int arity, String summary, Consumer<Call> handler) {
+    return new CommandSpec(new Usage(name, arity, Kind.EXCLUSIVE, Keys.NONE, summary), handler);
+  }
+
+  public static CommandSpec local(String name, int arity, String summary, Consumer<Call> handler) {
+    return new CommandSpec(new Usage(name, arity, Kind.LOCAL, Keys.NONE, summary), handler);
+  }
+
+  public CommandSpec in(Category... categories) {
+    return withUsage(usage.in(categories));
+  }
+
+  public CommandSpec on(Channels channels) {
+    return withUsage(usage.on(channels));
+  }
+
+  public CommandSpec with(Trait... traits) {
+    return withUsage(usage.with(traits));
+  }
+
+  private CommandSpec withUsage(Usage other) {
+    return new CommandSpec(other, handler, subcommands, stats);
+  }
+
+  /** The subcommand that the request names, or else this command. */
+  public CommandSpec resolve(List<Bytes> words) {
+    return subcommands.isEmpty() ? this : subcommands.get().find(words).orElse(this);
+  }
+
+  /** Whether this command has the trait, or the subcommand that the request names. */
+  public boolean has(Trait trait, List<Bytes> words) {
+    return usage.has(trait) || resolve(words).usage.has(trait);
+  }
+
+  /** The name of a request, with its subcommand: {@code client|list}. */
+  public String fullName(List<Bytes> words) {
+    Optional<CommandSpec> below =
+        subcommands.isEmpty() ? Optional.empty() : subcommands.get().find(words);
+    return below.isEmpty() ? usage.name() : usage.name() + "|" + below.get().usage().name();
+  }
+
+  /** Nothing runs beside a request that waits. */
+  public Kind kind(List<Bytes> words) {
+    return Wait.of(usage, words).isPresent() ? Kind.EXCLUSIVE : resolve(words).usage().kind();
+  }
+}

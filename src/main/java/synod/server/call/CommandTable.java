@@ -1,0 +1,107 @@
+package synod.server.call;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/** Commands by name. Names are case-insensitive. */
+public final class CommandTable {
+  private static final int MAX_WORD_BYTES = 128;
+  private static final int MAX_WORDS = 32;
+
+  private final TreeMap<String, CommandSpec> specs = new TreeMap<>();
+
+  /** The same without an order. Each request looks here. */
+  private final Map<Bytes, CommandSpec> byName = new HashMap<>();
+
+  public CommandTable(List<CommandSpec> specs) {
+    add(specs);
+  }
+
+  public void add(List<CommandSpec> more) {
+    for (CommandSpec spec : more) {
+      specs.put(spec.usage().name(), spec);
+      byName.put(Bytes.utf8(spec.usage().name()), spec);
+    }
+  }
+
+  public Optional<CommandSpec> find(Bytes name) {
+    return Optional.ofNullable(byName.get(Words.lowerCase(name)));
+  }
+
+  public Collection<CommandSpec> all() {
+    return specs.values();
+  }
+
+  public List<String> names() {
+    return List.copyOf(specs.keySet());
+  }
+
+  /** All commands, and their subcommands as {@code client|list}. */
+  public Map<String, CommandSpec> withSubcommands() {
+    Map<String, CommandSpec> all = new TreeMap<>(specs);
+    specs.forEach(
+        (name, spec) ->
+            spec.subcommands()
+                .ifPresent(
+                    parts ->
+                        parts
+                            .table()
+                            .specs
+                            .forEach((part, sub) -> all.put(name + "|" + part, sub))));
+    return all;
+  }
+
+  /** The statistics of each command, by the same names. */
+  public Map<String, CommandStats> stats() {
+    Map<String, CommandStats> all = new TreeMap<>();
+    withSubcommands().forEach((name, spec) -> all.put(name, spec.stats()));
+    return all;
+  }
+
+  /** The error of Redis for an unknown command. */
+  public static String unknown(List<Bytes> words) {
+    String arguments =
+        words.stream()
+            .skip(1)
+            .limit(8)
+            .map(word -> "'" + Words.quoted(word) + "' ")
+            .collect(Collectors.joining());
+    return "unknown command '"
+        + Words.quoted(words.get(0))
+        + "', with args beginning with: "
+        + arguments;
+  }
+
+  /** The beginning of a command, at most 32 words of 128 bytes, as in the slow log of Redis. */
+  public static List<Bytes> truncate(List<Bytes> words) {
+    List<Bytes> kept = new ArrayList<>();
+    int count = words.size() > MAX_WORDS ? MAX_WORDS - 1 : words.size();
+    words.subList(0, count).forEach(word -> kept.add(truncate(word.array())));
+    if (count < words.size()) {
+      kept.add(Bytes.utf8("... (" + (words.size() - count) + " more arguments)"));
+    }
+    return kept;
+  }
+
+  private static Bytes truncate(byte[] word) {
+    if (word.length <= MAX_WORD_BYTES) {
+      return Bytes.of(word);
+    }
+    byte[] note =
+        ("... (" + (word.length - MAX_WORD_BYTES) + " more bytes)")
+            .getBytes(StandardCharsets.UTF_8);
+    byte[] all = Arrays.copyOf(word, MAX_WORD_BYTES + note.length);
+    System.arraycopy(note, 0, all, MAX_WORD_BYTES, note.length);
+    return Bytes.of(all);
+  }
+}

@@ -1,0 +1,69 @@
+package synod.server.call;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * The connection of a client, as commands see it. Its event loop calls these methods; those that
+ * say so are thread-safe.
+ */
+public interface Connection {
+  Client client();
+
+  /** Makes them at the first call: most clients never subscribe. */
+  ClientSubscriptions subscriptions();
+
+  /** Thread-safe. */
+  boolean isSubscriber();
+
+  /** The arrival of the current batch of requests: requests of one read share it. */
+  long readAt();
+
+  /** The line of CLIENT LIST. Thread-safe, but slightly out of date on other threads. */
+  String describe();
+
+  /** Thread-safe. */
+  boolean isOpen();
+
+  /** Whether no further requests come: the client has closed its side, or the server ends. */
+  boolean hasEnded();
+
+  /** Has the client's machine probed often from now on: see {@code KeepAlive}. */
+  void probeAsWorker();
+
+  /** Whether the machine has stopped answering these probes. */
+  boolean isSilent();
+
+  /** A reply or an event is ready. Thread-safe. */
+  void wake();
+
+  /**
+   * Sends the events of a feed to the client, in place of those of an earlier one.
+   *
+   * @param source makes the feed, which calls its argument at each event
+   */
+  void follow(Function<Runnable, Feed> source);
+
+  void endFeed();
+
+  /** Ignores all further requests, and returns what closes the connection after the last reply. */
+  Runnable endInput();
+
+  /**
+   * Closes the connection if its user is gone, or if it has subscriptions, which were allowed by
+   * the old rights. What has started is answered. The client's cache ends. Thread-safe.
+   */
+  void rightsChanged();
+
+  /** Closes the connection if it has stalled or been idle for too long. Thread-safe. */
+  void sweep();
+
+  /**
+   * Ignores all further requests, and closes the connection once the others are answered. The
+   * result is complete then. Thread-safe.
+   */
+  CompletableFuture<Void> finish();
+
+  /** Unanswered requests get no reply. Thread-safe. */
+  void close();
+}

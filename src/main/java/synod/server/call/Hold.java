@@ -1,0 +1,15 @@
+package synod.server.call;
+
+import java.util.Optional;
+import synod.store.log.Outcome;
+
+/** Holds back the requests of all clients for a time. Most of the time a server has none. */
+public interface Hold {
+  /** Whether a request may start now, if only to be refused. */
+  boolean admits(Call call);
+
+  /** The outcome of a request that has waited in vain. */
+  default Optional<Outcome> refusal(Call call) {
+    return Optional.empty();
+  }
+}

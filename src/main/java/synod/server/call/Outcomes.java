@@ -1,0 +1,148 @@
+package synod.server.call;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import synod.commands.Reply;
+import synod.gateway.ChangeOutcome;
+import synod.store.log.Answer;
+import synod.store.log.Answer.SessionAnswer;
+import synod.store.log.Outcome;
+
+/**
+ * Converts outcomes of the replicated store into replies.
+ *
+ * <ul>
+ *   <li>Done: the reply of the command, or an error that the state machine found.
+ *   <li>Not done: {@code -BUSY} (overload: try again later), {@code -OOM} or {@code -MISCONF} (no
+ *       room in memory or on the disk: delete something), else {@code -ERR}. The command has not
+ *       taken effect and never will.
+ *   <li>Unknown: {@code -UNKNOWN session=S number=N reason}. The command may have taken effect;
+ *       {@code SYNOD OUTCOME S N} tells.
+ * </ul>
+ *
+ * A session may refuse a command:
+ *
+ * <ul>
+ *   <li>{@code -EXPIRED}: the session does not exist, or no longer. Nothing was done now; an
+ *       earlier result is no longer known.
+ *   <li>{@code -FORGOTTEN}: nothing was done now. The command was done before, or never will be.
+ *   <li>{@code -NOTDONE}: the command was not done and never will be.
+ *   <li>{@code -ANSWERLOST}: the command was done before. Its answer is too large to be kept.
+ *   <li>{@code -OTHERCOMMAND}: the number belongs to another command. Nothing was done now.
+ *   <li>{@code -BUSY}: nothing was done; try again.
+ * </ul>
+ */
+public final class Outcomes {
+  /** The code of a refusal that another replica would not give. */
+  public static final String ELSEWHERE = "ELSEWHERE";
+
+  private Outcomes() {}
+
+  // ---------------------------------------------------------------- outcomes
+
+  /** Answers a call. Refusals become errors, and {@code done} converts all other replies. */
+  public static Consumer<Outcome> to(Call call, UnaryOperator<Reply> done) {
+    return toAny(call, answer -> ofAnswer(answer, done));
+  }
+
+  /** Answers a call. {@code done} converts every answer, also a refusal. */
+  public static Consumer<Outcome> toAny(Call call, Function<Answer, Reply> done) {
+    return outcome -> {
+      if (outcome instanceof Outcome.Done ended && ended.tookLong()) {
+        LongCommands.tookLong(call);
+      }
+      // The gateway calls back, and an exception there would end the process.
+      call.run(() -> call.answer(ofOutcome(outcome, done)));
+    };
+  }
+
+  public static Reply ofOutcome(Outcome outcome, Function<Answer, Reply> done) {
+    if (outcome instanceof Outcome.Done ended) {
+      return done.apply(ended.answer());
+    }
+    if (outcome instanceof Outcome.NotDone not) {
+      return notDone(not);
+    }
+    Outcome.Unknown unknown = (Outcome.Unknown) outcome;
+    return new Reply.Failure(
+        String.format(
+            Locale.ROOT,
+            "UNKNOWN session=%d number=%d %s",
+            unknown.session(),
+            unknown.number(),
+            unknown.reason()));
+  }
+
+  public static Reply notDone(Outcome.NotDone refusal) {
+    return new Reply.Failure(refusal.error());
+  }
+
+  /** The reply to a change of the members, the quorums or the level. */
+  public static Reply ofChange(ChangeOutcome outcome, Reply done) {
+    if (outcome instanceof ChangeOutcome.Unknown unknown) {
+      return new Reply.Failure("UNKNOWN epoch=" + unknown.epoch() + " " + unknown.reason());
+    }
+    if (outcome instanceof ChangeOutcome.NotDone not) {
+      return switch (not.cause()) {
+        case SILENT, NOT_COMPARED -> new Reply.Failure("TRYAGAIN " + not.reason());
+        case ELSEWHERE -> new Reply.Failure(ELSEWHERE + " " + not.reason());
+        default -> Reply.error(not.reason());
+      };
+    }
+    return done;
+  }
+
+  public static Reply ofAnswer(Answer answer, UnaryOperator<Reply> done) {
+    if (answer instanceof Answer.Replied replied) {
+      return done.apply(replied.reply());
+    }
+    if (answer instanceof Answer.Refused refused) {
+      return new Reply.Failure(refused.reason());
+    }
+    SessionAnswer ofSession = (SessionAnswer) answer;
+    return ofSession instanceof SessionAnswer.Alive alive
+        ? new Reply.Int(alive.session())
+        : refusal(ofSession).orElse(Reply.OK);
+  }
+
+  // ---------------------------------------------------------------- sessions
+
+  private static Optional<Reply> refusal(SessionAnswer answer) {
+    return answer instanceof SessionAnswer.Refusal refusal
+        ? Optional.of(new Reply.Failure(text(refusal.reason())))
+        : Optional.empty();
+  }
+
+  private static String text(SessionAnswer.Reason reason) {
+    return switch (reason) {
+      case EXPIRED -> "EXPIRED no such session: it ended or never existed; nothing was done now";
+      case FORGOTTEN ->
+          "FORGOTTEN the session no longer remembers this number; nothing was done now";
+      case SEALED, GIVEN_UP ->
+          "NOTDONE a client asked for the outcome before the command was done; it never will be";
+      case ANSWER_NOT_SAVED -> "ANSWERLOST it was done before; its answer is too large to be kept";
+      case OTHER_COMMAND -> "OTHERCOMMAND the number was given to another command before";
+      case TOO_MANY_SESSIONS ->
+          "BUSY too many sessions are open: close some, or wait until they expire";
+      case TOO_EARLY -> "BUSY the commands before this one have not arrived yet; try again";
+    };
+  }
+
+  /** The reply to {@code SYNOD OUTCOME}: a word, and after {@code done} the command's answer. */
+  public static Reply outcomeOfCommand(Answer answer) {
+    SessionAnswer outcome = (SessionAnswer) answer;
+    if (outcome instanceof SessionAnswer.Applied was) {
+      return new Reply.Array(List.of(Reply.text("done"), ofAnswer(was.answer(), reply -> reply)));
+    }
+    return switch (((SessionAnswer.Refusal) outcome).reason()) {
+      case SEALED -> Reply.texts(List.of("not-done"));
+      case ANSWER_NOT_SAVED -> Reply.texts(List.of("done"));
+      case EXPIRED, FORGOTTEN -> Reply.texts(List.of("expired"));
+      default -> refusal(outcome).orElseThrow();
+    };
+  }
+}

@@ -1,0 +1,15 @@
+package synod.server.call;
+
+import java.util.List;
+import java.util.Optional;
+import synod.paxos.Bytes;
+import synod.store.log.Outcome.NotDone;
+
+/**
+ * A complete request.
+ *
+ * @param words the command's name and its arguments, at least one word
+ * @param bytes the memory that it takes
+ * @param refusal the error, if the request was too large and is incomplete
+ */
+public record Request(List<Bytes> words, int bytes, Optional<NotDone> refusal) {}

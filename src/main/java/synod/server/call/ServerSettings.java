@@ -1,0 +1,172 @@
+package synod.server.call;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import synod.tls.PemFiles;
+
+/**
+ * The address of a server, its limits, and how it monitors commands.
+ *
+ * @param cluster the name of the cluster, by which clients with Sentinel support ask for it
+ * @param host a name or an address of this machine, or 0.0.0.0 for all
+ * @param port 0 for any free port
+ * @param keepAlive an idle client is probed after this time, and one that does not answer is closed
+ *     after twice this time. Zero leaves both to the system
+ */
+public record ServerSettings(
+    String cluster,
+    String host,
+    int port,
+    Limits limits,
+    Monitoring monitoring,
+    Access access,
+    Duration keepAlive) {
+  public static final Duration DEFAULT_KEEP_ALIVE = Duration.ofMinutes(1);
+
+  private static final String DEFAULT_CLUSTER = "synod";
+  private static final int KIB = 1024;
+
+  /**
+   * The limits for clients. One connection takes about {@code maxPipelinedBytes} of memory for its
+   * requests. Values that it reads are encoded only when it can receive them.
+   *
+   * @param maxKeyBytes the server refuses longer keys, and keeps the connection
+   * @param maxValueBytes the server refuses longer arguments, and keeps the connection
+   * @param maxPipelinedBytes bytes of unanswered requests on one connection; beyond it the server
+   *     stops reading from the connection. It refuses a single larger request
+   * @param maxMemoryBytes bytes of unanswered requests and unsent replies of all connections; see
+   *     {@link MemoryBudget}
+   * @param maxElements words of one request; the server refuses longer requests
+   * @param maxConnections beyond it a new connection receives an error and is closed
+   * @param stallLimit how long a connection may leave a request incomplete or its replies unread
+   * @param idleLimit how long a connection may send nothing. Zero means for ever, as in Redis,
+   *     because clients keep idle connections in pools
+   */
+  public record Limits(
+      int maxKeyBytes,
+      int maxValueBytes,
+      int maxPipelinedBytes,
+      long maxMemoryBytes,
+      int maxElements,
+      int maxConnections,
+      Duration stallLimit,
+      Duration idleLimit) {
+    public static final Limits DEFAULTS =
+        new Limits(
+            4 * KIB,
+            KIB * KIB,
+            4 * KIB * KIB,
+            48L * KIB * KIB,
+            16 * KIB,
+            KIB,
+            Duration.ofMinutes(1),
+            Duration.ZERO);
+
+    public Limits {
+      check("max key bytes", maxKeyBytes, 1, 512 * KIB * KIB);
+      check("max value bytes", maxValueBytes, maxKeyBytes, 512 * KIB * KIB);
+      long request = (long) maxKeyBytes + maxValueBytes + KIB;
+      check("max pipelined bytes", maxPipelinedBytes, request, Integer.MAX_VALUE);
+      check("max memory bytes", maxMemoryBytes, maxPipelinedBytes, Long.MAX_VALUE);
+      check("max elements", maxElements, 3, KIB * KIB);
+      check("max connections", maxConnections, 1, KIB * KIB);
+      check("stall limit (ms)", stallLimit.toMillis(), 100, Integer.MAX_VALUE);
+      check("idle limit (ms)", idleLimit.toMillis(), 0, Integer.MAX_VALUE);
+    }
+  }
+
+  /**
+   * How the server monitors commands.
+   *
+   * @param slow slower commands appear in {@code SLOWLOG} and {@code LATENCY}
+   * @param allowMonitor whether clients may use {@code MONITOR}, which shows them the commands of
+   *     all others
+   * @param metrics where the server writes its metrics
+   */
+  public record Monitoring(Duration slow, boolean allowMonitor, MetricsTarget metrics) {
+    public static final Monitoring DEFAULTS = new Monitoring(Duration.ofMillis(100), false);
+
+    /** Writes no metrics. */
+    public Monitoring(Duration slow, boolean allowMonitor) {
+      this(slow, allowMonitor, new MetricsTarget("synod", Optional.empty()));
+    }
+  }
+
+  /**
+   * Where the server writes its metrics.
+   *
+   * @param cluster its name, which all metrics have as a label
+   * @param directory empty if it only answers {@code SYNOD METRICS}
+   */
+  public record MetricsTarget(String cluster, Optional<Path> directory) {}
+
+  /**
+   * What clients need, besides the users in the state.
+   *
+   * @param isProtected whether the server refuses clients from other machines as long as the user
+   *     {@code default} needs no password
+   * @param password of the user {@code default}, until {@code ACL SETUSER} gives it another one
+   * @param rescue password of {@code Users.RESCUE}; without one there is no such user
+   * @param encryption empty if clients connect without TLS
+   */
+  public record Access(
+      boolean isProtected,
+      Optional<String> password,
+      Optional<String> rescue,
+      Optional<Encryption> encryption) {
+    public static final Access DEFAULTS =
+        new Access(true, Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** Shows no password. */
+    @Override
+    public String toString() {
+      return isProtected ? "protected" : "insecure";
+    }
+  }
+
+  /**
+   * How clients connect with TLS.
+   *
+   * @param isMutual whether they have to show a certificate, too
+   */
+  public record Encryption(PemFiles files, boolean isMutual) {}
+
+  public ServerSettings {
+    if (host.isBlank()) {
+      throw new IllegalArgumentException("server host is empty: name an address of this machine");
+    }
+    check("port", port, 0, 65_535);
+    check("keep-alive (s)", keepAlive.toSeconds(), 0, 7200);
+  }
+
+  /** Settings of a cluster with the default name. */
+  public ServerSettings(
+      String host, int port, Limits limits, Monitoring monitoring, Access access) {
+    this(DEFAULT_CLUSTER, host, port, limits, monitoring, access, DEFAULT_KEEP_ALIVE);
+  }
+
+  /** Settings without a password. */
+  public ServerSettings(String host, int port, Limits limits, Monitoring monitoring) {
+    this(host, port, limits, monitoring, Access.DEFAULTS);
+  }
+
+  /** Settings with the default monitoring, without a password. */
+  public ServerSettings(String host, int port, Limits limits) {
+    this(host, port, limits, Monitoring.DEFAULTS);
+  }
+
+  /** Settings with the default limits and monitoring. */
+  public static ServerSettings of(String host, int port) {
+    return new ServerSettings(host, port, Limits.DEFAULTS);
+  }
+
+  private static void check(String name, long value, long min, long max) {
+    if (value < min || value > max) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT, "server %s is %d: allowed is %d to %d", name, value, min, max));
+    }
+  }
+}

@@ -1,0 +1,215 @@
+package synod.server.call;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.store.KvStateMachine;
+import synod.store.keys.SlotEvents;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+import synod.transport.EventLoopThread;
+
+/**
+ * The only way from the state machine to the clients of a server. While a slot is applied, its
+ * events are merely queued. The event loop delivers them afterwards, so no code of a connection can
+ * delay the learner or throw in it.
+ *
+ * <pre>
+ *   apply --> queue --(event loop)--> Users, BlockedClients, PubSub, Tracking
+ * </pre>
+ *
+ * <ol>
+ *   <li>Listeners get the events in the order of the log, and never one inside another.
+ *   <li>A connection calls {@link #deliver} before it starts a request or writes a reply. So no
+ *       reply overtakes the events of the slots that it has seen.
+ *   <li>A listener that throws does not keep the events from the others.
+ *   <li>The queue is bounded, also while the learner applies many slots in one turn.
+ * </ol>
+ */
+public final class StoreEvents implements KvStateMachine.Follower {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreEvents.class);
+
+  /** Beyond this, queued changes lose their values. The history of changes still has them. */
+  private static final long MAX_VALUE_BYTES = 4 << 20;
+
+  private final EventLoopThread loop;
+  private final long maxBytes;
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
+  private final AtomicLong queuedBytes = new AtomicLong();
+  private final AtomicBoolean isScheduled = new AtomicBoolean();
+  private final AtomicBoolean hasOverflowed = new AtomicBoolean();
+  private boolean isDelivering;
+
+  /** Follows the applied slots on the event loop. The state may have later slots by then. */
+  public interface Listener {
+    /** Whether it needs {@link #applied}. Called during apply: it only reads a flag. */
+    default boolean wantsChanges() {
+      return false;
+    }
+
+    /** Whether it needs {@link #ran}. Called during apply: it only reads a flag. */
+    default boolean wantsCommands() {
+      return false;
+    }
+
+    /** A command has run, and its changes have this version. Their events follow. */
+    default void ran(Command command, long version) {}
+
+    /** Precedes the other events of its slot, so that they meet the new rights. */
+    default void usersChanged() {}
+
+    default void applied(SlotEvents events) {}
+
+    /** The same as {@link #applied}, but the records of the changes are left out. */
+    default void appliedWithoutValues(SlotEvents events) {
+      applied(events);
+    }
+
+    /** A snapshot was installed, and the events before it are unknown. */
+    void skipped();
+
+    /** The queue was full, and the events of some slots were dropped. */
+    default void overflowed() {
+      skipped();
+    }
+  }
+
+  /** {@code maxBytes}: of the keys and messages in the queue. */
+  public StoreEvents(EventLoopThread loop, long maxBytes) {
+    this.loop = loop;
+    this.maxBytes = maxBytes;
+  }
+
+  /** Listeners get each event in the order in which they were added. */
+  public void add(Listener listener) {
+    listeners.add(listener);
+  }
+
+  // ---------------------------------------------------------------- during apply
+
+  @Override
+  public void ran(Command command, long version) {
+    if (any(Listener::wantsCommands)) {
+      post(() -> tell(listener -> listener.ran(command, version)));
+    }
+  }
+
+  @Override
+  public void applied(SlotEvents events) {
+    if (events.changeUsers()) {
+      post(() -> tell(Listener::usersChanged));
+    }
+    if (!any(Listener::wantsChanges)) {
+      return;
+    }
+    long queued = queuedBytes.get();
+    if (queued <= MAX_VALUE_BYTES) {
+      post(events, Listener::applied);
+    } else if (queued <= MAX_VALUE_BYTES + maxBytes) {
+      post(events.withoutValues(), Listener::appliedWithoutValues);
+    } else if (hasOverflowed.compareAndSet(false, true)) {
+      post(
+          () -> {
+            hasOverflowed.set(false);
+            tell(Listener::overflowed);
+          });
+    }
+  }
+
+  @Override
+  public void skipped() {
+    post(() -> tell(Listener::skipped));
+  }
+
+  private boolean any(Predicate<Listener> wants) {
+    for (Listener listener : listeners) {
+      if (wants.test(listener)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void post(SlotEvents events, BiConsumer<Listener, SlotEvents> how) {
+    long bytes = events.memory();
+    queuedBytes.addAndGet(bytes);
+    post(
+        () -> {
+          queuedBytes.addAndGet(-bytes);
+          tell(listener -> how.accept(listener, events));
+        });
+  }
+
+  /** Runs the task on the event loop after the events so far, and never inside the caller. */
+  public void post(Runnable task) {
+    queue.add(task);
+    if (isScheduled.compareAndSet(false, true)) {
+      try {
+        loop.executor().execute(this::deliverScheduled);
+      } catch (RejectedExecutionException closed) {
+        LOG.debug("the server has closed: events are dropped", closed);
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- on the event loop
+
+  /** Runs the task on the event loop after the events so far: at once if that is possible. */
+  public void run(Runnable task) {
+    if (loop.isCurrent()) {
+      queue.add(task);
+      deliver();
+    } else {
+      post(task);
+    }
+  }
+
+  /** A callback for the replica that sees the effects of all slots before its outcome. */
+  public Consumer<Outcome> after(Consumer<Outcome> then) {
+    return outcome -> run(() -> then.accept(outcome));
+  }
+
+  private void deliverScheduled() {
+    isScheduled.set(false);
+    deliver();
+  }
+
+  /** Empties the queue. Only the event loop calls it. */
+  public void deliver() {
+    if (isDelivering || queue.isEmpty()) {
+      return;
+    }
+    isDelivering = true;
+    try {
+      for (Runnable task = queue.poll(); task != null; task = queue.poll()) {
+        guard(task);
+      }
+    } finally {
+      isDelivering = false;
+    }
+  }
+
+  private void tell(Consumer<Listener> event) {
+    for (Listener listener : listeners) {
+      guard(() -> event.accept(listener));
+    }
+  }
+
+  private static void guard(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException fault) {
+      LOG.error("an internal error while clients are told of changes, please report it", fault);
+    }
+  }
+}

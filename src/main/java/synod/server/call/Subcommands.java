@@ -1,0 +1,80 @@
+package synod.server.call;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import synod.commands.Category;
+import synod.commands.Keys;
+import synod.commands.Reply;
+import synod.commands.Usage;
+import synod.commands.Usage.Kind;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/**
+ * The subcommands of one command, such as {@code CLIENT LIST}. Each has a {@code HELP}. The arity
+ * of a subcommand counts the parent's name.
+ */
+public final class Subcommands {
+  private final String parent;
+  private final CommandTable table;
+
+  /** {@code ofHelp} is the category of {@code HELP}. */
+  public Subcommands(String parent, Category ofHelp, List<CommandSpec> specs) {
+    this.parent = parent;
+    this.table = new CommandTable(specs);
+    table.add(
+        List.of(CommandSpec.local("help", 2, "Lists the subcommands", this::help).in(ofHelp)));
+  }
+
+  public void add(List<CommandSpec> more) {
+    table.add(more);
+  }
+
+  CommandTable table() {
+    return table;
+  }
+
+  /** The parent command. */
+  public CommandSpec spec(String summary) {
+    return new CommandSpec(
+        new Usage(parent, -2, Kind.LOCAL, Keys.NONE, summary), this::execute, Optional.of(this));
+  }
+
+  /** The subcommand that a request names. */
+  Optional<CommandSpec> find(List<Bytes> words) {
+    return words.size() > 1 ? table.find(words.get(1)) : Optional.empty();
+  }
+
+  public void execute(Call call) {
+    find(call.words())
+        .ifPresentOrElse(spec -> execute(call, spec), () -> call.answer(unknown(call)));
+  }
+
+  private void execute(Call call, CommandSpec spec) {
+    if (spec.usage().accepts(call.size())) {
+      spec.handler().accept(call);
+    } else {
+      String name = parent + "|" + spec.usage().name();
+      call.answer(Reply.error("wrong number of arguments for '" + name + "' command"));
+    }
+  }
+
+  private Reply unknown(Call call) {
+    return Reply.error(
+        String.format(
+            Locale.ROOT,
+            "unknown subcommand '%s'. Try one of: %s",
+            Words.quoted(call.word(1)),
+            String.join(", ", table.names())));
+  }
+
+  private void help(Call call) {
+    call.answer(
+        Reply.texts(
+            table.all().stream()
+                .map(spec -> parent + " " + spec.usage().name() + " - " + spec.usage().summary())
+                .collect(Collectors.toList())));
+  }
+}

@@ -1,0 +1,137 @@
+package synod.server.call;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import synod.paxos.Bytes;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+
+/**
+ * The keys that a client watches, and the commands that it has queued since {@code MULTI}. Only the
+ * event loop of the connection changes it.
+ */
+public final class Transaction {
+  private static final int NOT_OPEN = -1;
+
+  /** The memory of a queued command besides its bytes. */
+  private static final int OVERHEAD = 256;
+
+  /** The same for a watched key. */
+  private static final int WATCH_OVERHEAD = 96;
+
+  /** So many bytes of keys can be watched under any load. */
+  private static final int SMALL_WATCH = 16 << 10;
+
+  private final MemoryBudget.Share memory;
+  private final Map<Bytes, Long> watched = new LinkedHashMap<>();
+  private List<List<Bytes>> calls = new ArrayList<>();
+  private long bytes;
+
+  /** The memory that is counted for queued commands, until {@link #release}. */
+  private long held;
+
+  /** The memory that is counted for watched keys. */
+  private long watching;
+
+  /** A {@code WATCH} was refused. A client that has not waited for its reply relies on it. */
+  private boolean lacksWatch;
+
+  private boolean hasFailed;
+
+  /** The number of queued commands. Any thread may read it. */
+  private volatile int size = NOT_OPEN;
+
+  Transaction(MemoryBudget.Share memory) {
+    this.memory = memory;
+  }
+
+  public boolean isOpen() {
+    return size != NOT_OPEN;
+  }
+
+  /** As CLIENT LIST shows it: -1 without a transaction. */
+  int size() {
+    return size;
+  }
+
+  public void open() {
+    size = 0;
+  }
+
+  /** The bytes of all queued commands. */
+  public long bytes() {
+    return bytes;
+  }
+
+  public void queue(Request request) {
+    calls.add(request.words());
+    bytes += request.bytes();
+    memory.charge(OVERHEAD + request.bytes());
+    held += OVERHEAD + request.bytes();
+    size = calls.size();
+  }
+
+  /** A command was refused. If a transaction is open, it will be refused too. */
+  public void fail() {
+    hasFailed = isOpen();
+  }
+
+  public boolean hasFailed() {
+    return hasFailed || lacksWatch;
+  }
+
+  /**
+   * Counts the memory for keys that are about to be watched. If there is none, the next transaction
+   * is refused. A connection can have a third of the memory of all.
+   */
+  public boolean reserveWatch(List<Bytes> keys) {
+    long bytes = 0;
+    for (Bytes key : keys) {
+      bytes += watched.containsKey(key) ? 0 : WATCH_OVERHEAD + key.size();
+    }
+    boolean isSmall = watching + bytes <= SMALL_WATCH;
+    boolean room = watching + bytes <= memory.budget().max() / 3 && !memory.budget().isFull();
+    if (!isSmall && !room) {
+      lacksWatch = true;
+      return false;
+    }
+    memory.charge(bytes);
+    watching += bytes;
+    return true;
+  }
+
+  /** The first version counts if a key is watched twice. */
+  public void watch(Bytes key, long version) {
+    watched.putIfAbsent(key, version);
+  }
+
+  public void unwatch() {
+    watched.clear();
+    memory.release(watching);
+    watching = 0;
+    lacksWatch = false;
+  }
+
+  public Command.Transaction command(CallLimits limits) {
+    List<Command.Transaction.Watched> keys = new ArrayList<>();
+    watched.forEach((key, version) -> keys.add(new Command.Transaction.Watched(key, version)));
+    return new Command.Transaction(keys, calls, limits);
+  }
+
+  /** The queued commands are no longer in memory. */
+  public void release() {
+    memory.release(held);
+    held = 0;
+  }
+
+  /** Forgets the queued commands and the watched keys. */
+  public void end() {
+    unwatch();
+    calls = new ArrayList<>();
+    bytes = 0;
+    hasFailed = false;
+    size = NOT_OPEN;
+  }
+}

@@ -1,0 +1,62 @@
+package synod.server.data;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import synod.commands.Reply;
+import synod.server.auth.AccessControl;
+import synod.server.call.Call;
+import synod.server.call.Connection;
+import synod.store.log.Command.CallLimits;
+import synod.waiting.WaitingClient;
+
+/** The call of a blocking command, while it waits. Only the event loop uses it. */
+final class BlockedCall implements WaitingClient {
+  private static final Denied NO_USER =
+      new Denied(new Reply.Failure("NOPERM the user of this connection was deleted or disabled"));
+
+  private final Call call;
+  private final AccessControl access;
+  private final Supplier<CallLimits> limits;
+
+  /** {@code limits} is used only while the client has a user. */
+  BlockedCall(Call call, AccessControl access, Supplier<CallLimits> limits) {
+    this.call = call;
+    this.access = access;
+    this.limits = limits;
+  }
+
+  @Override
+  public long id() {
+    return call.client().id();
+  }
+
+  @Override
+  public Presence presence() {
+    Connection connection = call.connection();
+    if (connection.hasEnded()) {
+      return connection.isOpen() ? Presence.LEAVING : Presence.GONE;
+    }
+    return connection.isSilent() ? Presence.SILENT : Presence.PRESENT;
+  }
+
+  @Override
+  public Permission permission() {
+    if (call.client().user().isEmpty()) {
+      return NO_USER;
+    }
+    Optional<Reply> refusal = access.refusal(call);
+    return refusal.isPresent() ? new Denied(refusal.get()) : new Granted(limits.get());
+  }
+
+  @Override
+  public void beginsToWait() {
+    call.client().setWaiting(true);
+  }
+
+  @Override
+  public void answer(Reply reply) {
+    call.client().setWaiting(false);
+    call.endWait();
+    call.answer(reply);
+  }
+}

@@ -1,0 +1,175 @@
+package synod.server.data;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.commands.Reply;
+import synod.commands.Wait;
+import synod.commands.Words;
+import synod.paxos.ReplicaId;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.Outcomes;
+import synod.server.call.StoreEvents;
+import synod.store.StoreReader;
+import synod.store.keys.SlotEvents;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+import synod.transport.EventLoopThread;
+import synod.waiting.Waiters;
+import synod.waiting.WaitingClient;
+import synod.waiting.WaitingHost;
+
+/**
+ * Runs the role {@link Waiters} on the event loop, and connects it with the replica and the clock.
+ * Each step passes through {@link StoreEvents}, which runs one at a time.
+ */
+@SuppressWarnings("FutureReturnValueIgnored")
+public // a tick that is not needed any more does nothing
+final class BlockedClients implements StoreEvents.Listener, WaitingHost {
+  private static final Logger LOG = LoggerFactory.getLogger(BlockedClients.class);
+
+  private final Replica replica;
+  private final EventLoopThread loop;
+  private final StoreEvents events;
+  private final Waiters role = new Waiters(this);
+  private final long startedAt = System.nanoTime();
+  private long plannedTick = Long.MAX_VALUE;
+  private volatile boolean isInUse;
+  private volatile boolean isClosed;
+
+  public BlockedClients(Replica replica, EventLoopThread loop, StoreEvents events) {
+    this.replica = replica;
+    this.loop = loop;
+    this.events = events;
+  }
+
+  // ---------------------------------------------------------------- clients
+
+  /** Answers the call once there is something, or when its time is over. */
+  void begin(Call call, WaitingClient client, Wait request) {
+    if (!request.onlyReads()) {
+      call.connection().probeAsWorker();
+    }
+    if (request.removes()) {
+      call.afterAnswer(() -> run(() -> role.written(client)));
+    }
+    run(() -> call.run(() -> role.begin(client, request)));
+  }
+
+  /** {@code CLIENT UNBLOCK}: answers the call with whether that client waited. */
+  public void unblock(Call call, long clientId, boolean isError) {
+    run(() -> call.answer(Reply.of(role.unblock(clientId, isError))));
+  }
+
+  /** Ends all waits, and each that begins from now on. Thread-safe. */
+  public void stop() {
+    run(role::stop);
+  }
+
+  /** Plans no further ticks. Thread-safe. */
+  public void close() {
+    isClosed = true;
+  }
+
+  // ---------------------------------------------------------------- steps
+
+  private void run(Runnable step) {
+    events.run(() -> step(step));
+  }
+
+  private void step(Runnable step) {
+    // Set before the role reads the state: a slot is either in that state, or reported.
+    isInUse = true;
+    long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
+    try {
+      role.tick(now);
+      step.run();
+    } finally {
+      isInUse = !role.isUnused();
+      planTick(now);
+    }
+  }
+
+  private void planTick(long now) {
+    long due = role.nextTick();
+    if (due < plannedTick && !isClosed) {
+      plannedTick = due;
+      loop.after(Duration.ofMillis(due - now), () -> run(() -> ticked(due)));
+    }
+  }
+
+  private void ticked(long due) {
+    if (plannedTick == due) {
+      plannedTick = Long.MAX_VALUE;
+    }
+  }
+
+  @Override
+  public boolean wantsChanges() {
+    return isInUse;
+  }
+
+  @Override
+  public void applied(SlotEvents slot) {
+    if (isInUse) {
+      step(() -> role.applied(slot));
+    }
+  }
+
+  @Override
+  public void usersChanged() {
+    step(role::rightsChanged);
+  }
+
+  @Override
+  public void skipped() {
+    step(role::rightsChanged);
+    step(role::skipped);
+  }
+
+  // ---------------------------------------------------------------- the replica
+
+  @Override
+  public ReplicaId self() {
+    return replica.self();
+  }
+
+  @Override
+  public StoreReader state() {
+    return replica.state();
+  }
+
+  @Override
+  public void write(Command command, Consumer<Outcome> then) {
+    replica.write(command, outcome -> run(() -> then.accept(outcome)));
+  }
+
+  @Override
+  public void read(Consumer<Outcome> then) {
+    replica.read(outcome -> run(() -> then.accept(outcome)));
+  }
+
+  @Override
+  public Reply replyOf(Outcome outcome) {
+    return Outcomes.ofOutcome(outcome, answer -> Outcomes.ofAnswer(answer, reply -> reply));
+  }
+
+  @Override
+  public void lost(Loss loss) {
+    if (loss instanceof Loss.Refused refused) {
+      LOG.warn(
+          "an element of {} is lost: its client is gone, and the key refuses it: {}",
+          Words.quoted(refused.key()),
+          refused.error().text());
+    } else if (loss instanceof Loss.Forgotten forgotten) {
+      LOG.warn(
+          "an element of a queue may be lost: the store no longer has the answer to command {} of"
+              + " session {}",
+          forgotten.number(),
+          forgotten.session());
+    }
+  }
+}

@@ -1,0 +1,185 @@
+package synod.server.data;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import synod.commands.CommandError;
+import synod.commands.Decimal;
+import synod.commands.RedisCommands;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.replica.Replica;
+import synod.server.auth.AccessControl;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.CommandTable;
+import synod.server.call.Outcomes;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandId;
+import synod.store.log.Outcome;
+
+/**
+ * {@code SYNOD DO [session] number [ACKED below] command...}. Refusals need care, because the
+ * client may have sent the same number before, through any replica:
+ *
+ * <ul>
+ *   <li>A mistake in the request is an error at once. Every replica refuses it at all times.
+ *   <li>Rights, limits, memory and disk space change, and differ between replicas. The log decides
+ *       about such a refusal: see {@link SessionRequest.Refuse}.
+ *   <li>A refusal that asks the client to try again becomes {@code UNKNOWN}.
+ * </ul>
+ */
+public final class DoCommand {
+  private static final int FIRST_ARGUMENT = 2;
+
+  private final Replica replica;
+  private final AccessControl access;
+  private final CommandTable commands;
+
+  public DoCommand(Replica replica, AccessControl access, CommandTable commands) {
+    this.replica = replica;
+    this.access = access;
+    this.commands = commands;
+  }
+
+  /** The request without its own words. */
+  private record Numbered(CommandId id, List<Bytes> words) {
+    static Numbered of(Call call) {
+      boolean named = Decimal.parse(call.word(FIRST_ARGUMENT + 1)).isPresent();
+      long session = named ? nonNegative(call.word(FIRST_ARGUMENT)) : call.client().session();
+      if (session == 0) {
+        throw CommandError.of("no session on this connection: SYNOD SESSION OPEN, or name one");
+      }
+      int at = FIRST_ARGUMENT + (named ? 1 : 0);
+      boolean acked = call.size() > at + 3 && call.is(at + 1, "ACKED");
+      long number = number(call.word(at));
+      long below = acked ? nonNegative(call.word(at + 2)) : 0;
+      if (below > number) {
+        throw CommandError.of("a number that is not answered yet cannot be acknowledged");
+      }
+      return new Numbered(
+          new CommandId(session, number, below),
+          call.words().subList(at + (acked ? 3 : 1), call.size()));
+    }
+  }
+
+  /** Runs the handler of the carried command, in a call that has the id. */
+  void execute(Call call) {
+    Numbered numbered = Numbered.of(call);
+    List<Bytes> words = numbered.words();
+    CommandSpec spec = spec(words);
+    Call carried = call.carried(numbered.id(), words, spec);
+    Optional<Outcome.NotDone> unread = call.request().refusal();
+    Optional<Reply> denial = access.refusal(call, spec, words);
+    if (unread.isPresent()) {
+      refuseUnread(carried, numbered.id(), unread.get());
+    } else if (denial.isPresent()) {
+      refuse(carried, numbered.id(), (Reply.Failure) denial.get(), false);
+    } else {
+      try {
+        spec.handler().accept(carried);
+      } catch (CommandError error) {
+        refuse(carried, numbered.id(), new Reply.Failure(error.text()), true);
+      }
+    }
+  }
+
+  private CommandSpec spec(List<Bytes> words) {
+    if (words.isEmpty()) {
+      throw CommandError.of("SYNOD DO [session] number [ACKED below] command...");
+    }
+    CommandSpec spec =
+        commands.find(words.get(0)).orElseThrow(() -> CommandError.of(CommandTable.unknown(words)));
+    if (!spec.usage().accepts(words.size())) {
+      throw spec.usage().wrongArity();
+    }
+    if (!spec.kind(words).isWrite()) {
+      throw CommandError.of("SYNOD DO is for commands that change the store");
+    }
+    return spec;
+  }
+
+  // ---------------------------------------------------------------- refusals
+
+  private void refuse(Call call, CommandId id, Reply.Failure refusal, boolean isPermitted) {
+    if (RedisCommands.find(new Words(call.words())).isEmpty()) {
+      call.answer(refusal);
+      return;
+    }
+    Command command = new Command.Call(call.words(), CallLimits.NONE);
+    new NumberedCommand(replica, access, call, reply -> reply)
+        .refuse(
+            SessionRequest.Refuse.of(new Command.Numbered(id, command), refusal.text()),
+            isPermitted);
+  }
+
+  /** Refuses a command with words that were too long to be read. */
+  private void refuseUnread(Call call, CommandId id, Outcome.NotDone refusal) {
+    new NumberedCommand(replica, access, call, reply -> reply)
+        .refuse(SessionRequest.Refuse.ofUnread(id, refusal.error()), false);
+  }
+
+  /**
+   * Whether {@link #execute} has to refuse a request that was too long to be read. Its first words
+   * are there.
+   */
+  public static boolean refuses(Call call) {
+    return isNumbered(call)
+        && !call.client().transaction().isOpen()
+        && call.request().refusal().filter(Outcome.NotDone::isTemporary).isEmpty();
+  }
+
+  /**
+   * The reply to a request that is refused before its execution begins. If a numbered command may
+   * be sent again, its outcome is unknown: an earlier copy may be done.
+   */
+  public static Reply refusal(Call call, Outcome refusal) {
+    Outcome told =
+        isNumbered(call) && refusal instanceof Outcome.NotDone not && not.isTemporary()
+            ? unknown(call, not)
+            : refusal;
+    return Outcomes.ofOutcome(told, none -> Reply.NIL);
+  }
+
+  private static Outcome unknown(Call call, Outcome.NotDone refusal) {
+    try {
+      CommandId id = Numbered.of(call).id();
+      return new Outcome.Unknown(id.session(), id.number(), refusal.reason());
+    } catch (CommandError mistake) {
+      return refusal;
+    }
+  }
+
+  /** The position of the carried command's name, also if the numbers before it are wrong. */
+  public static OptionalInt nameOfCarried(Call call, CommandTable commands) {
+    return IntStream.range(FIRST_ARGUMENT, isNumbered(call) ? call.size() : 0)
+        .filter(at -> commands.find(call.word(at)).isPresent())
+        .findFirst();
+  }
+
+  private static boolean isNumbered(Call call) {
+    return call.size() > FIRST_ARGUMENT + 1 && call.is(0, "synod") && call.is(1, "do");
+  }
+
+  // ---------------------------------------------------------------- arguments
+
+  static long nonNegative(Bytes word) {
+    long value = Words.integer(word);
+    if (value < 0) {
+      throw CommandError.of("value is not an integer or out of range");
+    }
+    return value;
+  }
+
+  static long number(Bytes word) {
+    long number = Words.integer(word);
+    if (number < 1 || number > SessionRequest.MAX_NUMBER) {
+      throw CommandError.of("a command's number is 1 to 2^53");
+    }
+    return number;
+  }
+}

@@ -1,0 +1,122 @@
+package synod.server.data;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Keys;
+import synod.commands.Reply;
+import synod.commands.Usage;
+import synod.commands.Usage.Kind;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Outcomes;
+import synod.store.log.Answer;
+import synod.store.log.Answer.SessionAnswer;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.Outcome;
+
+/**
+ * {@code SYNOD SESSION}, {@code SYNOD DO} and {@code SYNOD OUTCOME}. In a session the client
+ * numbers its commands. The store executes each number once, even if the client sends it again to
+ * another replica, and tells the client its outcome.
+ */
+public final class SessionCommands {
+  private static final int FIRST_ARGUMENT = 2;
+
+  private final Replica replica;
+  private final DoCommand numbered;
+
+  public SessionCommands(Replica replica, DoCommand numbered) {
+    this.replica = replica;
+    this.numbered = numbered;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        spec(
+            new Usage("session", -3, Kind.EXCLUSIVE, Keys.NONE, "OPEN | RESUME id | CLOSE id")
+                .in(Category.TRANSACTION),
+            this::session),
+        spec(
+            new Usage(
+                    "do",
+                    -4,
+                    Kind.REMOVE,
+                    Keys.NONE,
+                    "[session] number [ACKED below] command...: does it once under this number")
+                .in(Category.TRANSACTION),
+            numbered::execute),
+        spec(
+            new Usage(
+                    "outcome",
+                    4,
+                    Kind.REMOVE,
+                    Keys.NONE,
+                    "session number: done, not-done or expired")
+                .in(Category.TRANSACTION),
+            this::outcome));
+  }
+
+  private static CommandSpec spec(Usage usage, Consumer<Call> handler) {
+    return new CommandSpec(
+        usage,
+        call -> {
+          if (call.commandId().isPresent()) {
+            throw CommandError.of("SYNOD DO does a command of the store");
+          }
+          handler.accept(call);
+        });
+  }
+
+  private void session(Call call) {
+    String action = call.text(FIRST_ARGUMENT).toUpperCase(Locale.ROOT);
+    if (action.equals("OPEN") && call.size() == 3) {
+      send(call, new SessionRequest.Open(replica.sessionLimits()), enter(call, false));
+    } else if (action.equals("RESUME") && call.size() == 4) {
+      send(call, new SessionRequest.Resume(DoCommand.nonNegative(call.word(3))), enter(call, true));
+    } else if (action.equals("CLOSE") && call.size() == 4) {
+      send(call, new SessionRequest.Close(DoCommand.nonNegative(call.word(3))), closed -> Reply.OK);
+    } else {
+      throw CommandError.of("SYNOD SESSION OPEN | RESUME id | CLOSE id");
+    }
+  }
+
+  private void send(Call call, SessionRequest request, Function<Answer, Reply> done) {
+    replica.write(
+        request,
+        Outcomes.toAny(
+            call,
+            answer ->
+                answer instanceof SessionAnswer.Refusal
+                    ? Outcomes.ofAnswer(answer, reply -> reply)
+                    : done.apply(answer)));
+  }
+
+  /** Puts the connection into the session. The next request starts after this one has ended. */
+  private static Function<Answer, Reply> enter(Call call, boolean resumed) {
+    return answer -> {
+      SessionAnswer.Alive alive = (SessionAnswer.Alive) answer;
+      call.client().setSession(alive.session());
+      return new Reply.Int(resumed ? alive.nextNumber() : alive.session());
+    };
+  }
+
+  private void outcome(Call call) {
+    SessionRequest.GetOutcome question =
+        new SessionRequest.GetOutcome(
+            DoCommand.nonNegative(call.word(2)), DoCommand.number(call.word(3)));
+    Consumer<Outcome> answer = Outcomes.toAny(call, Outcomes::outcomeOfCommand);
+    replica.write(question, outcome -> answer.accept(withIdOf(question, outcome)));
+  }
+
+  /** If the question itself times out, the client must ask about the same command again. */
+  private static Outcome withIdOf(SessionRequest.GetOutcome question, Outcome outcome) {
+    return outcome instanceof Outcome.Unknown unknown
+        ? new Outcome.Unknown(question.session(), question.number(), unknown.reason())
+        : outcome;
+  }
+}

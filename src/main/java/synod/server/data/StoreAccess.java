@@ -1,0 +1,217 @@
+package synod.server.data;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Keys;
+import synod.commands.RedisCommand;
+import synod.commands.RedisCommands;
+import synod.commands.Reply;
+import synod.commands.Usage;
+import synod.commands.Wait;
+import synod.commands.WaitingCommands;
+import synod.commands.Words;
+import synod.replica.Replica;
+import synod.server.auth.AccessControl;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.ClientTracker;
+import synod.server.call.CommandSpec;
+import synod.server.call.MemoryBudget;
+import synod.server.call.Outcomes;
+import synod.server.call.ServerSettings;
+import synod.server.call.ServerStats;
+import synod.server.call.Subcommands;
+import synod.store.StoreReader;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.ReplyCodec;
+import synod.store.tables.ByteSink;
+
+/** Runs the commands of the replicated store. */
+public final class StoreAccess {
+  /** A connection has at most a MiB of smaller replies that wait. */
+  private static final int LARGE_REPLY = 2048;
+
+  private static final Reply DROPPED =
+      new Reply.Failure(
+          "ANSWERLOST it was done; too many large replies wait for their clients, so this one was"
+              + " dropped");
+
+  private final Replica replica;
+  private final AccessControl access;
+  private final ServerSettings.Limits limits;
+  private final ServerStats stats;
+
+  public StoreAccess(
+      Replica replica, AccessControl access, ServerSettings.Limits limits, ServerStats stats) {
+    this.replica = replica;
+    this.access = access;
+    this.limits = limits;
+    this.stats = stats;
+  }
+
+  // ---------------------------------------------------------------- commands
+
+  /** All commands of {@link synod.commands.RedisCommands} but the subcommands of {@code SYNOD}. */
+  public List<CommandSpec> specs() {
+    List<CommandSpec> all = new ArrayList<>();
+    for (RedisCommand command : RedisCommands.all()) {
+      if (!command.usage().name().contains(" ")) {
+        all.add(new CommandSpec(command.usage(), call -> execute(call, command)));
+      }
+    }
+    all.add(
+        new Subcommands("script", Category.SCRIPTING, specsBelow("script")).spec("Scripts in Lua"));
+    all.add(
+        new Subcommands("object", Category.KEYSPACE, specsBelow("object")).spec("About a value"));
+    all.add(
+        new Subcommands("memory", Category.SLOW, specsBelow("memory")).spec("The memory of a key"));
+    all.add(
+        new Subcommands("xgroup", Category.STREAM, specsBelow("xgroup")).spec("Consumer groups"));
+    all.add(new Subcommands("xinfo", Category.STREAM, specsBelow("xinfo")).spec("About a stream"));
+    return all;
+  }
+
+  /** The subcommands of a command. */
+  public List<CommandSpec> specsBelow(String parent) {
+    String prefix = parent + " ";
+    List<CommandSpec> all = new ArrayList<>();
+    for (RedisCommand command : RedisCommands.all()) {
+      Usage usage = command.usage();
+      if (usage.name().startsWith(prefix) && !command.equals(WaitingCommands.TAKE)) {
+        Usage below = usage.named(usage.name().substring(prefix.length()));
+        all.add(new CommandSpec(below, call -> execute(call, command)));
+      }
+    }
+    return all;
+  }
+
+  /** The commands that can wait, in place of those in {@link #specs}. */
+  public List<CommandSpec> waitingSpecs(BlockedClients blocked) {
+    return RedisCommands.all().stream()
+        .filter(command -> command.usage().isIn(Category.BLOCKING))
+        .map(command -> new CommandSpec(command.usage(), call -> execute(call, command, blocked)))
+        .toList();
+  }
+
+  private void execute(Call call, RedisCommand command, BlockedClients blocked) {
+    Optional<Wait> wait = Wait.of(command.usage(), call.words());
+    if (wait.isPresent()) {
+      check(call, command);
+      blocked.begin(call, new BlockedCall(call, access, () -> limits(call.client())), wait.get());
+    } else {
+      execute(call, command);
+    }
+  }
+
+  private void check(Call call, RedisCommand command) {
+    requireLevel(command);
+    command.usage().check(new Words(call.words()), limits.maxKeyBytes());
+  }
+
+  private void execute(Call call, RedisCommand command) {
+    check(call, command);
+    Usage usage = command.usage();
+    CallLimits limits = limits(call.client());
+    if (usage.kind() == Usage.Kind.READ) {
+      Optional<ClientTracker> tracker = call.client().tracker().filter(ClientTracker::tracksReads);
+      read(
+          call,
+          state -> {
+            if (tracker.isPresent()) {
+              tracker.get().track(usage.keys().of(new Words(call.words())));
+            }
+            return counted(usage, call.measured(() -> state.read(call.words(), limits)));
+          });
+    } else {
+      write(call, new Command.Call(call.words(), limits));
+    }
+  }
+
+  /** After an upgrade, the version before may still return, which does not know the command. */
+  private void requireLevel(RedisCommand command) {
+    int level = replica.level();
+    if (level > 0 && level < command.level()) {
+      throw CommandError.of(
+          "'"
+              + command.usage().name()
+              + "' is new in this version: 'upgrade finish' in the console permits it");
+    }
+  }
+
+  /** The limits that the log remembers with a command. */
+  public CallLimits limits(Client client) {
+    return new CallLimits(
+        limits.maxKeyBytes(), limits.maxValueBytes(), replica.room(), client.limitedUser());
+  }
+
+  // ---------------------------------------------------------------- reads and writes
+
+  /**
+   * Answers a read. The replica first confirms that its state is recent enough. The read itself
+   * runs when the client can receive the reply, so that the value does not wait in memory. That is
+   * still linearizable, because it is between the request and its reply.
+   */
+  public void read(Call call, Function<StoreReader, Reply> read) {
+    replica.read(
+        Outcomes.to(call, confirmed -> new Reply.Deferred(() -> read.apply(replica.state()))));
+  }
+
+  /** Counts the keys that were found, and those that were not. */
+  private Reply counted(Usage usage, Reply reply) {
+    if (usage.keys() == Keys.ALL && reply instanceof Reply.Array values) {
+      values.items().forEach(this::count);
+    } else {
+      count(reply);
+    }
+    return reply;
+  }
+
+  private void count(Reply value) {
+    if (value instanceof Reply.Bulk) {
+      stats.hits.increment();
+    } else if (value.equals(Reply.NIL)) {
+      stats.misses.increment();
+    }
+  }
+
+  void write(Call call, Command command) {
+    write(call, command, reply -> reply);
+  }
+
+  /** {@code done} converts the reply of the command. */
+  public void write(Call call, Command command, UnaryOperator<Reply> done) {
+    UnaryOperator<Reply> held = reply -> done.apply(held(call, reply));
+    call.writes(command);
+    call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
+    if (call.commandId().isPresent()) {
+      new NumberedCommand(replica, access, call, held)
+          .execute(new Command.Numbered(call.commandId().get(), command));
+    } else {
+      replica.write(command, Outcomes.to(call, held));
+    }
+  }
+
+  /** Unlike that of a read, the reply of a write is in memory until its client takes it. */
+  private static Reply held(Call call, Reply reply) {
+    if (reply instanceof Reply.Simple || reply instanceof Reply.Int) {
+      return reply;
+    }
+    ByteSink.Counter size = new ByteSink.Counter();
+    ReplyCodec.encode(reply, size);
+    if (size.size() <= LARGE_REPLY) {
+      return reply;
+    }
+    MemoryBudget.Share memory = call.client().memory();
+    if (!memory.tryHoldReply(size.size())) {
+      return DROPPED;
+    }
+    call.outermost().afterAnswer(() -> memory.releaseReply(size.size()));
+    return reply;
+  }
+}

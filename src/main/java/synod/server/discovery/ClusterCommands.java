@@ -1,0 +1,239 @@
+package synod.server.discovery;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Outcomes;
+import synod.server.call.Subcommands;
+import synod.server.data.StoreAccess;
+import synod.server.discovery.Topology.Node;
+import synod.store.StoreReader;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Outcome;
+
+/**
+ * {@code CLUSTER}, and the commands with which clients of a cluster begin. The cluster has one
+ * shard with all slots: its master is the leader, and the other members are the replicas. Every
+ * member serves every key, so no client is ever sent elsewhere by {@code MOVED}.
+ *
+ * <p>Source: Redis Cluster specification, and cluster.c of Redis 7.0.
+ */
+public final class ClusterCommands {
+  private static final int LAST_SLOT = HashSlot.COUNT - 1;
+
+  /** So many keys a count of the keys in a slot visits in one step. */
+  private static final int PAGE = 1000;
+
+  private final Replica replica;
+  private final StoreAccess store;
+  private final boolean hasTls;
+
+  /** {@code hasTls}: clients connect with TLS. */
+  public ClusterCommands(Replica replica, StoreAccess store, boolean hasTls) {
+    this.replica = replica;
+    this.store = store;
+    this.hasTls = hasTls;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        new Subcommands(
+                "cluster",
+                Category.SLOW,
+                List.of(
+                    about("slots", 2, "The leader and the other members, by slots", this::slots),
+                    about("shards", 2, "The same, with more about each", this::shards),
+                    about("nodes", 2, "The members, one line each", this::nodes),
+                    about("info", 2, "The state of the cluster", this::info),
+                    about("myid", 2, "The id of this replica", this::myId),
+                    about("keyslot", 3, "key: its slot", ClusterCommands::keySlot),
+                    about("countkeysinslot", 3, "slot: the number of its keys", this::count)))
+            .spec("For clients that find the leader by Cluster"),
+        ofConnection("readonly", "Does nothing: every replica serves reads"),
+        ofConnection("readwrite", "Does nothing: every replica serves writes"),
+        ofConnection("asking", "Does nothing: no slot ever moves"));
+  }
+
+  private static CommandSpec about(String name, int arity, String summary, Consumer<Call> handler) {
+    return CommandSpec.local(
+            name,
+            arity,
+            summary,
+            call -> {
+              if (call.client().takesWhatItFinds()) {
+                throw CommandError.of("This instance has cluster support disabled");
+              }
+              handler.accept(call);
+            })
+        .in(Category.SLOW);
+  }
+
+  private static CommandSpec ofConnection(String name, String summary) {
+    return CommandSpec.local(name, 1, summary, call -> call.answer(Reply.OK))
+        .in(Category.CONNECTION, Category.FAST);
+  }
+
+  // ---------------------------------------------------------------- the members
+
+  /** As in Redis, without the replicas that are down. */
+  private void slots(Call call) {
+    Topology topology = Topology.of(replica);
+    List<Reply> range = new ArrayList<>(List.of(new Reply.Int(0), new Reply.Int(LAST_SLOT)));
+    Stream.concat(Stream.of(topology.master()), topology.replicas().stream().filter(Node::isUp))
+        .forEach(
+            node ->
+                range.add(
+                    new Reply.Array(
+                        List.of(
+                            Reply.text(node.host()),
+                            new Reply.Int(node.port()),
+                            Reply.text(node.name()),
+                            new Reply.Pairs(List.of())))));
+    call.answer(new Reply.Array(List.of(new Reply.Array(range))));
+  }
+
+  private void shards(Call call) {
+    Topology topology = Topology.of(replica);
+    Reply nodes =
+        new Reply.Array(
+            topology.nodes().stream()
+                .map(node -> shardNode(node, node.equals(topology.master())))
+                .toList());
+    Reply slots = new Reply.Array(List.of(new Reply.Int(0), new Reply.Int(LAST_SLOT)));
+    call.answer(
+        new Reply.Array(
+            List.of(
+                new Reply.Pairs(List.of(Reply.text("slots"), slots, Reply.text("nodes"), nodes)))));
+  }
+
+  private Reply shardNode(Node node, boolean isMaster) {
+    return new Reply.Pairs(
+        List.of(
+            Reply.text("id"), Reply.text(node.name()),
+            Reply.text(hasTls ? "tls-port" : "port"), new Reply.Int(node.port()),
+            Reply.text("ip"), Reply.text(node.host()),
+            Reply.text("endpoint"), Reply.text(node.host()),
+            Reply.text("role"), Reply.text(isMaster ? "master" : "replica"),
+            Reply.text("replication-offset"), new Reply.Int(0),
+            Reply.text("health"), Reply.text(node.isUp() ? "online" : "failed")));
+  }
+
+  private void nodes(Call call) {
+    Topology topology = Topology.of(replica);
+    call.answer(
+        new Reply.Verbatim(
+            topology.nodes().stream()
+                .map(node -> line(node, topology))
+                .collect(Collectors.joining())));
+  }
+
+  private String line(Node node, Topology topology) {
+    boolean isMaster = node.equals(topology.master());
+    List<String> flags = new ArrayList<>();
+    if (node.id().equals(replica.self())) {
+      flags.add("myself");
+    }
+    flags.add(isMaster ? "master" : "slave");
+    if (!node.isUp()) {
+      flags.add("fail");
+    }
+    if (!node.votes()) {
+      flags.add("nofailover");
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s %s:%d@%d %s %s 0 0 %d %s%s\n",
+        node.name(),
+        node.host(),
+        node.port(),
+        node.address().linkPort(),
+        String.join(",", flags),
+        isMaster ? "-" : topology.master().name(),
+        topology.round(),
+        node.isUp() ? "connected" : "disconnected",
+        isMaster ? " 0-" + LAST_SLOT : "");
+  }
+
+  private void info(Call call) {
+    Topology topology = Topology.of(replica);
+    int served = topology.hasLeader() ? HashSlot.COUNT : 0;
+    Map<String, Object> lines = new LinkedHashMap<>();
+    lines.put("cluster_state", topology.hasLeader() ? "ok" : "fail");
+    lines.put("cluster_slots_assigned", HashSlot.COUNT);
+    lines.put("cluster_slots_ok", served);
+    lines.put("cluster_slots_pfail", 0);
+    lines.put("cluster_slots_fail", HashSlot.COUNT - served);
+    lines.put("cluster_known_nodes", topology.nodes().size());
+    lines.put("cluster_size", 1);
+    lines.put("cluster_current_epoch", topology.round());
+    lines.put("cluster_my_epoch", topology.round());
+    lines.put("cluster_stats_messages_sent", 0);
+    lines.put("cluster_stats_messages_received", 0);
+    call.answer(
+        new Reply.Verbatim(
+            lines.entrySet().stream()
+                .map(line -> line.getKey() + ":" + line.getValue() + "\r\n")
+                .collect(Collectors.joining())));
+  }
+
+  private void myId(Call call) {
+    call.answer(Reply.text(Topology.nameOf(replica.self())));
+  }
+
+  // ---------------------------------------------------------------- slots
+
+  private static void keySlot(Call call) {
+    call.answer(new Reply.Int(HashSlot.of(call.word(2))));
+  }
+
+  private void count(Call call) {
+    long slot = Words.integer(call.word(2));
+    if (slot < 0 || slot > LAST_SLOT) {
+      throw CommandError.of("Invalid slot");
+    }
+    CallLimits limits = store.limits(call.client());
+    replica.read(
+        outcome -> {
+          if (outcome instanceof Outcome.Done) {
+            call.answerAsync(() -> count(slot, replica.state(), limits));
+          } else {
+            Outcomes.to(call, reply -> reply).accept(outcome);
+          }
+        });
+  }
+
+  /** Visits all keys that the user may read. */
+  private static Reply count(long slot, StoreReader state, CallLimits limits) {
+    long count = 0;
+    Bytes cursor = Bytes.utf8("0");
+    do {
+      List<Bytes> scan =
+          List.of(
+              Bytes.utf8("SCAN"), cursor, Bytes.utf8("COUNT"), Bytes.utf8(String.valueOf(PAGE)));
+      Reply page = state.read(scan, limits);
+      if (!(page instanceof Reply.Array answer)) {
+        return page;
+      }
+      cursor = ((Reply.Bulk) answer.items().get(0)).bytes();
+      count +=
+          ((Reply.Array) answer.items().get(1))
+              .items().stream()
+                  .filter(key -> HashSlot.of(((Reply.Bulk) key).bytes()) == slot)
+                  .count();
+    } while (!cursor.utf8().equals("0"));
+    return new Reply.Int(count);
+  }
+}

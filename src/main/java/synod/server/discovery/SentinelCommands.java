@@ -1,0 +1,223 @@
+package synod.server.discovery;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.diagnostics.Subscription;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.ModeProbe;
+import synod.server.call.StoreEvents;
+import synod.server.call.Subcommands;
+import synod.server.discovery.Topology.Node;
+import synod.server.pubsub.PubSub;
+
+/**
+ * {@code SENTINEL}: each replica is also a sentinel, which leads clients to the leader. The one
+ * master that it watches has the name of the cluster.
+ *
+ * <p>The answers have all fields of Redis 7: some libraries need them. Those about the inner life
+ * of a sentinel are 0. Source: Redis, Sentinel client spec.
+ */
+public final class SentinelCommands {
+  private final Replica replica;
+  private final String cluster;
+  private final PubSub pubSub;
+  private Node announced;
+
+  public SentinelCommands(Replica replica, String cluster, PubSub pubSub) {
+    this.replica = replica;
+    this.cluster = cluster;
+    this.pubSub = pubSub;
+    this.announced = Topology.of(replica).master();
+  }
+
+  public CommandSpec spec() {
+    return new Subcommands(
+            "sentinel",
+            Category.ADMIN,
+            List.of(
+                about("get-master-addr-by-name", "The host and port of the leader", this::address),
+                local("masters", 2, "The leader, as the only master", this::masters),
+                about("master", "The leader", this::master),
+                about("replicas", "The members that do not lead", this::replicas),
+                about("slaves", "The members that do not lead", this::replicas),
+                about("sentinels", "The other members", this::sentinels),
+                about("ckquorum", "Whether enough members answer for an election", this::quorum),
+                local("myid", 2, "The id of this replica", this::myId)))
+        .spec("For clients that find the leader by Sentinel");
+  }
+
+  private static CommandSpec local(String name, int arity, String summary, Consumer<Call> handler) {
+    return CommandSpec.local(name, arity, summary, handler).in(Category.ADMIN);
+  }
+
+  private CommandSpec about(String name, String summary, Consumer<Call> handler) {
+    return local(
+        name,
+        3,
+        "name: " + summary,
+        call -> {
+          boolean isKnown = call.text(2).equals(cluster);
+          if (isKnown) {
+            handler.accept(call);
+          } else if (name.equals("get-master-addr-by-name")) {
+            call.answer(Reply.NO_ARRAY);
+          } else {
+            throw CommandError.of("No such master with that name");
+          }
+        });
+  }
+
+  // ---------------------------------------------------------------- answers
+
+  /** A replica that is cut off knows no master, so that the client asks another one. */
+  private void address(Call call) {
+    Topology topology = Topology.of(replica);
+    Node master = topology.master();
+    call.answer(
+        isUsable(topology)
+            ? Reply.texts(List.of(master.host(), String.valueOf(master.port())))
+            : Reply.NO_ARRAY);
+  }
+
+  private boolean isUsable(Topology topology) {
+    return topology.hasLeader() || votersUp(topology) >= replica.members().quorums().phase1();
+  }
+
+  private static long votersUp(Topology topology) {
+    return topology.nodes().stream().filter(node -> node.votes() && node.isUp()).count();
+  }
+
+  private void masters(Call call) {
+    if (ModeProbe.isRedisInsight(call.client().name())) {
+      throw CommandError.of("This instance is no sentinel");
+    }
+    call.answer(new Reply.Array(List.of(describeMaster(Topology.of(replica)))));
+  }
+
+  private void master(Call call) {
+    call.answer(describeMaster(Topology.of(replica)));
+  }
+
+  private void replicas(Call call) {
+    Topology topology = Topology.of(replica);
+    call.answer(
+        new Reply.Array(
+            topology.replicas().stream().map(node -> describeReplica(node, topology)).toList()));
+  }
+
+  private void sentinels(Call call) {
+    call.answer(
+        new Reply.Array(
+            Topology.of(replica).nodes().stream()
+                .filter(node -> !node.id().equals(replica.self()))
+                .map(SentinelCommands::describeSentinel)
+                .toList()));
+  }
+
+  private void quorum(Call call) {
+    long up = votersUp(Topology.of(replica));
+    int needed = replica.members().quorums().phase1();
+    String text = String.format(Locale.ROOT, "%d usable Sentinels. ", up);
+    call.answer(
+        up >= needed
+            ? new Reply.Simple("OK " + text + "Quorum and failover authorization can be reached")
+            : new Reply.Failure(
+                "NOQUORUM " + text + "Not enough available Sentinels to reach the majority"));
+  }
+
+  private void myId(Call call) {
+    call.answer(Reply.text(Topology.nameOf(replica.self())));
+  }
+
+  // ---------------------------------------------------------------- descriptions
+
+  private Reply describeMaster(Topology topology) {
+    Map<String, String> fields = describe(cluster, topology.master(), "master");
+    if (!isUsable(topology)) {
+      fields.put("flags", "s_down,o_down,master");
+    }
+    fields.put("info-refresh", "0");
+    fields.put("role-reported", "master");
+    fields.put("role-reported-time", "0");
+    fields.put("config-epoch", String.valueOf(topology.round()));
+    fields.put("num-slaves", String.valueOf(topology.nodes().size() - 1));
+    fields.put("num-other-sentinels", String.valueOf(topology.nodes().size() - 1));
+    fields.put("quorum", String.valueOf(replica.members().quorums().phase1()));
+    fields.put("failover-timeout", "0");
+    fields.put("parallel-syncs", "0");
+    return Reply.fields(fields);
+  }
+
+  /** The priority 0 stands for a replica that never becomes the master. */
+  private static Reply describeReplica(Node node, Topology topology) {
+    Map<String, String> fields = describe(node.host() + ":" + node.port(), node, "slave");
+    fields.put("info-refresh", "0");
+    fields.put("role-reported", "slave");
+    fields.put("role-reported-time", "0");
+    fields.put("master-link-down-time", "0");
+    fields.put("master-link-status", node.isUp() ? "ok" : "err");
+    fields.put("master-host", topology.master().host());
+    fields.put("master-port", String.valueOf(topology.master().port()));
+    fields.put("slave-priority", node.votes() ? "100" : "0");
+    fields.put("slave-repl-offset", "0");
+    fields.put("replica-announced", "1");
+    return Reply.fields(fields);
+  }
+
+  private static Reply describeSentinel(Node node) {
+    Map<String, String> fields = describe(node.name(), node, "sentinel");
+    fields.put("last-hello-message", "0");
+    fields.put("voted-leader", "?");
+    fields.put("voted-leader-epoch", "0");
+    return Reply.fields(fields);
+  }
+
+  private static Map<String, String> describe(String name, Node node, String role) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("name", name);
+    fields.put("ip", node.host());
+    fields.put("port", String.valueOf(node.port()));
+    fields.put("runid", node.name());
+    fields.put("flags", node.isUp() ? role : "s_down," + role + ",disconnected");
+    fields.put("link-pending-commands", "0");
+    fields.put("link-refcount", "1");
+    fields.put("last-ping-sent", "0");
+    fields.put("last-ok-ping-reply", "0");
+    fields.put("last-ping-reply", "0");
+    fields.put("down-after-milliseconds", "0");
+    return fields;
+  }
+
+  // ---------------------------------------------------------------- news
+
+  /** Tells the subscribers at this replica of each new leader, until the subscription is closed. */
+  public Subscription announceLeaders(StoreEvents events) {
+    return replica.followLeader(() -> events.post(this::announce));
+  }
+
+  /** The form is {@code name old-host old-port new-host new-port}. */
+  private synchronized void announce() {
+    Topology topology = Topology.of(replica);
+    Node leader = topology.master();
+    if (topology.hasLeader() && !leader.address().equals(announced.address())) {
+      pubSub.publishNewLeader(
+          String.format(
+              Locale.ROOT,
+              "%s %s %d %s %d",
+              cluster,
+              announced.host(),
+              announced.port(),
+              leader.host(),
+              leader.port()));
+      announced = leader;
+    }
+  }
+}

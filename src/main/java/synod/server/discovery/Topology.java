@@ -1,0 +1,85 @@
+package synod.server.discovery;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import synod.diagnostics.Status;
+import synod.paxos.Epoch;
+import synod.paxos.ReplicaId;
+import synod.replica.Replica;
+import synod.server.admin.MemberCommands;
+
+/**
+ * The members as clients with Sentinel or Cluster support see them: one master, and its replicas.
+ *
+ * <p>The master is the leader, which answers writes with the least delay. While no leader is known,
+ * each replica names itself: it takes every command, and holds it until there is a leader. So a
+ * client whose master is gone can go on at once.
+ *
+ * @param nodes in the order of the ring
+ * @param hasLeader whether the master leads
+ * @param round the number of the last election that this replica knows of
+ */
+record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
+
+  /**
+   * A member.
+   *
+   * @param isUp whether the replica that is asked reaches it
+   * @param votes whether it may become the leader
+   */
+  record Node(ReplicaId id, Epoch.Address address, boolean isUp, boolean votes) {
+    String host() {
+      return address.host();
+    }
+
+    int port() {
+      return address.clientPort();
+    }
+
+    String name() {
+      return nameOf(id);
+    }
+  }
+
+  /** An id of Redis has 40 hexadecimal digits. These show the number of the replica. */
+  static String nameOf(ReplicaId id) {
+    return String.format(Locale.ROOT, "%040d", id.number());
+  }
+
+  static Topology of(Replica replica) {
+    Status status = replica.status();
+    Optional<ReplicaId> leader = status.leader();
+    List<Node> nodes =
+        replica.members().members().stream()
+            .map(
+                member ->
+                    new Node(
+                        member.id(),
+                        member.address(),
+                        MemberCommands.isReached(member.id(), status)
+                            || leader.equals(Optional.of(member.id())),
+                        member.votes()))
+            .toList();
+    Optional<Node> known = leader.flatMap(id -> find(id, nodes));
+    return new Topology(
+        nodes,
+        known.or(() -> find(replica.self(), nodes)).orElseGet(() -> anyUp(nodes)),
+        known.isPresent(),
+        status.ballot().round());
+  }
+
+  private static Optional<Node> find(ReplicaId id, List<Node> nodes) {
+    return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
+  }
+
+  /** A replica that is no member takes no commands. */
+  private static Node anyUp(List<Node> nodes) {
+    return nodes.stream().filter(Node::isUp).findFirst().orElse(nodes.get(0));
+  }
+
+  /** All but the master. */
+  List<Node> replicas() {
+    return nodes.stream().filter(node -> !node.equals(master)).toList();
+  }
+}

@@ -1,0 +1,78 @@
+package synod.server.general;
+
+import java.util.List;
+import synod.commands.Category;
+import synod.commands.Reply;
+import synod.commands.Trait;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.server.auth.AccessControl;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.tracking.Tracking;
+
+/** The commands about the connection itself, such as {@code PING}. */
+public final class ConnectionCommands {
+  private final AccessControl access;
+  private final Tracking tracking;
+
+  public ConnectionCommands(AccessControl access, Tracking tracking) {
+    this.access = access;
+    this.tracking = tracking;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        CommandSpec.local("ping", -1, "Answers PONG, or its argument", ConnectionCommands::ping)
+            .with(Trait.FOR_SUBSCRIBERS)
+            .in(Category.FAST, Category.CONNECTION),
+        CommandSpec.local("echo", 2, "Answers its argument", ConnectionCommands::echo)
+            .in(Category.FAST, Category.CONNECTION),
+        CommandSpec.local("select", 2, "There is one database: 0", ConnectionCommands::select)
+            .in(Category.FAST, Category.CONNECTION),
+        CommandSpec.local("reset", 1, "Resets the connection", this::reset)
+            .with(Trait.NEEDS_NO_LOGIN, Trait.NOT_QUEUED, Trait.FOR_SUBSCRIBERS)
+            .in(Category.FAST, Category.CONNECTION),
+        CommandSpec.local("quit", -1, "Closes the connection", ConnectionCommands::quit)
+            .with(Trait.NEEDS_NO_LOGIN, Trait.NOT_QUEUED, Trait.FOR_SUBSCRIBERS)
+            .in(Category.FAST, Category.CONNECTION));
+  }
+
+  private static void ping(Call call) {
+    if (call.client().protocol() == 2 && call.connection().isSubscriber()) {
+      Bytes argument = call.size() > 1 ? call.word(1) : Bytes.EMPTY;
+      call.answer(new Reply.Message(List.of(Reply.text("pong"), new Reply.Bulk(argument))));
+      return;
+    }
+    switch (call.size()) {
+      case 1 -> call.answer(new Reply.Simple("PONG"));
+      case 2 -> echo(call);
+      default -> call.answer(Reply.error("wrong number of arguments for 'ping' command"));
+    }
+  }
+
+  private static void echo(Call call) {
+    call.answer(new Reply.Bulk(call.word(1)));
+  }
+
+  private static void select(Call call) {
+    call.answer(
+        Words.integer(call.word(1)) == 0 ? Reply.OK : Reply.error("DB index is out of range"));
+  }
+
+  private void reset(Call call) {
+    call.client().reset();
+    tracking.stop(call.client());
+    access.begin(call.client());
+    call.connection().endFeed();
+    call.connection().subscriptions().close();
+    call.useProtocol(2);
+    call.setSilent(false);
+    call.answer(new Reply.Simple("RESET"));
+  }
+
+  private static void quit(Call call) {
+    call.afterAnswer(call.connection().endInput());
+    call.answer(Reply.OK);
+  }
+}

@@ -1,0 +1,148 @@
+package synod.server.general;
+
+import java.util.List;
+import java.util.Optional;
+import synod.acl.User;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Decimal;
+import synod.commands.Reply;
+import synod.commands.Trait;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.server.auth.AccessControl;
+import synod.server.auth.Logins;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.CommandSpec;
+import synod.server.monitoring.ReplicaInfo;
+
+/**
+ * {@code AUTH} and {@code HELLO}. They are exclusive: the next request of the client starts with
+ * the rights of the new user.
+ */
+public final class LoginCommands {
+  private static final Trait[] OF_LOGIN = {
+    Trait.LOGS_IN,
+    Trait.NEEDS_NO_LOGIN,
+    Trait.PASSES_PAUSE,
+    Trait.PASSES_CATCH_UP,
+    Trait.HAS_SECRETS
+  };
+
+  private static final Reply WRONG =
+      new Reply.Failure("WRONGPASS invalid username-password pair or user is disabled.");
+  private static final Reply LOG_IN_FIRST =
+      new Reply.Failure(
+          "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO"
+              + " <proto> AUTH <user> <pass> option can be used to authenticate the client and"
+              + " select the RESP protocol version at the same time");
+
+  private final AccessControl access;
+  private final Logins logins;
+
+  public LoginCommands(AccessControl access, Logins logins) {
+    this.access = access;
+    this.logins = logins;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        CommandSpec.exclusive("auth", -2, "[user] password: logs in", this::auth)
+            .with(OF_LOGIN)
+            .in(Category.FAST, Category.CONNECTION),
+        CommandSpec.exclusive(
+                "hello",
+                -1,
+                "[version [AUTH user password] [SETNAME name]]: chooses RESP2 or RESP3, and logs in",
+                this::hello)
+            .with(OF_LOGIN)
+            .in(Category.FAST, Category.CONNECTION));
+  }
+
+  private void auth(Call call) {
+    if (call.size() > 3) {
+      throw CommandError.syntax();
+    }
+    if (call.size() == 2 && access.isOpenToAll()) {
+      throw CommandError.of(
+          "AUTH <password> called without any password configured for the default user."
+              + " Are you sure your configuration is correct?");
+    }
+    String user = call.size() == 2 ? User.DEFAULT : call.text(1);
+    logins.logIn(
+        call, user, call.word(call.size() - 1), isRight -> call.answer(isRight ? Reply.OK : WRONG));
+  }
+
+  // ---------------------------------------------------------------- HELLO
+
+  /** The options of {@code HELLO}. */
+  private record Options(int version, Optional<String> name, Optional<Bytes[]> login) {}
+
+  /** An error changes nothing. */
+  private void hello(Call call) {
+    Options options = options(call);
+    if (options.login().isPresent()) {
+      Bytes[] login = options.login().get();
+      logins.logIn(
+          call,
+          login[0].utf8(),
+          login[1],
+          isRight -> {
+            if (isRight) {
+              greet(call, options);
+            } else {
+              call.answer(WRONG);
+            }
+          });
+    } else if (call.client().user().isEmpty()) {
+      call.answer(LOG_IN_FIRST);
+    } else {
+      greet(call, options);
+    }
+  }
+
+  /** The options come in any order. */
+  private static Options options(Call call) {
+    long version = call.size() > 1 ? version(call.word(1)) : call.client().protocol();
+    if (version != 2 && version != 3) {
+      throw new CommandError("NOPROTO unsupported protocol version");
+    }
+    Optional<String> name = Optional.empty();
+    Optional<Bytes[]> login = Optional.empty();
+    for (int i = 2; i < call.size(); i++) {
+      if (call.is(i, "AUTH") && i + 2 < call.size()) {
+        login = Optional.of(new Bytes[] {call.word(i + 1), call.word(i + 2)});
+        i += 2;
+      } else if (call.is(i, "SETNAME") && i + 1 < call.size()) {
+        ClientCommands.checkName(call.word(++i));
+        name = Optional.of(call.text(i));
+      } else {
+        throw CommandError.of("Syntax error in HELLO option '" + Words.quoted(call.word(i)) + "'");
+      }
+    }
+    return new Options((int) version, name, login);
+  }
+
+  private static long version(Bytes word) {
+    return Decimal.parse(word)
+        .orElseThrow(() -> CommandError.of("Protocol version is not an integer or out of range"));
+  }
+
+  private static void greet(Call call, Options options) {
+    Client client = call.client();
+    options.name().ifPresent(client::setName);
+    client.setProtocol(options.version());
+    call.useProtocol(options.version());
+    call.answer(
+        new Reply.Pairs(
+            List.of(
+                Reply.text("server"), Reply.text("synod"),
+                Reply.text("version"), Reply.text(ReplicaInfo.REDIS_VERSION),
+                Reply.text("proto"), new Reply.Int(client.protocol()),
+                Reply.text("id"), new Reply.Int(client.id()),
+                Reply.text("mode"), Reply.text("standalone"),
+                Reply.text("role"), Reply.text("master"),
+                Reply.text("modules"), new Reply.Array(List.of()))));
+  }
+}

@@ -1,0 +1,99 @@
+package synod.server.general;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import synod.commands.CommandError;
+import synod.commands.Trait;
+import synod.commands.Usage.Kind;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Hold;
+
+/**
+ * Holds back the requests of this server's clients for a time: {@code CLIENT PAUSE}. A later pause
+ * replaces an earlier one. Thread-safe.
+ */
+public final class Pause implements Hold {
+  private static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
+
+  private final CopyOnWriteArrayList<Hold> holds;
+  private final Runnable ended;
+  private volatile Optional<Period> period = Optional.empty();
+
+  /** Until when, by {@link System#nanoTime}, and for which requests. */
+  private record Period(long end, boolean isOfWrites) {
+    boolean holds(Call call) {
+      boolean isMeant = !isOfWrites || (call.kind() != Kind.READ && call.kind() != Kind.LOCAL);
+      return isMeant && System.nanoTime() - end < 0;
+    }
+  }
+
+  /**
+   * @param holds contains this one during a pause
+   * @param ended wakes all connections
+   */
+  public Pause(CopyOnWriteArrayList<Hold> holds, Runnable ended) {
+    this.holds = holds;
+    this.ended = ended;
+  }
+
+  static CommandError badTimeout() {
+    return CommandError.of("timeout is not an integer or out of range");
+  }
+
+  /** What it takes to see a pause and to end it may always start. */
+  @Override
+  public boolean admits(Call call) {
+    return call.answered()
+        || call.spec().filter(spec -> passes(spec, call)).isPresent()
+        || period.filter(now -> now.holds(call)).isEmpty();
+  }
+
+  private static boolean passes(CommandSpec spec, Call call) {
+    return call.has(Trait.PASSES_PAUSE)
+        || (call.kind() == Kind.LOCAL && spec.fullName(call.words()).startsWith("synod|"));
+  }
+
+  /** Names the pause in the status of this replica; empty if there is none. */
+  String describe() {
+    return period
+        .filter(now -> now.end() - System.nanoTime() > 0)
+        .map(
+            now ->
+                String.format(
+                    Locale.ROOT,
+                    "%s of its clients wait for another %d s, as CLIENT PAUSE asked for; CLIENT"
+                        + " UNPAUSE ends that",
+                    now.isOfWrites() ? "writes" : "all commands",
+                    TimeUnit.NANOSECONDS.toSeconds(now.end() - System.nanoTime())))
+        .orElse("");
+  }
+
+  /** Transactions and subscriptions count as writes. */
+  synchronized void begin(long ms, boolean onlyWrites) {
+    if (ms > MAX_MS) {
+      throw badTimeout();
+    }
+    period =
+        Optional.of(new Period(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms), onlyWrites));
+    holds.addIfAbsent(this);
+    Executor later = CompletableFuture.delayedExecutor(ms + 1, TimeUnit.MILLISECONDS);
+    later.execute(this::endIfOver);
+  }
+
+  private synchronized void endIfOver() {
+    if (period.filter(now -> now.end() - System.nanoTime() > 0).isEmpty()) {
+      end();
+    }
+  }
+
+  synchronized void end() {
+    period = Optional.empty();
+    holds.remove(this);
+    ended.run();
+  }
+}

@@ -1,0 +1,294 @@
+package synod.server.general;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Keys;
+import synod.commands.Reply;
+import synod.commands.Trait;
+import synod.commands.Usage;
+import synod.commands.Usage.Kind;
+import synod.commands.Words;
+import synod.diagnostics.LogLine;
+import synod.diagnostics.RoleName;
+import synod.diagnostics.Status;
+import synod.paxos.Bytes;
+import synod.paxos.DiskStatus;
+import synod.replica.Replica;
+import synod.server.admin.MemberCommands;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Feed;
+import synod.server.call.Outcomes;
+import synod.server.call.Subcommands;
+import synod.server.data.StoreAccess;
+import synod.server.monitoring.Costs;
+import synod.server.monitoring.EventFeed;
+import synod.store.Audit;
+import synod.store.log.Outcome;
+import synod.store.tables.StateSummary;
+
+/**
+ * The command {@code SYNOD}, and those of its subcommands that read the state of this replica:
+ *
+ * <pre>
+ *   SYNOD READY [VOTER]          OK once the store serves through this replica (and it votes)
+ *   SYNOD LOG [from] [count]     lines: slot time (ms since 1970) commands text
+ *   SYNOD HASH [from] [count]    lines: slot chain keys digest, with hexadecimal hashes. Replicas
+ *                                with the same state have the same hashes
+ *   SYNOD COSTS [count]          lines: client|command|key, microseconds, calls, failed calls, name
+ *   SYNOD STALE GET key          value, slots behind, ms behind
+ *   SYNOD EVENTS [FIELDS]        each event as a sentence, or as in {@link synod.diagnostics.EventLine}
+ *   SYNOD TRACE [FIELDS]         lines, see {@link synod.diagnostics.Lines}
+ * </pre>
+ */
+public final class SynodCommands {
+  private static final int DEFAULT_LOG_LINES = 20;
+  private static final int MAX_LOG_LINES = 1000;
+  private static final int MAX_HASHES = 10_000;
+  private static final int DEFAULT_COSTS = 10;
+  private static final int MAX_COSTS = 1000;
+  private static final String VOTING = DiskStatus.of(DiskStatus.Kind.VOTING).toString();
+
+  private final Replica replica;
+  private final StoreAccess store;
+  private final LongAdder dropped;
+  private final Costs costs;
+  private final Pause pause;
+  private final Subcommands subcommands;
+
+  /** {@code dropped} counts the events that slow readers have missed. */
+  public SynodCommands(
+      Replica replica, StoreAccess store, LongAdder dropped, Costs costs, Pause pause) {
+    this.replica = replica;
+    this.store = store;
+    this.dropped = dropped;
+    this.costs = costs;
+    this.pause = pause;
+    this.subcommands = new Subcommands("synod", Category.CONNECTION, readers());
+  }
+
+  /** Adds subcommands. */
+  public void add(List<CommandSpec> more) {
+    subcommands.add(more);
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(subcommands.spec("About this replica").with(Trait.FOR_SUBSCRIBERS));
+  }
+
+  private List<CommandSpec> readers() {
+    return List.of(
+        CommandSpec.local(
+                "ready",
+                -2,
+                "[VOTER]: answers OK once the store serves here, and this replica votes",
+                this::ready)
+            .in(Category.CONNECTION),
+        CommandSpec.local("leader", 2, "The id of the leader, or nil", this::leader)
+            .in(Category.CONNECTION),
+        CommandSpec.local("status", 2, "The status of this replica", this::status)
+            .in(Category.CONNECTION),
+        CommandSpec.local("log", -2, "[from] [count]: applied slots, the last 20", this::log)
+            .in(Category.ADMIN),
+        CommandSpec.local("hash", -2, "[from] [count]: hashes of applied slots", this::hash)
+            .in(Category.ADMIN),
+        CommandSpec.local("audit", 2, "Compares the whole store with its hash", this::audit)
+            .in(Category.ADMIN),
+        CommandSpec.local(
+                "costs",
+                -2,
+                "[count]: the clients, commands and keys that cost the most in the last minute",
+                this::costs)
+            .in(Category.ADMIN),
+        CommandSpec.local("events", -2, "[FIELDS]: streams every event", this::events)
+            .in(Category.ADMIN),
+        CommandSpec.local("trace", -2, "[FIELDS]: streams every message", this::trace)
+            .in(Category.ADMIN),
+        new CommandSpec(
+            new Usage(
+                    "stale",
+                    4,
+                    Kind.READ,
+                    Keys.THIRD,
+                    "GET key: reads this replica's state; value, slots behind, ms behind")
+                .with(Trait.PASSES_CATCH_UP)
+                .in(Category.STRING),
+            this::stale));
+  }
+
+  /** A read that a quorum confirms, which waits until this replica has caught up. */
+  private void ready(Call call) {
+    if (call.size() > 3 || (call.size() == 3 && !call.is(2, "VOTER"))) {
+      throw CommandError.syntax();
+    }
+    store.read(call, state -> call.size() == 2 ? Reply.OK : voter());
+  }
+
+  private Reply voter() {
+    String state =
+        replica.status().roles().stream()
+            .filter(role -> role.name() == RoleName.ACCEPTOR)
+            .map(Status.Role::state)
+            .collect(Collectors.joining());
+    return state.equals(VOTING) || MemberCommands.onlyLearns(replica)
+        ? Reply.OK
+        : new Reply.Failure("NOTVOTING its acceptor is " + state);
+  }
+
+  private void leader(Call call) {
+    call.answer(replica.leader().<Reply>map(id -> new Reply.Int(id.number())).orElse(Reply.NIL));
+  }
+
+  private void status(Call call) {
+    Map<String, String> fields = MemberCommands.statusFields(replica, replica.status());
+    String paused = pause.describe();
+    fields.put("busy", paused.isEmpty() ? costs.loudest() : paused);
+    call.answer(Reply.fields(fields));
+  }
+
+  private void costs(Call call) {
+    long count = call.size() > 2 ? Words.integer(call.word(2)) : DEFAULT_COSTS;
+    if (count < 1 || count > MAX_COSTS || call.size() > 3) {
+      throw CommandError.of("SYNOD COSTS [count] takes a number from 1 to " + MAX_COSTS);
+    }
+    call.answer(Reply.texts(costs.lines((int) count)));
+  }
+
+  private void events(Call call) {
+    boolean fields = wantsFields(call);
+    follow(call, wake -> EventFeed.ofEvents(replica, fields, dropped, wake));
+  }
+
+  private static void follow(Call call, Function<Runnable, Feed> source) {
+    call.afterAnswer(() -> call.connection().follow(source));
+    call.answer(Reply.OK);
+  }
+
+  private void trace(Call call) {
+    boolean fields = wantsFields(call);
+    follow(call, wake -> EventFeed.ofTrace(replica, fields, dropped, wake));
+  }
+
+  /** Without {@code FIELDS}, a client gets the sentences that earlier versions sent. */
+  private static boolean wantsFields(Call call) {
+    boolean fields = call.size() == 3 && call.is(2, "fields");
+    if (call.size() > 2 && !fields) {
+      throw CommandError.of("SYNOD " + call.text(1) + " takes FIELDS or nothing");
+    }
+    return fields;
+  }
+
+  // ---------------------------------------------------------------- LOG, HASH and AUDIT
+
+  private void log(Call call) {
+    answerSlots(
+        call,
+        DEFAULT_LOG_LINES,
+        (from, count) ->
+            replica.log(from, Math.min(count, MAX_LOG_LINES)).stream().map(SynodCommands::line));
+  }
+
+  private static String line(LogLine line) {
+    return line.slot() + " " + line.time() + " " + line.commands() + " " + line.text();
+  }
+
+  private void hash(Call call) {
+    answerSlots(
+        call,
+        1,
+        (from, count) ->
+            replica.summaries(from, Math.min(count, MAX_HASHES)).stream().map(SynodCommands::line));
+  }
+
+  private static String line(StateSummary state) {
+    return String.format(
+        Locale.ROOT,
+        "%d %016x %d %016x",
+        state.applied(),
+        state.chain(),
+        state.keys(),
+        state.wholeDigest());
+  }
+
+  /** Reads a line for each applied slot, beginning with {@code from}. */
+  private interface SlotReader {
+    Stream<String> lines(long from, int count);
+  }
+
+  /** Parses {@code [from] [count]}. Without {@code from} it answers the newest slots. */
+  private void answerSlots(Call call, int defaultCount, SlotReader slots) {
+    long from = call.size() > 2 ? slotArgument(call, 2) : 0;
+    long asked = call.size() > 3 ? slotArgument(call, 3) : defaultCount;
+    if (call.size() > 4) {
+      throw badSlots(call);
+    }
+    int count = (int) Math.min(asked, Integer.MAX_VALUE);
+    long first = call.size() > 2 ? from : replica.status().applied() - count + 1;
+    call.answerAsync(() -> Reply.texts(slots.lines(Math.max(1, first), count).toList()));
+  }
+
+  private static long slotArgument(Call call, int index) {
+    try {
+      long number = Long.parseLong(call.text(index));
+      if (number >= 0) {
+        return number;
+      }
+    } catch (NumberFormatException notANumber) {
+      throw badSlots(call);
+    }
+    throw badSlots(call);
+  }
+
+  private static CommandError badSlots(Call call) {
+    return CommandError.of("SYNOD " + call.text(1) + " [from] [count] takes a slot and a number");
+  }
+
+  private void audit(Call call) {
+    replica.audit(audit -> call.answer(Reply.fields(fields(audit))));
+  }
+
+  private static Map<String, String> fields(Audit audit) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("sound", audit.isConsistent() ? "yes" : "no");
+    fields.put("told", line(audit.recorded()));
+    fields.put("counted", line(audit.counted()));
+    return fields;
+  }
+
+  // ---------------------------------------------------------------- STALE
+
+  /**
+   * Reads this replica's state, without messages and also without a leader. The age is the time
+   * since the leader wrote the last applied slot. It compares the clocks of leader and replica, and
+   * is as exact as these agree.
+   */
+  private void stale(Call call) {
+    if (!call.is(2, "get")) {
+      throw CommandError.of("SYNOD STALE GET key is all that may be stale");
+    }
+    if (!replica.status().comparison().diverged().isEmpty()) {
+      call.answer(Outcomes.notDone(Outcome.NotDone.of(Outcome.Cause.DIVERGED)));
+      return;
+    }
+    call.answer(new Reply.Deferred(() -> readStale(call)));
+  }
+
+  /** Reads the value last: it is then at least as new as the reply says. */
+  private Reply readStale(Call call) {
+    long applied = replica.status().applied();
+    long slots = Math.max(0, replica.status().chosen() - applied);
+    long age =
+        replica.summaries(applied, 1).stream().mapToLong(replica::age).findFirst().orElse(-1);
+    Reply value =
+        replica.state().read(List.of(Bytes.utf8("get"), call.word(3)), store.limits(call.client()));
+    return new Reply.Array(List.of(value, new Reply.Int(slots), new Reply.Int(age)));
+  }
+}

@@ -1,0 +1,90 @@
+package synod.server.monitoring;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import synod.server.auth.AccessLog;
+import synod.server.call.Connections;
+import synod.server.call.MemoryBudget;
+import synod.server.call.ServerStats;
+import synod.server.tracking.Tracking;
+
+/** The sections of INFO about the clients of this server. */
+public final class ClientInfo {
+  private final Connections connections;
+  private final MemoryBudget memory;
+  private final ServerStats stats;
+  private final AccessLog refusals;
+  private final Tracking tracking;
+
+  public ClientInfo(
+      Connections connections,
+      MemoryBudget memory,
+      ServerStats stats,
+      AccessLog refusals,
+      Tracking tracking) {
+    this.connections = connections;
+    this.memory = memory;
+    this.stats = stats;
+    this.refusals = refusals;
+    this.tracking = tracking;
+  }
+
+  Map<String, Object> clients() {
+    Map<String, Object> lines = new LinkedHashMap<>();
+    lines.put("connected_clients", connections.all().size());
+    lines.put("maxclients", connections.max());
+    lines.put(
+        "blocked_clients",
+        connections.all().stream().filter(each -> each.client().isWaiting()).count());
+    lines.put("tracking_clients", tracking.clients());
+    return lines;
+  }
+
+  /** The memory of requests and replies. The names are those of the settings {@code door}. */
+  Map<String, Object> memory() {
+    Map<String, Object> lines = new LinkedHashMap<>();
+    lines.put("door_memory", memory.used());
+    lines.put("door_maxmemory", memory.max());
+    return lines;
+  }
+
+  Map<String, Object> stats() {
+    Map<String, Object> lines = new LinkedHashMap<>();
+    lines.put("total_connections_received", stats.connections);
+    lines.put("rejected_connections", stats.rejectedConnections);
+    lines.put("stalled_connections_closed", stats.stalledConnections);
+    lines.put("total_commands_processed", stats.commands);
+    lines.put("instantaneous_ops_per_sec", stats.commandRate.perSecond());
+    lines.put("total_net_input_bytes", stats.bytesIn);
+    lines.put("total_net_output_bytes", stats.bytesOut);
+    lines.put("instantaneous_input_kbps", kib(stats.inputRate));
+    lines.put("instantaneous_output_kbps", kib(stats.outputRate));
+    lines.put("keyspace_hits", stats.hits);
+    lines.put("keyspace_misses", stats.misses);
+    lines.put("evicted_keys", 0);
+    lines.put("total_error_replies", stats.errors().values().stream().mapToLong(n -> n).sum());
+    lines.put("protocol_errors", stats.protocolErrors);
+    lines.put("monitor_dropped", stats.monitorDropped);
+    lines.put("events_dropped", stats.eventsDropped);
+    lines.putAll(tracking.stats());
+    List.of("auth", "cmd", "key", "channel")
+        .forEach(why -> lines.put("acl_access_denied_" + why, refusals.total(why)));
+    return lines;
+  }
+
+  private static String kib(ServerStats.Rate bytes) {
+    return String.format(Locale.ROOT, "%.2f", bytes.perSecond() / 1024.0);
+  }
+
+  Map<String, Object> errors() {
+    Map<String, Object> lines = new LinkedHashMap<>();
+    // As in Redis, these characters would make another line of it.
+    stats
+        .errors()
+        .forEach(
+            (code, n) -> lines.put("errorstat_" + code.replaceAll("[#:\r\n]", "_"), "count=" + n));
+    return lines;
+  }
+}

@@ -1,0 +1,160 @@
+package synod.server.monitoring;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import synod.commands.Trait;
+import synod.diagnostics.LatencySpikes;
+import synod.diagnostics.Subscription;
+import synod.paxos.Bytes;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.CommandSpec;
+import synod.server.call.CommandStats;
+import synod.server.call.CommandTable;
+import synod.server.call.Feed;
+import synod.server.call.ServerStats;
+import synod.server.data.DoCommand;
+
+/**
+ * Observes the commands of a server: their statistics, the slow log and the clients that {@code
+ * MONITOR}. Without such clients and slow commands it takes no lock. Thread-safe.
+ */
+public final class CommandMonitor {
+  /** The length of the slow log. */
+  public static final int MAX_SLOW = 128;
+
+  /** A command in the slow log, with truncated words and the time of its arrival. */
+  record SlowCommand(long id, long unixSeconds, long micros, List<Bytes> words, Client client) {}
+
+  private final long slowNanos;
+  private final ServerStats totals;
+  private final CommandTable commands;
+  private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
+  private final ArrayDeque<SlowCommand> slow = new ArrayDeque<>();
+  private final LatencySpikes spikes = new LatencySpikes();
+  private long nextId;
+
+  public CommandMonitor(long slowNanos, ServerStats totals, CommandTable commands) {
+    this.commands = commands;
+    this.slowNanos = slowNanos;
+    this.totals = totals;
+  }
+
+  /** The commands of all clients, for {@code MONITOR}. */
+  Feed feed(Runnable wake) {
+    return EventFeed.ofCommands(this::follow, totals.monitorDropped, wake);
+  }
+
+  private Subscription follow(Consumer<String> listener) {
+    listeners.add(listener);
+    return () -> listeners.remove(listener);
+  }
+
+  public void started(Call call) {
+    if (!listeners.isEmpty()) {
+      String line = line(System.currentTimeMillis(), call);
+      listeners.forEach(listener -> listener.accept(line));
+    }
+  }
+
+  /**
+   * Formats a command as Redis does: {@code 1339518083.107412 [0 127.0.0.1:60866] "keys" "*"}. The
+   * words are truncated because lines wait in memory for slow readers.
+   */
+  private String line(long ms, Call call) {
+    String words =
+        shown(call).stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
+    String time = String.format(Locale.ROOT, "%d.%03d000", ms / 1000, ms % 1000);
+    return time + " [0 " + call.client().address() + "] " + words;
+  }
+
+  /** The beginning of a command, without passwords. */
+  private List<Bytes> shown(Call call) {
+    List<Bytes> words = call.words();
+    int open = openWords(call);
+    List<Bytes> shown = CommandTable.truncate(words.subList(0, Math.min(open, words.size())));
+    if (open < words.size()) {
+      shown.add(Bytes.utf8("(redacted)"));
+    }
+    return shown;
+  }
+
+  /** So many words hold no password. A client may wrap a login in {@code SYNOD DO} by mistake. */
+  private int openWords(Call call) {
+    int at = DoCommand.nameOfCarried(call, commands).orElse(0);
+    List<Bytes> words = call.words().subList(at, call.size());
+    return commands
+        .find(words.get(0))
+        .filter(spec -> spec.has(Trait.HAS_SECRETS, words))
+        .map(spec -> at + (spec.subcommands().isPresent() ? 2 : 1))
+        .orElse(call.size());
+  }
+
+  private static String quoted(Bytes word) {
+    StringBuilder text = new StringBuilder("\"");
+    for (byte each : word.array()) {
+      int b = each & 0xff;
+      text.append(
+          b == '"' || b == '\\'
+              ? "\\" + (char) b
+              : b >= ' ' && b < 0x7f
+                  ? String.valueOf((char) b)
+                  : String.format(Locale.ROOT, "\\x%02x", b));
+    }
+    return text.append('"').toString();
+  }
+
+  /** Counts a command whose reply has just been written, and records its latency. */
+  public void answered(Call call) {
+    call.failure().ifPresent(failure -> totals.recordError(failure.text()));
+    if (call.spec().isPresent()) {
+      answered(call, call.spec().get());
+    }
+  }
+
+  private void answered(Call call, CommandSpec spec) {
+    CommandStats stats = spec.resolve(call.words()).stats();
+    if (call.rejected()) {
+      stats.recordRejection();
+      return;
+    }
+    long nanos = System.nanoTime() - call.workBegan();
+    long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
+    stats.recordCall(micros, call.failure().isEmpty());
+    if (nanos > slowNanos) {
+      addSlow(call, micros);
+    }
+  }
+
+  private synchronized void addSlow(Call call, long micros) {
+    long now = System.currentTimeMillis();
+    long arrived = TimeUnit.MILLISECONDS.toSeconds(now - TimeUnit.MICROSECONDS.toMillis(micros));
+    List<Bytes> words = shown(call);
+    slow.addFirst(new SlowCommand(nextId++, arrived, micros, words, call.client()));
+    if (slow.size() > MAX_SLOW) {
+      slow.removeLast();
+    }
+    spikes.add(new LatencySpikes.Spike(TimeUnit.MILLISECONDS.toSeconds(now), micros / 1000));
+  }
+
+  synchronized List<SlowCommand> latestSlow(long count) {
+    return slow.stream().limit(count).toList();
+  }
+
+  synchronized int slowCount() {
+    return slow.size();
+  }
+
+  synchronized void clearSlow() {
+    slow.clear();
+  }
+
+  LatencySpikes spikes() {
+    return spikes;
+  }
+}

@@ -1,0 +1,301 @@
+package synod.server.monitoring;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.paxos.ReplicaId;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.CommandSpec;
+import synod.store.KvStateMachine;
+import synod.store.log.Command;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.SessionId;
+
+/**
+ * What the clients of this server, their commands and their keys have cost in the last minute. The
+ * cost of a command is the time in which it was executed, and in which every other command waited.
+ * Its latency would not tell: the victims of a slow command have the same.
+ *
+ * <p>A write is executed when its slot is applied, by the state machine, which knows no clients. So
+ * the server looks up the time by the content of the command. Only those that take long are
+ * remembered, and the others count as much as such a command takes on average. Thread-safe.
+ */
+public final class Costs implements KvStateMachine.Meter {
+  private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Writes that take less are not remembered one by one. */
+  private static final long LONG_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+
+  /** The weight of the past in the average of the others. */
+  private static final int AVERAGED = 64;
+
+  /** So many calls of a period are all counted. Of the quick ones behind them, samples are. */
+  private static final int MAX_COUNTED = 2000;
+
+  /** A sample stands for so many calls. */
+  private static final int CALLS_PER_SAMPLE = 16;
+
+  private static final int MAX_REMEMBERED = 1000;
+  private static final int HASHED_BYTES = 64;
+  private static final int MAX_SUBJECTS = 3000;
+  private static final int MAX_KEY_BYTES = 256;
+
+  /**
+   * The status names a client that takes this part of the time or more, with commands that take
+   * this long on average. Many short commands hold up nobody.
+   */
+  private static final int LOUD_PERCENT = 10;
+
+  private static final long LOUD_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final ReplicaId self;
+  private final LongSupplier clock;
+  private final ArrayDeque<Period> periods = new ArrayDeque<>();
+  private final Map<Integer, Long> longWrites = new HashMap<>();
+  private volatile boolean hasLongWrites;
+
+  /** Until then, quick calls are sampled. */
+  private volatile long samplesUntil;
+
+  /** Only the thread of the state machine writes these two. */
+  private volatile long typicalNanos = TimeUnit.MICROSECONDS.toNanos(5);
+
+  private long appliedAt;
+
+  /** {@code clock}: in nanoseconds. */
+  public Costs(ReplicaId self, LongSupplier clock) {
+    this.self = self;
+    this.clock = clock;
+    this.samplesUntil = clock.getAsLong();
+  }
+
+  /** What is paid for. {@code name}: a {@link Client}, the name of a command, or a key. */
+  record Subject(String kind, Object name) {}
+
+  private static final class Period {
+    private final long from;
+    private final Map<Subject, Cost> costs = new HashMap<>();
+    private int calls;
+
+    Period(long from) {
+      this.from = from;
+    }
+  }
+
+  /** The sum of the costs of some calls. Not thread-safe. */
+  private static final class Cost {
+    private long nanos;
+    private long calls;
+    private long failed;
+
+    private void add(long moreNanos, long moreCalls, long moreFailed) {
+      nanos += moreNanos;
+      calls += moreCalls;
+      failed += moreFailed;
+    }
+  }
+
+  // ---------------------------------------------------------------- the state machine
+
+  @Override
+  public void begins() {
+    appliedAt = clock.getAsLong();
+  }
+
+  @Override
+  public void applied(Command.Numbered numbered) {
+    long now = clock.getAsLong();
+    long nanos = now - appliedAt;
+    appliedAt = now;
+    if (nanos < LONG_NANOS) {
+      long before = typicalNanos;
+      typicalNanos = before + (nanos - before) / AVERAGED;
+    } else if (SessionId.of(numbered.id().session()).replica().equals(self)) {
+      remember(numbered.command(), nanos);
+    }
+  }
+
+  private synchronized void remember(Command command, long nanos) {
+    if (longWrites.size() >= MAX_REMEMBERED) {
+      longWrites.clear();
+    }
+    longWrites.put(contentOf(command), nanos);
+    hasLongWrites = true;
+  }
+
+  /** A hash that tells the commands in flight apart. It takes samples of a long word. */
+  private static int contentOf(Command command) {
+    if (command instanceof SessionRequest.Execute execute) {
+      return contentOf(execute.numbered().command());
+    }
+    if (!(command instanceof Command.Call call)) {
+      return command.hashCode();
+    }
+    int hash = 0;
+    for (Bytes word : call.words()) {
+      byte[] bytes = word.array();
+      hash = 31 * hash + bytes.length;
+      int step = 1 + bytes.length / HASHED_BYTES;
+      for (int i = 0; i < bytes.length; i += step) {
+        hash = 31 * hash + bytes[i];
+      }
+    }
+    return hash;
+  }
+
+  private synchronized long takeLong(Command command) {
+    Long nanos = longWrites.remove(contentOf(command));
+    hasLongWrites = !longWrites.isEmpty();
+    return nanos == null ? typicalNanos : nanos;
+  }
+
+  // ---------------------------------------------------------------- the server
+
+  /** Adds a call whose reply has been written. */
+  public void answered(Call call) {
+    if (call.spec().isEmpty()) {
+      return;
+    }
+    CommandSpec spec = call.spec().get();
+    long nanos = call.readNanos();
+    if (call.written().isPresent()) {
+      nanos += hasLongWrites ? takeLong(call.written().get()) : typicalNanos;
+    }
+    boolean isSample = nanos < LONG_NANOS && clock.getAsLong() - samplesUntil < 0;
+    if (isSample && ThreadLocalRandom.current().nextInt(CALLS_PER_SAMPLE) > 0) {
+      return;
+    }
+    add(subjects(call, spec), nanos, call.failure().isPresent(), isSample ? CALLS_PER_SAMPLE : 1);
+  }
+
+  private static List<Subject> subjects(Call call, CommandSpec spec) {
+    List<Subject> subjects = new ArrayList<>();
+    subjects.add(new Subject("client", call.client()));
+    subjects.add(new Subject("command", spec.fullName(call.words())));
+    for (Bytes key : spec.resolve(call.words()).usage().keys().of(new Words(call.words()))) {
+      if (key.size() <= MAX_KEY_BYTES) {
+        subjects.add(new Subject("key", key));
+        break;
+      }
+    }
+    return subjects;
+  }
+
+  /** Adds some equal calls to the cost of each subject. */
+  synchronized void add(List<Subject> subjects, long nanos, boolean failed, int calls) {
+    long now = clock.getAsLong();
+    forgetOld(now);
+    if (periods.isEmpty() || now - periods.getLast().from >= PERIOD_NANOS) {
+      periods.addLast(new Period(now));
+    }
+    Period period = periods.getLast();
+    period.calls++;
+    if (period.calls == MAX_COUNTED) {
+      samplesUntil = period.from + PERIOD_NANOS;
+    }
+    for (Subject subject : subjects) {
+      if (period.costs.size() >= MAX_SUBJECTS && !period.costs.containsKey(subject)) {
+        forgetCheap(period.costs);
+      }
+      period
+          .costs
+          .computeIfAbsent(subject, unseen -> new Cost())
+          .add(nanos * calls, calls, failed ? calls : 0);
+    }
+  }
+
+  private void forgetOld(long now) {
+    while (!periods.isEmpty() && now - periods.getFirst().from >= WINDOW_NANOS) {
+      periods.removeFirst();
+    }
+  }
+
+  /** Keeps those that cost more than the average, of which there are at most half. */
+  private static void forgetCheap(Map<Subject, Cost> costs) {
+    long total = costs.values().stream().mapToLong(cost -> cost.nanos).sum();
+    long limit = 2 * total / costs.size();
+    costs.values().removeIf(cost -> cost.nanos <= limit);
+  }
+
+  // ---------------------------------------------------------------- reports
+
+  private synchronized Map<Subject, Cost> sums() {
+    forgetOld(clock.getAsLong());
+    Map<Subject, Cost> sums = new HashMap<>();
+    for (Period period : periods) {
+      period.costs.forEach(
+          (subject, cost) ->
+              sums.computeIfAbsent(subject, unseen -> new Cost())
+                  .add(cost.nanos, cost.calls, cost.failed));
+    }
+    return sums;
+  }
+
+  /** Lines {@code kind micros calls failed name}: the most expensive of each kind. */
+  public List<String> lines(int count) {
+    Map<Subject, Cost> sums = sums();
+    return List.of("client", "command", "key").stream()
+        .flatMap(
+            kind ->
+                sums.entrySet().stream()
+                    .filter(entry -> entry.getKey().kind().equals(kind))
+                    .sorted(Comparator.comparingLong(entry -> -entry.getValue().nanos))
+                    .limit(count)
+                    .map(entry -> line(entry.getKey(), entry.getValue())))
+        .toList();
+  }
+
+  private static String line(Subject subject, Cost cost) {
+    return String.format(
+        Locale.ROOT,
+        "%s %d %d %d %s",
+        subject.kind(),
+        TimeUnit.NANOSECONDS.toMicros(cost.nanos),
+        cost.calls,
+        cost.failed,
+        name(subject.name()));
+  }
+
+  private static String name(Object subject) {
+    if (subject instanceof Client client) {
+      return client.label();
+    }
+    return subject instanceof Bytes key ? Words.quoted(key) : subject.toString();
+  }
+
+  /**
+   * Names the client that makes the others of this replica wait; empty if none does. The text has
+   * no address, because every client may read the status.
+   */
+  public String loudest() {
+    return sums().entrySet().stream()
+        .filter(entry -> entry.getKey().name() instanceof Client)
+        .filter(entry -> 100 * entry.getValue().nanos >= LOUD_PERCENT * WINDOW_NANOS)
+        .filter(entry -> entry.getValue().nanos >= LOUD_NANOS * entry.getValue().calls)
+        .max(Comparator.comparingLong(entry -> entry.getValue().nanos))
+        .map(entry -> holdsUp((Client) entry.getKey().name(), entry.getValue()))
+        .orElse("");
+  }
+
+  private static String holdsUp(Client client, Cost cost) {
+    return String.format(
+        Locale.ROOT,
+        "client id=%d holds up all others: %d commands took %d ms each in the last minute, the last"
+            + " one was %s; 'costs' tells more",
+        client.id(),
+        cost.calls,
+        TimeUnit.NANOSECONDS.toMillis(cost.nanos / cost.calls),
+        client.lastCommand());
+  }
+}

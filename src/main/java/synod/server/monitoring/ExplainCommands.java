@@ -1,0 +1,200 @@
+package synod.server.monitoring;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Keys;
+import synod.commands.RedisCommands;
+import synod.commands.Reply;
+import synod.commands.Trait;
+import synod.commands.Usage;
+import synod.commands.Usage.Kind;
+import synod.commands.Words;
+import synod.diagnostics.FlightRecorder;
+import synod.paxos.Batch;
+import synod.paxos.Bytes;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Connections;
+import synod.server.call.Outcomes;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandCodec;
+
+/**
+ * {@code SYNOD EXPLAIN} and {@code SYNOD HISTORY}: the knowledge of this replica about a slot, the
+ * leader, a key, or the last hour. The console combines the replies of all replicas.
+ *
+ * <pre>
+ *   SYNOD EXPLAIN SLOT n      see {@link ExplainFields}
+ *   SYNOD EXPLAIN LEADER      see there
+ *   SYNOD EXPLAIN KEY key     version (0: the key does not exist), slot and place in the slot, left
+ *                             (remaining ms, -1: does not expire), and the last command in the log
+ *                             that names the key: named.slot named.time named.command. If it is a
+ *                             lock that a client of this replica took: holder.client (its id,
+ *                             address and name), holder.at (ms since 1970), holder.connected
+ *   SYNOD HISTORY [count]     lines: micros times kind text
+ * </pre>
+ */
+public final class ExplainCommands {
+  private static final int DEFAULT_ENTRIES = 200;
+  private static final int MAX_ENTRIES = 1000;
+  private static final int PLACE_BITS = 20;
+
+  /** The number of slots that EXPLAIN KEY searches. */
+  private static final int MAX_SEARCHED = 16_384;
+
+  private static final String USAGE = "SYNOD EXPLAIN takes SLOT n, LEADER or KEY key";
+
+  private final Replica replica;
+  private final LockHolders locks;
+  private final Connections connections;
+
+  public ExplainCommands(Replica replica, LockHolders locks, Connections connections) {
+    this.replica = replica;
+    this.locks = locks;
+    this.connections = connections;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        new CommandSpec(
+            new Usage(
+                    "explain",
+                    -3,
+                    Kind.READ,
+                    Keys.NONE,
+                    "SLOT n|LEADER|KEY key: its recent history")
+                .with(Trait.PASSES_CATCH_UP)
+                .in(Category.ADMIN),
+            this::explain),
+        CommandSpec.local(
+                "history", -2, "[count]: elections and crashes of the last hour", this::history)
+            .in(Category.ADMIN));
+  }
+
+  private void explain(Call call) {
+    String subject = call.text(2).toLowerCase(Locale.ROOT);
+    if (subject.equals("leader") && call.size() == 3) {
+      call.answer(Reply.fields(ExplainFields.ofLeader(replica)));
+    } else if (subject.equals("slot") && call.size() == 4) {
+      long slot = slot(call.word(3));
+      call.answerAsync(() -> Reply.fields(ExplainFields.ofSlot(replica, slot)));
+    } else if (subject.equals("key") && call.size() == 4) {
+      explainKey(call, call.word(3));
+    } else {
+      throw CommandError.of(USAGE);
+    }
+  }
+
+  private void explainKey(Call call, Bytes key) {
+    replica.read(
+        outcome ->
+            call.answerAsync(
+                () -> Outcomes.ofOutcome(outcome, confirmed -> Reply.fields(ofKey(key)))));
+  }
+
+  private static long slot(Bytes word) {
+    long slot = Words.integer(word);
+    if (slot < 1) {
+      throw CommandError.of("a slot is 1 or more");
+    }
+    return slot;
+  }
+
+  // ---------------------------------------------------------------- EXPLAIN KEY
+
+  private Map<String, String> ofKey(Bytes key) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    long version = replica.state().versions(List.of(key)).get(0);
+    fields.put("version", Long.toString(version));
+    if (version > 0) {
+      fields.put("slot", Long.toString(version >> PLACE_BITS));
+      fields.put("place", Long.toString(version & ((1L << PLACE_BITS) - 1)));
+      fields.put("left", remaining(key));
+      locks.find(key).ifPresent(holder -> addHolder(holder, fields));
+    }
+    addLastCommand(key, version > 0 ? version >> PLACE_BITS : replica.status().applied(), fields);
+    return fields;
+  }
+
+  private void addHolder(LockHolders.Holder holder, Map<String, String> fields) {
+    boolean connected = connections.all().stream().anyMatch(it -> it.client().id() == holder.id());
+    fields.put("holder.client", holder.label());
+    fields.put("holder.at", Long.toString(holder.atMs()));
+    fields.put("holder.connected", connected ? "yes" : "no");
+  }
+
+  private String remaining(Bytes key) {
+    Reply left = replica.state().read(List.of(Bytes.utf8("pttl"), key), CallLimits.NONE);
+    return Long.toString(((Reply.Int) left).value());
+  }
+
+  private void addLastCommand(Bytes key, long newest, Map<String, String> fields) {
+    for (long slot = newest; slot > Math.max(0, newest - MAX_SEARCHED); slot--) {
+      Optional<Batch> batch = replica.applied(slot);
+      if (batch.isEmpty()) {
+        return;
+      }
+      Optional<Command.Numbered> last = lastThatNames(key, batch.get());
+      if (last.isPresent()) {
+        fields.put("named.slot", Long.toString(slot));
+        fields.put("named.time", Long.toString(batch.get().timeOfDay()));
+        fields.put("named.command", ExplainFields.command(last.get()));
+        return;
+      }
+    }
+  }
+
+  private static Optional<Command.Numbered> lastThatNames(Bytes key, Batch batch) {
+    return CommandCodec.decode(batch.commands()).stream()
+        .filter(numbered -> names(numbered.command(), key))
+        .reduce((earlier, later) -> later);
+  }
+
+  private static boolean names(Command command, Bytes key) {
+    if (command instanceof Command.Call call) {
+      return names(call.words(), key);
+    }
+    if (command instanceof Command.OldCall old) {
+      return names(old.call().words(), key);
+    }
+    if (command instanceof Command.Transaction transaction) {
+      return transaction.calls().stream().anyMatch(words -> names(words, key));
+    }
+    return command instanceof SessionRequest.Execute execute
+        && names(execute.numbered().command(), key);
+  }
+
+  private static boolean names(List<Bytes> call, Bytes key) {
+    Words words = new Words(call);
+    return RedisCommands.find(words)
+        .filter(command -> command.usage().keys().of(words).contains(key))
+        .isPresent();
+  }
+
+  // ---------------------------------------------------------------- HISTORY
+
+  private void history(Call call) {
+    long count = call.size() > 2 ? Words.integer(call.word(2)) : DEFAULT_ENTRIES;
+    if (count < 1 || call.size() > 3) {
+      throw CommandError.of("SYNOD HISTORY [count] takes a number of 1 or more");
+    }
+    call.answer(
+        Reply.texts(
+            replica.flightRecorder().history((int) Math.min(count, MAX_ENTRIES)).stream()
+                .map(ExplainCommands::line)
+                .toList()));
+  }
+
+  private static String line(FlightRecorder.HistoryEntry past) {
+    String kind = past.event().getClass().getSimpleName();
+    return past.at() + " " + past.times() + " " + kind + " " + past.text();
+  }
+}

@@ -1,0 +1,215 @@
+package synod.server.monitoring;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import synod.diagnostics.FlightRecorder;
+import synod.diagnostics.ReasonText;
+import synod.diagnostics.Status;
+import synod.paxos.Batch;
+import synod.paxos.Event;
+import synod.paxos.ReplicaId;
+import synod.replica.Replica;
+import synod.server.admin.MemberCommands;
+import synod.store.log.Command;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandCodec;
+import synod.store.log.CommandId;
+import synod.store.log.SessionId;
+
+/**
+ * The replies to {@code SYNOD EXPLAIN}: names and values, all bulk strings. An unknown value has no
+ * field. Times are in microseconds since 1970 by this replica's clock.
+ *
+ * <pre>
+ *   of a slot
+ *     id 2   now 1796000000000000   applied 130   oldest 7   full no
+ *     proposed.at proposed.ballot proposed.bytes      if this replica's proposer did
+ *     adopted.from                                    the earlier ballot of the adopted batch
+ *     resent.at resent.times
+ *     accepted.at accepted.ballot accepted.sync       if its acceptor did; the sync in microseconds
+ *     counted.at counted.ballot counted.by            if its learner counted the quorum: 1 2 3
+ *     applied.at                                      if this process applied it
+ *     batch.time batch.commands command.1 ...         if the log still holds it: the leader's ms,
+ *       replica=2 session=S number=N client=C.M text  and each command; client: session.number
+ *   of the leader
+ *     all fields of SYNOD STATUS
+ *     now proposer acceptor elector replicas reached
+ *     disk_us                                         how long it has been waiting for its disk
+ *     last.Led.at last.Led.text ...                   the last event of each of many kinds
+ *     elected.round elected.winner elected.why  closed.round closed.path  led.ballot
+ *     stooddown.ballot  takeover.leads
+ * </pre>
+ */
+final class ExplainFields {
+  /** Further commands of a batch are only counted. */
+  private static final int MAX_COMMANDS = 100;
+
+  private static final int MAX_TEXT = 100;
+
+  private static final List<Class<? extends Event>> EVENTS =
+      List.of(
+          Event.BallotMade.class,
+          Event.Prepared.class,
+          Event.Recovered.class,
+          Event.Led.class,
+          Event.StoodDown.class,
+          Event.Rejected.class,
+          Event.Stands.class,
+          Event.Suspected.class,
+          Event.TokenStarted.class,
+          Event.TokenForwarded.class,
+          Event.HopSkipped.class,
+          Event.PeersAsked.class,
+          Event.RingClosed.class,
+          Event.Elected.class,
+          Event.ElectionAborted.class,
+          Event.LeaderChanged.class,
+          Event.TakeoverEnded.class,
+          Event.RoleCrashed.class);
+
+  /** These tell how a leadership began. */
+  private static final List<Class<? extends Event>> LEADERSHIP =
+      List.of(
+          Event.Elected.class,
+          Event.RingClosed.class,
+          Event.Led.class,
+          Event.StoodDown.class,
+          Event.TakeoverEnded.class);
+
+  private final Map<String, String> fields = new LinkedHashMap<>();
+
+  private ExplainFields() {}
+
+  // ---------------------------------------------------------------- a slot
+
+  static Map<String, String> ofSlot(Replica replica, long slot) {
+    ExplainFields explained = new ExplainFields();
+    FlightRecorder recorder = replica.flightRecorder();
+    explained.put("id", replica.self());
+    explained.put("now", recorder.now());
+    explained.put("applied", replica.status().applied());
+    explained.put("oldest", recorder.oldest());
+    explained.put("full", recorder.isFull() ? "yes" : "no");
+    explained.timeline(recorder.timeline(slot));
+    replica.applied(slot).ifPresent(explained::batch);
+    return explained.fields;
+  }
+
+  private void timeline(FlightRecorder.SlotTimeline timeline) {
+    moment("proposed", timeline.proposed(), "bytes");
+    timeline.adopted().ifPresent(moment -> put("adopted.from", moment.ballot()));
+    moment("resent", timeline.resent(), "times");
+    moment("accepted", timeline.accepted(), "sync");
+    moment("counted", timeline.counted(), "");
+    if (timeline.counted().isPresent()) {
+      put("counted.by", ids(timeline.quorum()));
+    }
+    timeline.applied().ifPresent(moment -> put("applied.at", moment.at()));
+  }
+
+  private void moment(String name, Optional<FlightRecorder.SlotTimeline.Moment> at, String amount) {
+    at.ifPresent(
+        moment -> {
+          put(name + ".at", moment.at());
+          put(name + ".ballot", moment.ballot());
+          if (!amount.isEmpty()) {
+            put(name + "." + amount, moment.amount());
+          }
+        });
+  }
+
+  private void batch(Batch batch) {
+    List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
+    put("batch.time", batch.timeOfDay());
+    put("batch.commands", commands.size());
+    for (int i = 0; i < Math.min(MAX_COMMANDS, commands.size()); i++) {
+      put("command." + (i + 1), command(commands.get(i)));
+    }
+  }
+
+  static String command(Command.Numbered numbered) {
+    CommandId id = numbered.id();
+    return String.format(
+        Locale.ROOT,
+        "replica=%s session=%d number=%d client=%s %s",
+        SessionId.of(id.session()).replica(),
+        id.session(),
+        id.number(),
+        client(numbered.command()),
+        CommandCodec.describe(CommandCodec.encode(id, numbered.command()), MAX_TEXT));
+  }
+
+  /** The session and number that the client chose, if any. */
+  private static String client(Command command) {
+    return command instanceof SessionRequest.Execute once
+        ? once.numbered().id().session() + "." + once.numbered().id().number()
+        : "-";
+  }
+
+  // ---------------------------------------------------------------- the leader
+
+  static Map<String, String> ofLeader(Replica replica) {
+    ExplainFields explained = new ExplainFields();
+    FlightRecorder recorder = replica.flightRecorder();
+    explained.status(replica, replica.status());
+    if (MemberCommands.onlyLearns(replica)) {
+      explained.put("acceptor", "learning");
+    }
+    explained.put("now", recorder.now());
+    explained.put("disk_us", recorder.waitsForDisk());
+    EVENTS.forEach(kind -> recorder.last(kind).ifPresent(explained::event));
+    LEADERSHIP.forEach(
+        kind -> recorder.last(kind).ifPresent(past -> explained.leadership(past.event())));
+    return explained.fields;
+  }
+
+  private void status(Replica replica, Status status) {
+    fields.putAll(MemberCommands.statusFields(replica, status));
+    status.roles().forEach(role -> put(role.name().toString(), role.state()));
+    put("replicas", ids(status.ring().stream().map(Status.Peer::id).toList()));
+    put(
+        "reached",
+        ids(
+            status.ring().stream()
+                .filter(peer -> peer.reachable() || peer.id().equals(status.self()))
+                .map(Status.Peer::id)
+                .toList()));
+  }
+
+  private void event(FlightRecorder.HistoryEntry past) {
+    String name = "last." + past.event().getClass().getSimpleName();
+    put(name + ".at", past.at());
+    put(name + ".text", past.text());
+  }
+
+  private void leadership(Event event) {
+    if (event instanceof Event.Elected e) {
+      put("elected.round", e.round());
+      put("elected.winner", e.winner());
+      put("elected.why", ReasonText.of(e));
+    } else if (event instanceof Event.RingClosed e) {
+      put("closed.round", e.round());
+      put("closed.path", ids(e.path()));
+    } else if (event instanceof Event.Led e) {
+      put("led.ballot", e.ballot());
+    } else if (event instanceof Event.StoodDown e) {
+      put("stooddown.ballot", e.ballot());
+    } else if (event instanceof Event.TakeoverEnded e) {
+      put("takeover.leads", e.reason() == Event.TakeoverEnded.Reason.LEADS ? "yes" : "no");
+    }
+  }
+
+  // ---------------------------------------------------------------- formatting
+
+  private void put(String name, Object value) {
+    fields.put(name.toLowerCase(Locale.ROOT), value.toString());
+  }
+
+  private static String ids(List<ReplicaId> replicas) {
+    return replicas.stream().map(ReplicaId::toString).collect(Collectors.joining(" "));
+  }
+}

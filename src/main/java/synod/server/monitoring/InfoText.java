@@ -1,0 +1,58 @@
+package synod.server.monitoring;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The text of INFO: sections of {@code name:value} lines, as in Redis. */
+public final class InfoText {
+  /** Sections with a line for each command. As in Redis, INFO shows them only on request. */
+  private static final List<String> NOT_BY_DEFAULT = List.of("commandstats", "latencystats");
+
+  private final Map<String, Supplier<Map<String, Object>>> sections = new LinkedHashMap<>();
+
+  public InfoText(ReplicaInfo replica, ClientInfo clients, CommandInfo commands) {
+    sections.put("Server", replica::server);
+    sections.put("Clients", clients::clients);
+    sections.put("Memory", () -> joined(replica.memory(), clients.memory()));
+    sections.put("Persistence", ReplicaInfo::persistence);
+    sections.put("Stats", clients::stats);
+    sections.put("Replication", replica::replication);
+    sections.put("Cluster", ReplicaInfo::cluster);
+    sections.put("Paxos", replica::paxos);
+    sections.put("Elector", replica::elector);
+    sections.put("Commandstats", commands::counts);
+    sections.put("Latencystats", commands::latencies);
+    sections.put("Errorstats", clients::errors);
+    sections.put("Keyspace", replica::keyspace);
+  }
+
+  private static Map<String, Object> joined(Map<String, Object> some, Map<String, Object> more) {
+    Map<String, Object> all = new LinkedHashMap<>(some);
+    all.putAll(more);
+    return all;
+  }
+
+  /** The named sections, in lower case. No name means {@code default}. */
+  public String of(List<String> names) {
+    boolean all = names.contains("all") || names.contains("everything");
+    boolean byDefault = names.isEmpty() || names.contains("default");
+    return sections.entrySet().stream()
+        .filter(each -> all || isSelected(each.getKey().toLowerCase(Locale.ROOT), names, byDefault))
+        .map(each -> section(each.getKey(), each.getValue().get()))
+        .collect(Collectors.joining("\r\n"));
+  }
+
+  private static boolean isSelected(String section, List<String> names, boolean byDefault) {
+    return names.contains(section) || (byDefault && !NOT_BY_DEFAULT.contains(section));
+  }
+
+  private static String section(String name, Map<String, Object> lines) {
+    return lines.entrySet().stream()
+        .map(line -> line.getKey() + ":" + line.getValue() + "\r\n")
+        .collect(Collectors.joining("", "# " + name + "\r\n", ""));
+  }
+}

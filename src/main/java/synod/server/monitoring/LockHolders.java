@@ -1,0 +1,116 @@
+package synod.server.monitoring;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import synod.commands.Database;
+import synod.commands.Database.DataType;
+import synod.commands.LockClaim;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.replica.Replica;
+import synod.server.call.Call;
+import synod.server.call.Client;
+
+/**
+ * Remembers which client of this server took which lock. The store knows only the name that the
+ * owner has given itself: the value of the key, or a field if the lock is a hash, as in Redisson.
+ *
+ * <p>A client holds a lock if it has sent that name with a command that takes or renews locks. So a
+ * rival that tried in vain is never named. Thread-safe.
+ */
+public final class LockHolders {
+  private static final int MAX_HOLDERS = 10_000;
+  private static final int MAX_BYTES = 256;
+
+  /** A script may have thousands of arguments, and the owner is among the first. */
+  private static final int MAX_OWNERS = 8;
+
+  private final Replica replica;
+  private final Map<Bytes, Holder> holders =
+      new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Bytes, Holder> eldest) {
+          return size() > MAX_HOLDERS;
+        }
+      };
+
+  /**
+   * A client that has taken a lock.
+   *
+   * @param id the id of the client in {@code CLIENT LIST}
+   * @param label its id, address and name
+   * @param owner the name in the lock
+   * @param atMs when it took or renewed the lock, in ms since 1970
+   */
+  record Holder(long id, String label, Bytes owner, long atMs) {}
+
+  public LockHolders(Replica replica) {
+    this.replica = replica;
+  }
+
+  /** Looks at a call whose reply has been written. */
+  public void answered(Call call) {
+    Reply reply = call.reply().orElse(Reply.NIL);
+    if (call.written().isEmpty() || reply instanceof Reply.Failure) {
+      return;
+    }
+    Optional<LockClaim.Finder> claims =
+        call.spec().orElseThrow().resolve(call.words()).usage().claim();
+    if (claims.isPresent()) {
+      claims
+          .get()
+          .find(new Words(call.words()), reply)
+          .filter(claim -> claim.key().size() <= MAX_BYTES)
+          .ifPresent(claim -> remember(claim, call.client()));
+    }
+  }
+
+  private void remember(LockClaim claim, Client client) {
+    Optional<Bytes> owner = owner(claim);
+    if (owner.isPresent()) {
+      Holder holder =
+          new Holder(client.id(), client.label(), owner.get(), System.currentTimeMillis());
+      synchronized (holders) {
+        // The newest is the last one to be forgotten.
+        holders.remove(claim.key());
+        holders.put(claim.key(), holder);
+      }
+    }
+  }
+
+  /** The name that the lock has now, if the claim has it. Each script asks, so this reads once. */
+  private Optional<Bytes> owner(LockClaim claim) {
+    return replica.state().inspect(database -> owner(database.key(claim.key()), claim.owners()));
+  }
+
+  private static Optional<Bytes> owner(Database.Key lock, List<Bytes> names) {
+    if (lock.type().isEmpty()) {
+      return Optional.empty();
+    }
+    DataType type = lock.type().get();
+    Optional<Bytes> value = type == DataType.STRING ? lock.string() : Optional.empty();
+    for (Bytes name : names.subList(0, Math.min(names.size(), MAX_OWNERS))) {
+      if (name.size() <= MAX_BYTES
+          && (type == DataType.HASH
+              ? lock.elements(type).get(name).isPresent()
+              : value.equals(Optional.of(name)))) {
+        return Optional.of(name);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The client that has this lock now, if it took or renewed it through this server. */
+  Optional<Holder> find(Bytes key) {
+    Optional<Holder> holder;
+    synchronized (holders) {
+      holder = Optional.ofNullable(holders.get(key));
+    }
+    return holder.filter(one -> owner(new LockClaim(key, List.of(one.owner()))).isPresent());
+  }
+}

@@ -1,0 +1,396 @@
+package synod.server.monitoring;
+
+import static synod.server.monitoring.MetricsText.Type.COUNTER;
+import static synod.server.monitoring.MetricsText.Type.GAUGE;
+import static synod.server.monitoring.MetricsText.Type.HISTOGRAM;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import synod.commands.Category;
+import synod.commands.Reply;
+import synod.commands.Trait;
+import synod.commands.Usage;
+import synod.diagnostics.Durations;
+import synod.diagnostics.RoleName;
+import synod.diagnostics.Status;
+import synod.diagnostics.Upkeep;
+import synod.paxos.Event;
+import synod.paxos.ReplicaId;
+import synod.replica.Replica;
+import synod.server.call.CommandSpec;
+import synod.server.call.CommandStats;
+import synod.server.call.CommandTable;
+import synod.server.call.Connections;
+import synod.server.call.MemoryBudget;
+import synod.server.call.ServerStats;
+
+/**
+ * The metrics of one replica. {@link #ALL} is the one table of them: {@code
+ * docs/operate/monitoring.md} repeats it. They are read from counters that exist anyway, only when
+ * somebody asks, and without waiting for a role or a disk.
+ */
+public final class Metrics {
+  /** The histogram of commands begins at 0.5 ms and ends at 4 s. */
+  private static final int[] COMMANDS = {9, 22};
+
+  /** That of syncs begins at 0.1 ms and ends at 1 s. */
+  private static final int[] SYNCS = {7, 20};
+
+  private static final String LOCAL = "local";
+  private static final double MILLIS = 1000;
+  private static final double MICROS = 1_000_000;
+
+  private final String cluster;
+  private final Replica replica;
+  private final ServerStats stats;
+  private final Connections connections;
+  private final MemoryBudget memory;
+  private final CommandTable commands;
+
+  public Metrics(
+      String cluster,
+      Replica replica,
+      ServerStats stats,
+      Connections connections,
+      MemoryBudget memory,
+      CommandTable commands) {
+    this.cluster = cluster;
+    this.replica = replica;
+    this.stats = stats;
+    this.connections = connections;
+    this.memory = memory;
+    this.commands = commands;
+  }
+
+  /** A metric, and how its samples are read. */
+  record Metric(
+      String name, MetricsText.Type type, String help, BiConsumer<Reading, MetricsText> samples) {}
+
+  /** What most metrics read, taken once for all of them. */
+  record Reading(Metrics of, Status status, Upkeep upkeep) {
+    private Replica replica() {
+      return of.replica;
+    }
+
+    private String state(RoleName role) {
+      return status.roles().stream()
+          .filter(one -> one.name() == role)
+          .map(Status.Role::state)
+          .findFirst()
+          .orElse("");
+    }
+
+    private boolean isLeading() {
+      return status.leader().equals(Optional.of(status.self()))
+          && state(RoleName.PROPOSER).equals("leading");
+    }
+
+    private boolean isCatchingUp() {
+      return List.of("catching-up", "receiving").contains(state(RoleName.LEARNER));
+    }
+
+    private double ahead() {
+      return replica()
+          .flightRecorder()
+          .last(Event.ClockCompared.class)
+          .map(last -> ((Event.ClockCompared) last.event()).aheadMs() / MILLIS)
+          .orElse(0.0);
+    }
+  }
+
+  // ---------------------------------------------------------------- the table
+
+  static final List<Metric> ALL =
+      List.of(
+          gauge(
+              "synod_alive_timestamp_seconds",
+              "When this replica last ran. An old time means that it has died, hangs or is paused,"
+                  + " and that its other metrics are old as well",
+              now -> now.of.stats.ranAt() / MILLIS),
+          gauge(
+              "synod_start_timestamp_seconds",
+              "When this replica was started",
+              now -> now.of.stats.startedAt() / MILLIS),
+          new Metric(
+              "synod_info",
+              GAUGE,
+              "The version of Synod, and the level of the log that the cluster has agreed on",
+              (now, to) ->
+                  to.sample(
+                      1,
+                      "version",
+                      ReplicaInfo.SYNOD_VERSION,
+                      "level",
+                      String.valueOf(now.replica().level()))),
+          gauge(
+              "synod_leading",
+              "1 if this replica leads and a quorum answers it, else 0",
+              now -> flag(now.isLeading())),
+          gauge(
+              "synod_leader",
+              "The id of the leader that this replica knows; 0 if it knows none",
+              now -> now.status.leader().map(ReplicaId::number).orElse(0)),
+          counter(
+              "synod_elections_total",
+              "New leaders that this replica has heard of, the first one after its start included",
+              now -> now.replica().flightRecorder().elections()),
+          gauge(
+              "synod_voters",
+              "Members that vote",
+              now -> now.replica().members().voters().replicas().size()),
+          new Metric(
+              "synod_quorum_voters",
+              GAUGE,
+              "Voters that an election (phase 1) and a write (phase 2) need",
+              (now, to) -> {
+                to.sample(now.status.quorums().phase1(), "phase", "1");
+                to.sample(now.status.quorums().phase2(), "phase", "2");
+              }),
+          new Metric(
+              "synod_peer_reached",
+              GAUGE,
+              "1 if the other member answers this replica, else 0",
+              (now, to) ->
+                  now.status.ring().stream()
+                      .filter(peer -> !peer.id().equals(now.status.self()))
+                      .forEach(
+                          peer -> to.sample(flag(peer.reachable()), "peer", peer.id().toString()))),
+          gauge(
+              "synod_chosen_slot",
+              "The last slot that this replica knows to be chosen",
+              now -> now.status.chosen()),
+          gauge(
+              "synod_applied_slot",
+              "The last slot that this replica has applied",
+              now -> now.status.applied()),
+          gauge(
+              "synod_catching_up",
+              "1 while this replica is behind and fetches slots or a snapshot, else 0",
+              now -> flag(now.isCatchingUp())),
+          gauge(
+              "synod_diverged",
+              "1 if this replica has stopped because its state differs from a majority, else 0",
+              now -> flag(!now.status.comparison().diverged().isEmpty())),
+          gauge(
+              "synod_differing_replicas",
+              "Other replicas that have another state than this one at the same slot",
+              now -> now.status.comparison().differsFrom().size()),
+          gauge(
+              "synod_open_slots",
+              "Slots that this replica has proposed and that are not chosen yet",
+              now -> now.status.openSlots()),
+          gauge("synod_keys", "Keys in the store", now -> now.status.keys()),
+          new Metric(
+              "synod_role_restarts_total",
+              COUNTER,
+              "Crashes of a role, after which supervision has restarted it",
+              (now, to) ->
+                  now.status
+                      .roles()
+                      .forEach(role -> to.sample(role.restarts(), "role", role.name().toString()))),
+          new Metric(
+              "synod_command_duration_seconds",
+              HISTOGRAM,
+              "From the arrival of a client's command to its answer, for reads and writes of the"
+                  + " store",
+              (now, to) -> now.of.durations(to)),
+          new Metric(
+              "synod_commands_total",
+              COUNTER,
+              "Commands of clients by their outcome: done, failed (answered by an error), or refused"
+                  + " before they began. Those of the kind local need no other replica",
+              (now, to) -> now.of.outcomes(to)),
+          new Metric(
+              "synod_errors_total",
+              COUNTER,
+              "Errors by their code. UNKNOWN: the command may have taken effect; BUSY, OOM, MISCONF:"
+                  + " the replica was short of something",
+              (now, to) ->
+                  now.of.stats.errors().forEach((code, count) -> to.sample(count, "code", code))),
+          gauge(
+              "synod_clients",
+              "Clients that are connected",
+              now -> now.of.connections.all().size()),
+          gauge(
+              "synod_clients_limit",
+              "Clients that may be connected",
+              now -> now.of.connections.max()),
+          counter(
+              "synod_clients_refused_total",
+              "Clients that were refused because there were too many",
+              now -> now.of.stats.rejectedConnections.sum()),
+          gauge(
+              "synod_request_memory_bytes",
+              "Memory of the requests and answers that are under way",
+              now -> now.of.memory.used()),
+          gauge(
+              "synod_request_memory_limit_bytes",
+              "What they may take. From half of it on clients are slowed down",
+              now -> now.of.memory.max()),
+          gauge(
+              "synod_data_memory_bytes",
+              "Memory that all keys take",
+              now -> now.status.resources().memory()),
+          gauge(
+              "synod_data_memory_limit_bytes",
+              "What they may take. Beyond it the replica refuses to store more",
+              now -> now.status.resources().maxMemory()),
+          gauge(
+              "synod_heap_bytes",
+              "Java heap in use, garbage included",
+              now -> Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()),
+          gauge(
+              "synod_heap_limit_bytes",
+              "The size to which the Java heap may grow",
+              now -> Runtime.getRuntime().maxMemory()),
+          new Metric(
+              "synod_disk_free_bytes",
+              GAUGE,
+              "Space that the disk has left for this replica",
+              (now, to) -> now.upkeep.diskFree().ifPresent(to::sample)),
+          gauge(
+              "synod_disk_reserve_bytes",
+              "Space for the log and the next snapshot. With less, the replica refuses to store more",
+              now -> now.upkeep.diskReserve()),
+          new Metric(
+              "synod_disk_sync_duration_seconds",
+              HISTOGRAM,
+              "Syncs of the log on this replica's disk",
+              (now, to) -> {
+                Durations syncs = now.replica().flightRecorder().syncs();
+                to.histogram(n -> syncs.below((int) n), SYNCS, syncs.count(), syncs.micros());
+              }),
+          gauge(
+              "synod_disk_wait_seconds",
+              "How long the present sync has lasted; 0 if there is none",
+              now -> now.replica().flightRecorder().waitsForDisk() / MICROS),
+          gauge(
+              "synod_clock_wrong",
+              "1 if the wall clock of this machine differs from those of a majority by more than 2 s,"
+                  + " or if no majority agrees, else 0",
+              now -> flag(!now.status.clock().equals("right"))),
+          gauge(
+              "synod_clock_ahead_seconds",
+              "How far a wrong wall clock is ahead of the others. It is negative if the clock is"
+                  + " behind, and 0 if it is right or no majority agrees",
+              Reading::ahead),
+          time(
+              "synod_snapshot_timestamp_seconds",
+              "When the newest snapshot was written. An idle replica makes none",
+              now -> now.upkeep.snapshotAt()),
+          time(
+              "synod_backup_timestamp_seconds",
+              "When this replica last wrote a backup; missing if it has not since its start",
+              now -> now.upkeep.backupAt()),
+          time(
+              "synod_certificate_expiry_timestamp_seconds",
+              "When the certificate of this replica expires, or that of its authority if it is"
+                  + " earlier; missing without TLS",
+              now -> now.upkeep.certificateEnds()));
+
+  private static Metric gauge(String name, String help, ToDoubleFunction<Reading> value) {
+    return new Metric(name, GAUGE, help, (now, to) -> to.sample(value.applyAsDouble(now)));
+  }
+
+  private static Metric counter(String name, String help, ToDoubleFunction<Reading> value) {
+    return new Metric(name, COUNTER, help, (now, to) -> to.sample(value.applyAsDouble(now)));
+  }
+
+  private static Metric time(String name, String help, Function<Reading, Optional<Instant>> at) {
+    return new Metric(
+        name,
+        GAUGE,
+        help,
+        (now, to) -> at.apply(now).ifPresent(t -> to.sample(t.getEpochSecond())));
+  }
+
+  private static double flag(boolean isSo) {
+    return isSo ? 1 : 0;
+  }
+
+  // ---------------------------------------------------------------- commands
+
+  /** Commands by who answers them: there are too many to have a histogram each. */
+  private Map<String, List<CommandStats>> byKind() {
+    Map<String, List<CommandStats>> kinds = new TreeMap<>();
+    for (CommandSpec spec : commands.withSubcommands().values()) {
+      kinds.computeIfAbsent(kind(spec.usage()), unseen -> new ArrayList<>()).add(spec.stats());
+    }
+    return kinds;
+  }
+
+  private static String kind(Usage usage) {
+    boolean isWrite = usage.kind().isWrite() || usage.has(Trait.RUNS_QUEUED);
+    return isWrite ? "write" : usage.kind() == Usage.Kind.READ ? "read" : LOCAL;
+  }
+
+  private void durations(MetricsText to) {
+    Map<String, List<CommandStats>> kinds = byKind();
+    kinds.remove(LOCAL);
+    kinds.forEach(
+        (kind, all) ->
+            to.histogram(
+                exponent -> sum(all, one -> one.callsBelow((int) exponent)),
+                COMMANDS,
+                sum(all, CommandStats::calls),
+                sum(all, CommandStats::micros),
+                "kind",
+                kind));
+  }
+
+  private void outcomes(MetricsText to) {
+    byKind()
+        .forEach(
+            (kind, all) -> {
+              long failed = sum(all, CommandStats::failed);
+              long done = Math.max(0, sum(all, CommandStats::calls) - failed);
+              to.sample(done, "kind", kind, "outcome", "done");
+              to.sample(failed, "kind", kind, "outcome", "failed");
+              to.sample(sum(all, CommandStats::rejected), "kind", kind, "outcome", "refused");
+            });
+  }
+
+  private static long sum(List<CommandStats> all, ToLongFunction<CommandStats> count) {
+    return all.stream().mapToLong(count).sum();
+  }
+
+  // ---------------------------------------------------------------- the text
+
+  /** Of a file with these metrics. Replicas of several clusters may share a directory. */
+  String name() {
+    return "synod-" + cluster + "-" + replica.self();
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        CommandSpec.local(
+                "metrics",
+                2,
+                "The metrics of this replica, in the text format of Prometheus",
+                call -> call.answer(new Reply.Verbatim(read())))
+            .in(Category.DANGEROUS));
+  }
+
+  /** All metrics of now. Any thread may call it. */
+  String read() {
+    Reading now = new Reading(this, replica.status(), replica.upkeep());
+    MetricsText text =
+        new MetricsText(List.of("cluster_name", cluster, "replica_id", replica.self().toString()));
+    ALL.forEach(
+        metric ->
+            text.metric(
+                metric.name(),
+                metric.type(),
+                metric.help(),
+                to -> metric.samples().accept(now, to)));
+    return text.toString();
+  }
+}

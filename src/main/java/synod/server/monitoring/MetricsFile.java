@@ -1,0 +1,107 @@
+package synod.server.monitoring;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the metrics of a replica to a file, for the textfile collector of Prometheus' node
+ * exporter, which reads all files {@code *.prom} in its directory.
+ *
+ * <ol>
+ *   <li>A reader sees a whole file or none: each text is written beside it, and then renamed.
+ *   <li>A replica that stops in order removes its file. The file of one that was killed has an old
+ *       {@code synod_alive_timestamp_seconds}.
+ *   <li>No other thread waits for the disk with the file. A failure is logged once, and the replica
+ *       serves on.
+ * </ol>
+ */
+public final class MetricsFile implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsFile.class);
+  private static final int PERIOD_SECONDS = 5;
+  private static final int MAX_FAREWELL_MS = 500;
+
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread daemon = new Thread(task, "metrics");
+            daemon.setDaemon(true);
+            return daemon;
+          });
+  private final Path file;
+  private final Path draft;
+  private final Metrics metrics;
+
+  /** Whether the log says that the file cannot be written. Only the thread uses it. */
+  private boolean isFailing;
+
+  /**
+   * @param directory exists already: one that is not mounted must not be mistaken for an empty one
+   */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  public // the task catches everything
+  MetricsFile(Path directory, Metrics metrics) {
+    this.file = directory.resolve(metrics.name() + ".prom");
+    this.draft = directory.resolve(metrics.name() + ".prom.tmp");
+    this.metrics = metrics;
+    thread.scheduleWithFixedDelay(this::write, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private void write() {
+    try {
+      Files.writeString(draft, metrics.read());
+      makeReadable();
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+      if (isFailing) {
+        LOG.info("writes its metrics to {} again", file);
+      }
+      isFailing = false;
+    } catch (IOException | RuntimeException e) {
+      if (!isFailing) {
+        LOG.warn("cannot write its metrics (metrics.directory), and tries on: {}", e.toString());
+      }
+      isFailing = true;
+    }
+  }
+
+  /** The node exporter runs as another user, and a service may have a strict umask. */
+  private void makeReadable() throws IOException {
+    if (Files.getFileStore(draft).supportsFileAttributeView("posix")) {
+      Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
+    }
+  }
+
+  private void delete() {
+    try {
+      Files.deleteIfExists(draft);
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      LOG.warn("cannot delete its metrics: {}", e.toString());
+    }
+  }
+
+  /** Removes the file, unless its disk hangs. */
+  @Override
+  public void close() {
+    if (thread.isShutdown()) {
+      return;
+    }
+    try {
+      thread.submit(this::delete).get(MAX_FAREWELL_MS, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException | ExecutionException e) {
+      LOG.warn("leaves the file with its metrics behind: {}", file);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    thread.shutdownNow();
+  }
+}

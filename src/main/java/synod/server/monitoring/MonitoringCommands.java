@@ -1,0 +1,265 @@
+package synod.server.monitoring;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.diagnostics.LatencySpikes;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.CommandStats;
+import synod.server.call.CommandTable;
+import synod.server.call.ServerSettings;
+import synod.server.call.Subcommands;
+
+/** {@code SLOWLOG}, {@code LATENCY} and {@code MONITOR}. */
+public final class MonitoringCommands {
+  private static final int DEFAULT_SLOW = 10;
+
+  /** Latency events: a slow command, and a slow sync of the log on this replica's disk. */
+  private static final String COMMAND = "command";
+
+  private static final String FSYNC = "fsync";
+
+  /** The last bucket of LATENCY HISTOGRAM ends at 2^27 microseconds, about two minutes. */
+  private static final int MAX_EXPONENT = 27;
+
+  private static final String ADVICE =
+      "SYNOD COSTS tells whether one client holds up the others. SLOWLOG GET lists the slow commands,"
+          + " also those\nthat only had to wait. A write waits for the disks of a quorum. If only writes"
+          + " are slow, disks\nare slow. If reads are slow as well, there was an election (see the"
+          + " log) or the network is slow. The event\n'fsync' covers this replica's disk only: ask"
+          + " the other replicas too. 'INFO latencystats' has percentiles.\n";
+
+  private final CommandMonitor monitor;
+  private final LatencySpikes syncs;
+  private final CommandTable commands;
+  private final ServerSettings.Monitoring settings;
+
+  /** {@code syncs}: the slow syncs of this replica's disk. */
+  public MonitoringCommands(
+      CommandMonitor monitor,
+      LatencySpikes syncs,
+      CommandTable commands,
+      ServerSettings.Monitoring settings) {
+    this.monitor = monitor;
+    this.syncs = syncs;
+    this.commands = commands;
+    this.settings = settings;
+  }
+
+  public List<CommandSpec> specs() {
+    return List.of(
+        slowlog().spec("Slow commands"),
+        latency().spec("The latency of commands and syncs"),
+        CommandSpec.local("monitor", 1, "Streams every command, if allowed", this::monitor)
+            .in(Category.ADMIN));
+  }
+
+  private Subcommands slowlog() {
+    return new Subcommands(
+        "slowlog",
+        Category.SLOW,
+        List.of(
+            CommandSpec.local("get", -2, "[count]: slow commands, the last 10", this::slow)
+                .in(Category.ADMIN),
+            CommandSpec.local("len", 2, "The number of entries", this::slowCount)
+                .in(Category.ADMIN),
+            CommandSpec.local("reset", 2, "Removes all entries", this::clearSlow)
+                .in(Category.ADMIN)));
+  }
+
+  private Subcommands latency() {
+    return new Subcommands(
+        "latency",
+        Category.SLOW,
+        List.of(
+            CommandSpec.local(
+                    "latest", 2, "The last and the worst spike of each event", this::latest)
+                .in(Category.ADMIN),
+            CommandSpec.local("history", 3, "event: its spikes, one a second", this::history)
+                .in(Category.ADMIN),
+            CommandSpec.local("reset", -2, "[event...]: removes the spikes", this::resetSpikes)
+                .in(Category.ADMIN),
+            CommandSpec.local(
+                    "histogram", -2, "[command...]: latencies of commands", this::histograms)
+                .in(Category.ADMIN),
+            CommandSpec.local("doctor", 2, "Explains the spikes", this::doctor)
+                .in(Category.ADMIN)));
+  }
+
+  private void monitor(Call call) {
+    if (!settings.allowMonitor()) {
+      throw CommandError.of(
+          "MONITOR is off, because it shows all keys and values to any client. To turn it on, set"
+              + " 'door.monitor = true' in conf/synod.conf and restart this replica");
+    }
+    call.afterAnswer(
+        () -> {
+          call.connection().follow(monitor::feed);
+          call.client().setMonitoring(true);
+        });
+    call.answer(Reply.OK);
+  }
+
+  // ---------------------------------------------------------------- SLOWLOG
+
+  private void slow(Call call) {
+    int count = call.size() == 2 ? DEFAULT_SLOW : count(call);
+    call.answer(
+        new Reply.Array(
+            monitor.latestSlow(count).stream().map(MonitoringCommands::reply).toList()));
+  }
+
+  private static int count(Call call) {
+    String word = call.text(2);
+    if (call.size() > 3 || !word.matches("-1|[0-9]{1,9}")) {
+      throw CommandError.of("SLOWLOG GET [count] takes a number, or -1 for all");
+    }
+    return word.equals("-1") ? CommandMonitor.MAX_SLOW : Integer.parseInt(word);
+  }
+
+  private static Reply reply(CommandMonitor.SlowCommand slow) {
+    return new Reply.Array(
+        List.of(
+            new Reply.Int(slow.id()),
+            new Reply.Int(slow.unixSeconds()),
+            new Reply.Int(slow.micros()),
+            new Reply.Array(slow.words().stream().<Reply>map(Reply.Bulk::new).toList()),
+            Reply.text(slow.client().address()),
+            Reply.text(slow.client().name())));
+  }
+
+  private void slowCount(Call call) {
+    call.answer(new Reply.Int(monitor.slowCount()));
+  }
+
+  private void clearSlow(Call call) {
+    monitor.clearSlow();
+    call.answer(Reply.OK);
+  }
+
+  // ---------------------------------------------------------------- LATENCY: spikes
+
+  private Map<String, LatencySpikes> events() {
+    Map<String, LatencySpikes> events = new LinkedHashMap<>();
+    events.put(COMMAND, monitor.spikes());
+    events.put(FSYNC, syncs);
+    return events;
+  }
+
+  private void latest(Call call) {
+    List<Reply> latest = new ArrayList<>();
+    events().forEach((event, spikes) -> latest(event, spikes).ifPresent(latest::add));
+    call.answer(new Reply.Array(latest));
+  }
+
+  private static Optional<Reply> latest(String event, LatencySpikes spikes) {
+    List<LatencySpikes.Spike> all = spikes.all();
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    LatencySpikes.Spike last = all.get(all.size() - 1);
+    return Optional.of(
+        new Reply.Array(
+            List.of(
+                Reply.text(event),
+                new Reply.Int(last.unixSeconds()),
+                new Reply.Int(last.ms()),
+                new Reply.Int(spikes.worst()))));
+  }
+
+  private void history(Call call) {
+    Stream<LatencySpikes.Spike> spikes =
+        events().entrySet().stream()
+            .filter(event -> call.is(2, event.getKey()))
+            .flatMap(event -> event.getValue().all().stream());
+    call.answer(new Reply.Array(spikes.map(MonitoringCommands::reply).toList()));
+  }
+
+  private static Reply reply(LatencySpikes.Spike spike) {
+    return new Reply.Array(List.of(new Reply.Int(spike.unixSeconds()), new Reply.Int(spike.ms())));
+  }
+
+  /** Answers the number of events that had spikes. */
+  private void resetSpikes(Call call) {
+    List<String> names = call.words().stream().skip(2).map(word -> word.utf8()).toList();
+    long reset =
+        events().entrySet().stream()
+            .filter(
+                event ->
+                    names.isEmpty() || names.stream().anyMatch(event.getKey()::equalsIgnoreCase))
+            .filter(event -> event.getValue().forget())
+            .count();
+    call.answer(new Reply.Int(reset));
+  }
+
+  private void doctor(Call call) {
+    String found =
+        summary("command", monitor.spikes()) + summary("sync of this replica's disk", syncs);
+    call.answer(Reply.text(found + ADVICE));
+  }
+
+  private String summary(String event, LatencySpikes spikes) {
+    long threshold = settings.slow().toMillis();
+    int seconds = spikes.all().size();
+    return seconds == 0
+        ? String.format(Locale.ROOT, "No %s took longer than %d ms.\n", event, threshold)
+        : String.format(
+            Locale.ROOT,
+            "In %s a %s took longer than %d ms, the worst %d ms.\n",
+            seconds == 1 ? "1 second" : seconds + " seconds",
+            event,
+            threshold,
+            spikes.worst());
+  }
+
+  // ---------------------------------------------------------------- LATENCY HISTOGRAM
+
+  private void histograms(Call call) {
+    List<String> names = call.arguments().stream().skip(1).map(word -> word.utf8()).toList();
+    List<Reply> found = new ArrayList<>();
+    commands
+        .stats()
+        .forEach(
+            (name, stats) -> {
+              if (stats.calls() > 0 && isSelected(name, names)) {
+                found.add(Reply.text(name));
+                found.add(histogram(stats));
+              }
+            });
+    call.answer(new Reply.Pairs(found));
+  }
+
+  private static boolean isSelected(String command, List<String> names) {
+    return names.isEmpty()
+        || names.contains(command.replace('|', ' '))
+        || names.stream().anyMatch(command::equalsIgnoreCase);
+  }
+
+  /** The cumulative number of calls below each power of two, without buckets that add nothing. */
+  private static Reply histogram(CommandStats stats) {
+    List<Reply> buckets = new ArrayList<>();
+    long previous = 0;
+    for (int exponent = 0; exponent <= MAX_EXPONENT; exponent++) {
+      long calls = stats.callsBelow(exponent);
+      if (calls > previous) {
+        buckets.add(new Reply.Int(1L << exponent));
+        buckets.add(new Reply.Int(calls));
+      }
+      previous = calls;
+    }
+    return new Reply.Pairs(
+        List.of(
+            Reply.text("calls"),
+            new Reply.Int(stats.calls()),
+            Reply.text("histogram_usec"),
+            new Reply.Pairs(buckets)));
+  }
+}

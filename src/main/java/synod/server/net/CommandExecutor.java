@@ -1,0 +1,112 @@
+package synod.server.net;
+
+import java.util.List;
+import java.util.Optional;
+import synod.commands.Reply;
+import synod.commands.Trait;
+import synod.commands.Usage;
+import synod.paxos.Bytes;
+import synod.server.auth.AccessControl;
+import synod.server.call.Call;
+import synod.server.call.ClientTracker;
+import synod.server.call.CommandSpec;
+import synod.server.call.CommandTable;
+import synod.server.call.Hold;
+import synod.server.data.DoCommand;
+import synod.server.data.TransactionCommands;
+import synod.server.monitoring.CommandMonitor;
+import synod.server.monitoring.Costs;
+import synod.server.monitoring.LockHolders;
+import synod.server.pubsub.PubSubCommands;
+import synod.store.log.Outcome;
+
+/** Executes the commands of all connections, or refuses them. Thread-safe. */
+public final class CommandExecutor {
+  private final CommandTable commands;
+  private final List<Hold> holds;
+  private final AccessControl access;
+  private final TransactionCommands transactions;
+  private final CommandMonitor monitor;
+  private final Costs costs;
+  private final LockHolders locks;
+
+  public CommandExecutor(
+      CommandTable commands,
+      List<Hold> holds,
+      AccessControl access,
+      TransactionCommands transactions,
+      CommandMonitor monitor,
+      Costs costs,
+      LockHolders locks) {
+    this.commands = commands;
+    this.holds = holds;
+    this.access = access;
+    this.transactions = transactions;
+    this.monitor = monitor;
+    this.costs = costs;
+    this.locks = locks;
+  }
+
+  Optional<CommandSpec> find(Bytes name) {
+    return commands.find(name);
+  }
+
+  /** Whether a request may start now. {@code Connection.wake} is called when that may change. */
+  boolean admits(Call call) {
+    return holds.isEmpty() || holds.stream().allMatch(hold -> hold.admits(call));
+  }
+
+  /** Executes or refuses a request. */
+  void execute(Call call) {
+    call.spec().ifPresent(spec -> call.client().setLastCommand(spec.fullName(call.words())));
+    monitor.started(call);
+    Optional<ClientTracker> tracker = call.client().tracker();
+    if (tracker.isPresent()) {
+      tracker.get().start(call, () -> executeOrRefuse(call));
+    } else {
+      call.run(() -> executeOrRefuse(call));
+    }
+  }
+
+  private void executeOrRefuse(Call call) {
+    Optional<Reply> refusal = refusal(call);
+    if (refusal.isPresent()) {
+      call.client().transaction().fail();
+      call.reject(refusal.get());
+    } else if (call.client().transaction().isOpen() && !call.has(Trait.NOT_QUEUED)) {
+      call.answer(transactions.queue(call));
+    } else {
+      call.spec().orElseThrow().handler().accept(call);
+    }
+  }
+
+  private Optional<Reply> refusal(Call call) {
+    if (call.request().refusal().isPresent() && !DoCommand.refuses(call)) {
+      return call.request().refusal().map(refusal -> DoCommand.refusal(call, refusal));
+    }
+    if (call.spec().isEmpty()) {
+      return Optional.of(Reply.error(CommandTable.unknown(call.words())));
+    }
+    Usage usage = call.spec().get().usage();
+    if (!usage.accepts(call.size())) {
+      return Optional.of(usage.wrongArity().reply());
+    }
+    for (Hold hold : holds) {
+      Optional<Outcome> refusal = hold.refusal(call);
+      if (refusal.isPresent()) {
+        return Optional.of(DoCommand.refusal(call, refusal.get()));
+      }
+    }
+    Optional<Reply> denial = access.refusal(call);
+    return denial.isEmpty() && call.connection().isSubscriber()
+        ? PubSubCommands.refusal(call)
+        : denial;
+  }
+
+  /** Updates the statistics once the reply of a call has been written. */
+  void answered(Call call) {
+    monitor.answered(call);
+    costs.answered(call);
+    locks.answered(call);
+  }
+}

@@ -1,0 +1,420 @@
+package synod.server.net;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.CodecException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.commands.Reply;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.Connection;
+import synod.server.call.Connections;
+import synod.server.call.Feed;
+import synod.server.call.MemoryBudget;
+import synod.server.call.Request;
+import synod.server.call.ServerSettings;
+import synod.server.call.ServerStats;
+import synod.server.call.StoreEvents;
+import synod.server.net.ConnectionTimeouts.Timeout;
+import synod.server.net.RequestDecoder.ProtocolError;
+import synod.server.pubsub.PubSub;
+import synod.server.pubsub.Subscriptions;
+import synod.server.tracking.Tracking;
+
+/**
+ * Reacts to the events of one client's channel: passes its requests to the {@link RequestQueue},
+ * and has the {@link ConnectionWriter} write what is ready.
+ *
+ * <p>Invariants: 1. the server reads from the client only while no request waits and the client
+ * takes its replies; 2. one flush covers all replies that are ready.
+ */
+@SuppressWarnings("FutureReturnValueIgnored")
+public // a channel whose write fails becomes inactive
+final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Connection {
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
+
+  private static final Reply NOTHING = new Reply.Several(List.of());
+
+  private final Channel channel;
+  private final Shared shared;
+  private final Client client;
+  private final RequestReader reader;
+  private final RequestQueue requests;
+  private final MemoryBudget.Share memory;
+  private final ConnectionWriter writer;
+  private final ConnectionTimeouts timeouts;
+  private final KeepAlive keepAlive;
+  private final AtomicBoolean wakeupPending = new AtomicBoolean();
+  private volatile @Nullable Subscriptions subscriptions;
+  private @Nullable Feed feed;
+
+  /** This connection's event loop is inside a batch of reads, and flushes at its end. */
+  private boolean inBatch;
+
+  /** The server ignores all further input. */
+  private volatile boolean inputEnded;
+
+  private long readAt = System.nanoTime();
+
+  /** What all connections of a server share. */
+  public record Shared(
+      ServerSettings settings,
+      Connections connections,
+      CommandExecutor executor,
+      PubSub pubSub,
+      Tracking tracking,
+      StoreEvents events,
+      ServerStats stats) {}
+
+  public ConnectionHandler(
+      Channel channel, Shared shared, RequestReader reader, MemoryBudget.Share memory) {
+    this.channel = channel;
+    this.shared = shared;
+    this.reader = reader;
+    this.memory = memory;
+    this.writer = new ConnectionWriter(channel, memory, shared.stats().bytesOut);
+    this.requests = new RequestQueue(shared.executor(), memory, shared.settings().limits());
+    this.client =
+        new Client(
+            shared.connections().nextId(), channel.remoteAddress(), channel.localAddress(), memory);
+    this.keepAlive = KeepAlive.start(channel, shared.settings().keepAlive());
+    var parts = new ConnectionTimeouts.Parts(client, reader, requests, writer);
+    this.timeouts =
+        new ConnectionTimeouts(channel, shared.settings().limits(), memory.budget(), parts);
+  }
+
+  // ---------------------------------------------------------------- what commands see
+
+  @Override
+  public Client client() {
+    return client;
+  }
+
+  @Override
+  public Subscriptions subscriptions() {
+    Subscriptions made = subscriptions;
+    if (made == null) {
+      made = new Subscriptions(shared.pubSub(), memory.budget(), this);
+      subscriptions = made;
+    }
+    return made;
+  }
+
+  @Override
+  public boolean isSubscriber() {
+    Subscriptions made = subscriptions;
+    return made != null && made.count() > 0;
+  }
+
+  @Override
+  public long readAt() {
+    return readAt;
+  }
+
+  @Override
+  public String describe() {
+    Subscriptions made = subscriptions;
+    int patterns = made == null ? 0 : made.patterns();
+    return client.describe(
+        new Client.Traffic(
+            timeouts.idleSeconds(),
+            made == null ? 0 : made.count() - patterns,
+            patterns,
+            reader.unfinishedBytes(),
+            writer.unsentBytes(),
+            memory.held()));
+  }
+
+  @Override
+  public void follow(Function<Runnable, Feed> source) {
+    endFeed();
+    feed = source.apply(this::wake);
+  }
+
+  @Override
+  public void endFeed() {
+    if (feed != null) {
+      client.setMonitoring(false);
+      feed.close();
+      feed = null;
+    }
+  }
+
+  private boolean isListening() {
+    return feed != null || isSubscriber();
+  }
+
+  // ---------------------------------------------------------------- events of the channel
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    if (!inBatch) {
+      inBatch = true;
+      readAt = System.nanoTime();
+    }
+    receive((Request) message);
+  }
+
+  private void receive(Request request) {
+    if (!inputEnded) {
+      shared.stats().commands.increment();
+      requests.add(new Call(this, request, shared.executor().find(request.words().get(0))));
+      startRequests();
+      updateAutoRead();
+    }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    timeouts.hasRead(readAt);
+    process();
+  }
+
+  /** A client that has closed its side still gets its answers. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof ChannelInputShutdownEvent && !inputEnded) {
+      endAfter(NOTHING, this::beginClose);
+    }
+    context.fireUserEventTriggered(event);
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (writer.isWritable()) {
+      wake();
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    inputEnded = true;
+    writer.end();
+    requests.clear();
+    endFeed();
+    if (subscriptions != null) {
+      subscriptions.close();
+    }
+    shared.tracking().closed(client);
+    memory.close();
+    shared.connections().remove(this);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (cause instanceof IOException) {
+      channel.close();
+    } else if (cause instanceof CodecException) {
+      endWithError(cause.getCause() instanceof CodecException inner ? inner : cause);
+    } else {
+      closeAfterFault(cause);
+    }
+  }
+
+  private void closeAfterFault(Throwable fault) {
+    LOG.error("closing connection {} after an internal error", describe(), fault);
+    channel.close();
+  }
+
+  private void endWithError(Throwable cause) {
+    if (!inputEnded) {
+      shared.stats().protocolErrors.increment();
+      LOG.debug("protocol error of {}: {}", describe(), cause.getMessage());
+      if (cause instanceof ProtocolError error && error.isHttp()) {
+        shared.connections().warnOfHttp(client);
+      }
+      endAfter(Reply.error("Protocol error: " + cause.getMessage()), this::beginClose);
+    }
+  }
+
+  /** Queues a reply behind all unanswered requests, as the last one, and what follows it. */
+  private void endAfter(Reply reply, Runnable then) {
+    inputEnded = true;
+    Call last = new Call(this, new Request(List.of(), 0, Optional.empty()), Optional.empty());
+    requests.add(last);
+    last.afterAnswer(then);
+    last.answer(reply);
+  }
+
+  // ---------------------------------------------------------------- requests and replies
+
+  /** Schedules {@link #process} because a reply or an event is ready. */
+  @Override
+  public void wake() {
+    if (!(channel.eventLoop().inEventLoop() && inBatch)
+        && wakeupPending.compareAndSet(false, true)) {
+      execute(this::process);
+    }
+  }
+
+  private void execute(Runnable task) {
+    try {
+      channel.eventLoop().execute(() -> guard(task));
+    } catch (RejectedExecutionException closed) {
+      LOG.debug("the server has closed: a reply is dropped", closed);
+    }
+  }
+
+  private void guard(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException fault) {
+      closeAfterFault(fault);
+    }
+  }
+
+  private void process() {
+    wakeupPending.set(false);
+    inBatch = true;
+    writer.beginTurn();
+    do {
+      startRequests();
+      writeInvalidations();
+    } while (writer.writeReplies(requests));
+    if (feed != null) {
+      writer.writeEvents(feed, client.protocol());
+    }
+    if (subscriptions != null
+        && !requests.isReady()) { // a subscription's first message follows its reply
+      writer.writeEvents(subscriptions, client.protocol());
+    }
+    inBatch = false;
+    channel.flush();
+    updateAutoRead();
+    if (writer.hasHadTurn() && requests.isReady()) {
+      // A task runs before the requests that have arrived, and a scheduled one after them.
+      channel.eventLoop().schedule(() -> guard(this::process), 0, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** They precede replies, so a long pipeline cannot delay them. RESP2 confirms SUBSCRIBE first. */
+  private void writeInvalidations() {
+    if (client.invalidations().isPresent() && (client.protocol() == 3 || !requests.isReady())) {
+      writer.writeEvents(client.invalidations().get(), client.protocol());
+    }
+  }
+
+  private void startRequests() {
+    shared.events().deliver();
+    if (!writer.hasEnded()) {
+      requests.start();
+      shared.events().deliver();
+    }
+  }
+
+  /** Whether changes of watched keys wait for memory. */
+  private boolean isBehind() {
+    return subscriptions != null && subscriptions.isBehind();
+  }
+
+  private void updateAutoRead() {
+    // A client that catches up with its watches still renews its locks.
+    boolean takesReplies = writer.isWritable() || isBehind();
+    boolean on = requests.hasRoom() && takesReplies && !inputEnded;
+    if (!writer.hasEnded() && channel.config().isAutoRead() != on) {
+      channel.config().setAutoRead(on);
+    }
+  }
+
+  // ---------------------------------------------------------------- the end
+
+  @Override
+  public Runnable endInput() {
+    inputEnded = true;
+    requests.dropWaiting();
+    return this::beginClose;
+  }
+
+  @Override
+  public CompletableFuture<Void> finish() {
+    CompletableFuture<Void> finished = new CompletableFuture<>();
+    channel.closeFuture().addListener(closed -> finished.complete(null));
+    execute(
+        () -> {
+          if (!inputEnded) {
+            endAfter(
+                new Reply.Deferred(() -> shared.tracking().lastMessages(client)),
+                () -> {
+                  beginClose();
+                  finished.complete(null);
+                });
+          }
+        });
+    return finished;
+  }
+
+  private void beginClose() {
+    writer.end();
+    timeouts.beginClose();
+  }
+
+  @Override
+  public void rightsChanged() {
+    execute(
+        () -> {
+          if (client.tracker().isPresent()) {
+            client.tracker().get().distrust();
+            process();
+          }
+          if (client.user().isEmpty() || isListening()) {
+            requests
+                .lastStarted()
+                .ifPresentOrElse(last -> last.afterAnswer(endInput()), channel::close);
+          }
+        });
+  }
+
+  @Override
+  public void sweep() {
+    execute(this::closeIfStalled);
+  }
+
+  private void closeIfStalled() {
+    boolean waitsForMessages = isListening() || client.invalidations().isPresent();
+    Optional<Timeout> timeout = timeouts.expired(System.nanoTime(), waitsForMessages);
+    if (timeout.isPresent()) {
+      shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
+      LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());
+      channel.close();
+    } else if (writer.hasPostponed() || isBehind()) {
+      process();
+    }
+  }
+
+  @Override
+  public boolean hasEnded() {
+    return inputEnded || !channel.isActive();
+  }
+
+  @Override
+  public void probeAsWorker() {
+    keepAlive.probeAsWorker();
+  }
+
+  @Override
+  public boolean isSilent() {
+    return keepAlive.isSilent(readAt);
+  }
+
+  @Override
+  public boolean isOpen() {
+    return channel.isActive();
+  }
+
+  @Override
+  public void close() {
+    channel.close();
+  }
+}

@@ -1,0 +1,173 @@
+package synod.server.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.commands.Reply;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.Feed;
+import synod.server.call.MemoryBudget;
+
+/**
+ * Writes the replies and events of one connection. It charges the bytes that the network has not
+ * taken yet to the connection's share of the memory budget. Only the connection's event loop uses
+ * it.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
+final class ConnectionWriter {
+  /** Replies are written in buffers of about this size. */
+  private static final int BUFFER_BYTES = 64 * 1024;
+
+  /** After a read that took longer, other clients have their turn. */
+  private static final long LONG_READ_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  /** Replies of at most this size are sent even when the memory budget is full. */
+  private static final int SMALL_REPLY = 16 * 1024;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionWriter.class);
+  private static final Reply FAULT = Reply.error("a fault of Synod, see its log file");
+
+  private final Channel channel;
+  private final MemoryBudget.Share memory;
+  private final LongAdder bytesOut;
+  private long unsentBytes;
+  private long lastProgressAt = System.nanoTime();
+
+  /** A large reply waits until the memory budget has room. */
+  private boolean hasPostponed;
+
+  /** The last reply took long to make. */
+  private boolean hasHadTurn;
+
+  /** The last reply has been written. */
+  private boolean hasEnded;
+
+  /** {@code bytesOut} counts the bytes of all connections. */
+  ConnectionWriter(Channel channel, MemoryBudget.Share memory, LongAdder bytesOut) {
+    this.bytesOut = bytesOut;
+    this.channel = channel;
+    this.memory = memory;
+  }
+
+  long unsentBytes() {
+    return unsentBytes;
+  }
+
+  boolean isWritable() {
+    return !hasEnded && channel.isWritable();
+  }
+
+  boolean hasPostponed() {
+    return hasPostponed;
+  }
+
+  /** Whether other clients come first now. */
+  boolean hasHadTurn() {
+    return hasHadTurn;
+  }
+
+  void beginTurn() {
+    hasHadTurn = false;
+  }
+
+  /** Whether unsent bytes have made no progress for so many nanoseconds. */
+  boolean isStalled(long now, long nanos) {
+    return unsentBytes > 0 && now - lastProgressAt > nanos;
+  }
+
+  // ---------------------------------------------------------------- replies and events
+
+  /** Writes the replies that are ready. Returns whether there were any. */
+  boolean writeReplies(RequestQueue requests) {
+    if (!isWritable() || !requests.isReady() || hasHadTurn) {
+      return false;
+    }
+    ByteBuf out = channel.alloc().ioBuffer();
+    hasPostponed = false;
+    boolean any = false;
+    Client client = requests.next().client();
+    while (out.readableBytes() < BUFFER_BYTES
+        && !(any && client.hasInvalidationsDue())
+        && isWritable()
+        && !hasPostponed
+        && !hasHadTurn
+        && requests.isReady()) {
+      writeReply(out, requests);
+      any |= !hasPostponed;
+    }
+    if (out.isReadable() || hasEnded) { // the last reply may be empty
+      write(out);
+    } else {
+      out.release();
+    }
+    return any;
+  }
+
+  /**
+   * Drops a large encoded reply while the memory budget is full; a later sweep encodes it again.
+   */
+  private void writeReply(ByteBuf out, RequestQueue requests) {
+    Call call = requests.next();
+    int before = out.writerIndex();
+    try {
+      if (!call.isSilent()) {
+        ReplyEncoder.write(out, call.reply().orElseThrow(), call.protocol());
+      }
+    } catch (RuntimeException fault) { // reads run here, and the other replies must not be lost
+      LOG.error("a fault of Synod, please report it", fault);
+      out.writerIndex(before);
+      ReplyEncoder.write(out, FAULT, call.protocol());
+    }
+    hasPostponed = out.writerIndex() - before > SMALL_REPLY && memory.budget().isFull();
+    hasHadTurn = !hasPostponed && call.readNanos() > LONG_READ_NANOS;
+    if (hasPostponed) {
+      out.writerIndex(before);
+    } else {
+      requests.finish();
+    }
+  }
+
+  void writeEvents(Feed events, int protocol) {
+    while (isWritable() && events.hasNext()) {
+      ByteBuf out = channel.alloc().ioBuffer();
+      while (out.readableBytes() < BUFFER_BYTES && events.hasNext()) {
+        ReplyEncoder.write(out, events.next(), protocol);
+      }
+      write(out);
+    }
+  }
+
+  // ---------------------------------------------------------------- bytes
+
+  private void write(ByteBuf out) {
+    long bytes = out.readableBytes();
+    bytesOut.add(bytes);
+    if (hasEnded) {
+      channel.writeAndFlush(out).addListener(done -> LingeringClose.begin(channel));
+    } else {
+      lastProgressAt = System.nanoTime();
+      memory.charge(bytes);
+      unsentBytes += bytes;
+      channel.write(out).addListener(done -> sent(bytes));
+    }
+  }
+
+  private void sent(long bytes) {
+    lastProgressAt = System.nanoTime();
+    unsentBytes -= bytes;
+    memory.release(bytes);
+  }
+
+  /** The reply that is being written is the last one: the connection closes after it. */
+  void end() {
+    hasEnded = true;
+  }
+
+  boolean hasEnded() {
+    return hasEnded;
+  }
+}

@@ -1,0 +1,107 @@
+package synod.server.net;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
+import io.netty.channel.socket.nio.NioChannelOption;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
+
+/**
+ * Finds out that the machine of a client has vanished, which closes no connection. Only the event
+ * loop uses it.
+ *
+ * <p>As in Redis, the kernel probes a connection that has been idle for the configured time, and
+ * closes it after twice that time. It sends no probes while bytes are unacknowledged, so {@code
+ * TCP_USER_TIMEOUT} sets the same bound for these (tcp(7)).
+ *
+ * <p>A job that is sent to a vanished worker is lost. So a connection that has used a blocking
+ * command is probed each second, and counts as silent long before it is closed. The sockets of Java
+ * offer neither this nor the bound for unacknowledged bytes: both need epoll.
+ */
+final class KeepAlive {
+  private static final int PROBES = 3;
+  private static final int WORKER_PROBE_SECONDS = 1;
+
+  /** The kernel counts unanswered probes in one byte. */
+  private static final int MOST_PROBES = 127;
+
+  /** Two probes of a worker, and time for the answer to the second. */
+  private static final long SILENT_MS = 2500;
+
+  private final Channel channel;
+  private final int idleSeconds;
+  private boolean isWorker;
+
+  private KeepAlive(Channel channel, int idleSeconds) {
+    this.channel = channel;
+    this.idleSeconds = idleSeconds;
+  }
+
+  /** Sets the options of a new connection. A time of zero leaves them to the system. */
+  static KeepAlive start(Channel channel, Duration idle) {
+    int seconds = (int) idle.plusMillis(999).toSeconds();
+    channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+    if (seconds > 0) {
+      configure(channel, seconds, Math.max(1, seconds / PROBES));
+    }
+    return new KeepAlive(channel, seconds);
+  }
+
+  private static void configure(Channel channel, int idle, int interval) {
+    if (channel instanceof EpollSocketChannel socket) {
+      socket
+          .config()
+          .setTcpKeepIdle(idle)
+          .setTcpKeepIntvl(interval)
+          .setTcpKeepCnt(PROBES)
+          .setTcpUserTimeout((int) TimeUnit.SECONDS.toMillis(2L * idle));
+    } else {
+      // An option that the system lacks is ignored.
+      channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), idle);
+      channel
+          .config()
+          .setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), interval);
+      channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
+    }
+  }
+
+  /**
+   * Probes more often from now on. The connection is not closed any sooner, because {@code
+   * TCP_USER_TIMEOUT} overrides the number of probes.
+   */
+  void probeAsWorker() {
+    if (!isWorker && idleSeconds > 0 && channel instanceof EpollSocketChannel socket) {
+      isWorker = true;
+      try {
+        socket
+            .config()
+            .setTcpKeepIdle(WORKER_PROBE_SECONDS)
+            .setTcpKeepIntvl(Math.max(WORKER_PROBE_SECONDS, 2 * idleSeconds / MOST_PROBES));
+      } catch (ChannelException closed) {
+        isWorker = false;
+      }
+    }
+  }
+
+  /**
+   * Whether the machine of a worker has stopped answering.
+   *
+   * @param lastReadAt by {@link System#nanoTime}; a busy worker costs no system call
+   */
+  boolean isSilent(long lastReadAt) {
+    if (!isWorker || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastReadAt) < SILENT_MS) {
+      return false;
+    }
+    try {
+      EpollTcpInfo tcp = ((EpollSocketChannel) channel).tcpInfo();
+      boolean owesAnswer = tcp.probes() > 0 || tcp.retransmits() > 0;
+      return owesAnswer && Math.min(tcp.lastAckRecv(), tcp.lastDataRecv()) >= SILENT_MS;
+    } catch (ChannelException closed) {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package synod.server.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
+
+/**
+ * Closes a connection without losing its last reply. A close while input is unread would reset the
+ * connection, and the client would lose the reply. So the server closes only its own direction, and
+ * discards up to {@link #MAX_BYTES} of input until the client closes. {@link
+ * ConnectionHandler#sweep} bounds the time.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
+final class LingeringClose extends ChannelInboundHandlerAdapter {
+  private static final long MAX_BYTES = 64L * 1024 * 1024;
+
+  private long discarded;
+
+  static void begin(Channel channel) {
+    if (((DuplexChannel) channel).isInputShutdown()) {
+      channel.close();
+    } else if (channel.isActive()) {
+      SslHandler tls = channel.pipeline().get(SslHandler.class);
+      channel.pipeline().addFirst(new LingeringClose());
+      if (tls == null) {
+        ((DuplexChannel) channel).shutdownOutput();
+      } else {
+        tls.closeOutbound();
+      }
+      channel.config().setAutoRead(true);
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    discarded += message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
+    ReferenceCountUtil.release(message);
+    if (discarded > MAX_BYTES) {
+      context.close();
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      context.close();
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package synod.server.net;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/**
+ * The limit of open files, and the number of clients that it allows. Each client takes one file.
+ * Without a reserve idle clients could take the last one, and the log and the connections to other
+ * replicas would fail.
+ */
+public final class OpenFiles {
+  /**
+   * The files of a replica without its clients: about 110 after a start, 40 connections between
+   * five replicas, a few snapshots, and one for each 16 MiB of the log.
+   */
+  static final int RESERVE = 450;
+
+  /** If the limit is too low for the reserve, clients get this fraction of it. */
+  private static final int CLIENT_FRACTION = 8;
+
+  private OpenFiles() {}
+
+  /** The soft limit of this process. Empty where the system has no {@code /proc}. */
+  public static OptionalLong limit() {
+    try {
+      return limit(Files.readString(Path.of("/proc/self/limits")));
+    } catch (IOException notLinux) {
+      return OptionalLong.empty();
+    }
+  }
+
+  static OptionalLong limit(String limits) {
+    return limits
+        .lines()
+        .filter(line -> line.matches("Max open files\\s+[0-9]+\\s.*"))
+        .mapToLong(line -> Long.parseLong(line.split("\\s+", -1)[3]))
+        .findFirst();
+  }
+
+  /** The number of clients, at most {@code wanted}, for a process with this limit. */
+  public static int forClients(long limit, int wanted) {
+    long available = Math.max(limit - RESERVE, limit / CLIENT_FRACTION);
+    return Math.toIntExact(Math.min(wanted, Math.max(1, available)));
+  }
+}

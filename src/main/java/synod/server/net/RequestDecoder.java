@@ -1,0 +1,181 @@
+package synod.server.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.DecoderException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Finds the pieces of requests in the bytes of a client, as Redis does (networking.c), and passes
+ * on each request that the {@link RequestReader} makes of them. The decoder of netty-codec-redis is
+ * stricter: it refuses arrays of less than -1 elements, which Redis ignores, and lines that end
+ * with LF alone, which nc sends.
+ *
+ * <p>After a {@link ProtocolError} it ignores all input.
+ */
+public final class RequestDecoder extends ByteToMessageDecoder {
+  private static final int MAX_INLINE = 64 * 1024;
+
+  /** The type, a sign, 18 digits and CRLF. */
+  private static final int MAX_NUMBER = 22;
+
+  /** The limit of Redis. {@link RequestReader} enforces lower ones. */
+  private static final int MAX_STRING = 512 * 1024 * 1024;
+
+  private static final int CRLF = '\r' << 8 | '\n';
+  private static final int NONE = -1;
+
+  /** The first byte of a TLS handshake. A hostile web server can put commands into a handshake. */
+  private static final byte TLS = 0x16;
+
+  /** Invalid RESP: the start of the next request is unknown, so the connection must close. */
+  static final class ProtocolError extends DecoderException {
+    private static final long serialVersionUID = 1;
+
+    private final boolean http;
+
+    ProtocolError(String reason) {
+      this(reason, false);
+    }
+
+    private ProtocolError(String reason, boolean http) {
+      super(reason);
+      this.http = http;
+    }
+
+    static ProtocolError http() {
+      return new ProtocolError("this is no web server", true);
+    }
+
+    boolean isHttp() {
+      return http;
+    }
+  }
+
+  private final RequestReader reader;
+  private final LongAdder bytesIn;
+
+  /** Bytes of the open string that have not arrived, or {@link #NONE} between strings. */
+  private int missing = NONE;
+
+  private boolean failed;
+
+  /** {@code bytesIn} counts the bytes of all connections. */
+  public RequestDecoder(RequestReader reader, LongAdder bytesIn) {
+    this.reader = reader;
+    this.bytesIn = bytesIn;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+    bytesIn.add(((ByteBuf) bytes).readableBytes());
+    super.channelRead(context, bytes);
+  }
+
+  /** The superclass would read on until a request is complete, even if the server has no room. */
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    discardSomeReadBytes();
+    context.fireChannelReadComplete();
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    if (failed) {
+      in.skipBytes(in.readableBytes());
+      return;
+    }
+    try {
+      boolean goesOn = true;
+      while (goesOn && in.isReadable() && !reader.isComplete()) {
+        goesOn = missing == NONE ? decodeLine(in) : decodeString(in);
+      }
+      if (reader.isComplete()) {
+        out.add(reader.take());
+      }
+    } catch (ProtocolError error) {
+      failed = true;
+      throw error;
+    }
+  }
+
+  /** Returns whether the string has arrived whole. */
+  private boolean decodeString(ByteBuf in) {
+    if (in.readableBytes() < missing + 2) {
+      int part = Math.min(missing, in.readableBytes());
+      reader.readContent(in, part);
+      missing -= part;
+      return false;
+    }
+    if (in.getShort(in.readerIndex() + missing) != CRLF) {
+      throw new ProtocolError("a string is longer than announced");
+    }
+    reader.readContent(in, missing);
+    reader.endWord();
+    in.skipBytes(2);
+    missing = NONE;
+    return true;
+  }
+
+  /** Returns whether the line has arrived whole. */
+  private boolean decodeLine(ByteBuf in) {
+    byte type = in.getByte(in.readerIndex());
+    boolean hasLength = type == '*' || type == '$';
+    int max = hasLength ? MAX_NUMBER : MAX_INLINE;
+    int length = in.bytesBefore(Math.min(max, in.readableBytes()), (byte) '\n');
+    if (length < 0) {
+      if (in.readableBytes() >= max) {
+        throw new ProtocolError(hasLength ? invalid(type) : "too big inline request");
+      }
+      return false;
+    }
+    switch (type) {
+      case '*' -> reader.beginRequest(number(in, length));
+      case '$' -> beginString(number(in, length));
+      case '+', '-', ':' -> throw new ProtocolError("expected '*' or a line of words");
+      case TLS -> throw new ProtocolError("this port does not speak TLS");
+      default -> reader.readInline(text(in, length));
+    }
+    in.skipBytes(length + 1);
+    return true;
+  }
+
+  private void beginString(long length) {
+    if (length < 0 || length > MAX_STRING) {
+      throw new ProtocolError(invalid((byte) '$'));
+    }
+    missing = (int) length;
+    reader.beginWord(missing);
+  }
+
+  private static String text(ByteBuf in, int length) {
+    String line = in.toString(in.readerIndex(), length, StandardCharsets.UTF_8);
+    return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
+  }
+
+  /** Parses the number between the type and CR in a line of this length, without its LF. */
+  private static long number(ByteBuf in, int length) {
+    int start = in.readerIndex();
+    int end = start + length - 1;
+    boolean negative = length > 2 && in.getByte(start + 1) == '-';
+    int from = start + (negative ? 2 : 1);
+    boolean isValid = end > from && in.getByte(end) == '\r';
+    long number = 0;
+    for (int i = from; i < end && isValid; i++) {
+      int digit = in.getByte(i) - '0';
+      isValid = digit >= 0 && digit <= 9;
+      number = number * 10 + digit;
+    }
+    if (!isValid) {
+      throw new ProtocolError(invalid(in.getByte(start)));
+    }
+    return negative ? -number : number;
+  }
+
+  private static String invalid(byte type) {
+    return type == '*' ? "invalid multibulk length" : "invalid bulk length";
+  }
+}

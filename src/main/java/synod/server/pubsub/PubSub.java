@@ -1,0 +1,304 @@
+package synod.server.pubsub;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import synod.commands.Glob;
+import synod.commands.Reply;
+import synod.paxos.Bytes;
+import synod.server.call.StoreEvents;
+import synod.store.keys.ChangeHistory;
+import synod.store.keys.SlotEvents;
+import synod.store.keys.SlotEvents.KeyChange;
+
+/**
+ * Passes messages and changes of keys to the subscribers at this replica. They come from the slots
+ * that the replica applies, so the subscribers at all replicas receive them in the same order.
+ * Thread-safe.
+ *
+ * <p>A message that was published while a client was away is lost for it, as in Redis. Changes of
+ * keys are not: {@link WatchStream}.
+ */
+public final class PubSub implements StoreEvents.Listener {
+  /** The beginning of both kinds of channels for keyspace notifications. */
+  private static final String KEY_CHANNELS = "__key";
+
+  /** Tells clients with Sentinel support of a new leader. Only the server writes to it. */
+  static final Bytes NEW_LEADER = Bytes.utf8("+switch-master");
+
+  private static final String KEY_SPACE = "__keyspace@0__:";
+  private static final String KEY_EVENT = "__keyevent@0__:";
+
+  private final ChangeHistory history;
+  private final Map<Bytes, Set<Subscriber>> channels = new LinkedHashMap<>();
+  private final Map<Bytes, Set<Subscriber>> patterns = new LinkedHashMap<>();
+  private final Map<Bytes, Set<WatchStream>> watchers = new LinkedHashMap<>();
+  private final Set<WatchStream> prefixWatchers = new LinkedHashSet<>();
+
+  /** The changes before this version have been passed to the clients that watch. */
+  private long passed;
+
+  /** Channels and patterns that may concern a keyspace notification. Most servers have none. */
+  private int keyChannels;
+
+  private volatile boolean hasClients;
+
+  public PubSub(ChangeHistory history) {
+    this.history = history;
+    this.passed = history.next();
+  }
+
+  ChangeHistory history() {
+    return history;
+  }
+
+  /** A client that receives messages. Its methods are thread-safe. */
+  interface Subscriber {
+    void deliver(Reply message);
+
+    /** Whether the client may know of this key. */
+    boolean mayRead(Bytes key);
+
+    /** Messages for the client may have been dropped. */
+    void hasMissedMessages();
+  }
+
+  // ---------------------------------------------------------------- subscriptions
+
+  synchronized void subscribe(Bytes channel, Subscriber client) {
+    add(channel, client, channels, isKeyChannel(channel));
+  }
+
+  synchronized void subscribeToPattern(Bytes pattern, Subscriber client) {
+    add(pattern, client, patterns, mayMatchKeyEvents(pattern));
+  }
+
+  synchronized void unsubscribe(Bytes channel, Subscriber client) {
+    remove(channel, client, channels, isKeyChannel(channel));
+  }
+
+  synchronized void unsubscribeFromPattern(Bytes pattern, Subscriber client) {
+    remove(pattern, client, patterns, mayMatchKeyEvents(pattern));
+  }
+
+  private void add(
+      Bytes name, Subscriber client, Map<Bytes, Set<Subscriber>> to, boolean isAboutKeys) {
+    keyChannels += isAboutKeys && !to.containsKey(name) ? 1 : 0;
+    to.computeIfAbsent(name, unseen -> new LinkedHashSet<>()).add(client);
+    hasClients = true;
+  }
+
+  private void remove(
+      Bytes name, Subscriber client, Map<Bytes, Set<Subscriber>> from, boolean isAboutKeys) {
+    Set<Subscriber> clients = from.getOrDefault(name, Set.of());
+    if (clients.contains(client)) {
+      clients.remove(client);
+      if (clients.isEmpty()) {
+        from.remove(name);
+        keyChannels -= isAboutKeys ? 1 : 0;
+      }
+    }
+    updateHasClients();
+  }
+
+  private void updateHasClients() {
+    hasClients = !channels.isEmpty() || !patterns.isEmpty() || hasWatchers();
+  }
+
+  private boolean hasWatchers() {
+    return !watchers.isEmpty() || !prefixWatchers.isEmpty();
+  }
+
+  private static boolean isKeyChannel(Bytes name) {
+    return name.utf8().startsWith(KEY_CHANNELS);
+  }
+
+  private static boolean mayMatchKeyEvents(Bytes pattern) {
+    String literal = pattern.utf8().split("[*?\\[\\\\]", 2)[0];
+    return literal.startsWith(KEY_CHANNELS) || KEY_CHANNELS.startsWith(literal);
+  }
+
+  /**
+   * Begins a watch of a key or a prefix.
+   *
+   * @param from earlier versions do not concern the client
+   * @return false, and begins nothing, if some changes since then are no longer known
+   */
+  synchronized boolean watch(WatchStream client, Bytes key, boolean isPrefix, long from) {
+    boolean begins = client.begin(key, isPrefix, from, passed);
+    if (begins && isPrefix) {
+      prefixWatchers.add(client);
+    } else if (begins) {
+      watchers.computeIfAbsent(key, unseen -> new LinkedHashSet<>()).add(client);
+    }
+    updateHasClients();
+    return begins;
+  }
+
+  synchronized void unwatch(WatchStream client, Bytes key, boolean isPrefix) {
+    client.end(key, isPrefix);
+    if (client.all(true).isEmpty()) {
+      prefixWatchers.remove(client);
+    }
+    Set<WatchStream> ofKey = watchers.getOrDefault(key, Set.of());
+    if (!isPrefix && ofKey.remove(client) && ofKey.isEmpty()) {
+      watchers.remove(key);
+    }
+    updateHasClients();
+  }
+
+  /** The version from which a new watch misses nothing. */
+  long nextVersion() {
+    return history.next();
+  }
+
+  // ---------------------------------------------------------------- statistics
+
+  synchronized List<Bytes> channels(Glob pattern) {
+    return channels.keySet().stream().filter(pattern::matches).toList();
+  }
+
+  synchronized int subscribers(Bytes channel) {
+    return channels.getOrDefault(channel, Set.of()).size();
+  }
+
+  synchronized int patterns() {
+    return patterns.size();
+  }
+
+  /** How many subscriptions receive a message to this channel. */
+  synchronized long receivers(Bytes channel) {
+    return channel.equals(NEW_LEADER) ? 0 : allReceivers(channel);
+  }
+
+  private long allReceivers(Bytes channel) {
+    return subscribers(channel)
+        + patterns.entrySet().stream()
+            .filter(entry -> new Glob(entry.getKey()).matches(channel))
+            .mapToLong(entry -> entry.getValue().size())
+            .sum();
+  }
+
+  // ---------------------------------------------------------------- events
+
+  @Override
+  public boolean wantsChanges() {
+    return hasClients;
+  }
+
+  @Override
+  public synchronized void applied(SlotEvents events) {
+    publishAll(events);
+    if (hasWatchers()) {
+      ChangeHistory.lastOfEachCommand(events.changes()).forEach(this::passToWatchers);
+    }
+    advancePassed(events);
+  }
+
+  @Override
+  public synchronized void appliedWithoutValues(SlotEvents events) {
+    publishAll(events);
+    allWatchers().forEach(watcher -> watcher.fallBehind(passed));
+    advancePassed(events);
+  }
+
+  private void publishAll(SlotEvents events) {
+    if (keyChannels > 0) {
+      events.changes().forEach(this::publish);
+    }
+    events.messages().stream()
+        .filter(message -> !message.channel().equals(NEW_LEADER))
+        .forEach(message -> publish(message.channel(), message.message(), client -> true));
+  }
+
+  private void advancePassed(SlotEvents events) {
+    if (!events.changes().isEmpty()) {
+      passed = events.changes().get(events.changes().size() - 1).version() + 1;
+    }
+  }
+
+  /**
+   * Publishes to the subscribers at this replica alone. A client cannot: it would lead the others,
+   * with their passwords, to an address of its choice.
+   */
+  public synchronized void publishNewLeader(String message) {
+    publish(NEW_LEADER, Bytes.utf8(message), client -> true);
+  }
+
+  private void publish(KeyChange change) {
+    if (!change.isOfAllKeys()) {
+      byte[] event = change.event().getBytes(StandardCharsets.UTF_8);
+      Predicate<Subscriber> mayKnow = client -> client.mayRead(change.key());
+      publish(join(KEY_SPACE, change.key().array()), Bytes.of(event), mayKnow);
+      publish(join(KEY_EVENT, event), change.key(), mayKnow);
+    }
+  }
+
+  private static Bytes join(String prefix, byte[] name) {
+    byte[] start = prefix.getBytes(StandardCharsets.UTF_8);
+    byte[] all = Arrays.copyOf(start, start.length + name.length);
+    System.arraycopy(name, 0, all, start.length, name.length);
+    return Bytes.of(all);
+  }
+
+  private void publish(Bytes channel, Bytes message, Predicate<Subscriber> mayKnow) {
+    Collection<Subscriber> clients = channels.getOrDefault(channel, Set.of());
+    if (!clients.isEmpty()) {
+      Reply reply = message("message", channel, message);
+      clients.stream().filter(mayKnow).forEach(client -> client.deliver(reply));
+    }
+    patterns.forEach(
+        (pattern, subscribers) -> {
+          if (new Glob(pattern).matches(channel)) {
+            Reply reply = message("pmessage", pattern, channel, message);
+            subscribers.stream().filter(mayKnow).forEach(client -> client.deliver(reply));
+          }
+        });
+  }
+
+  private static Reply message(String kind, Bytes... words) {
+    List<Reply> items = new ArrayList<>(List.of(Reply.text(kind)));
+    for (Bytes word : words) {
+      items.add(new Reply.Bulk(word));
+    }
+    return new Reply.Message(items);
+  }
+
+  private void passToWatchers(KeyChange change) {
+    Reply reply = WatchStream.reply(change);
+    prefixWatchers.forEach(client -> client.changed(change, reply));
+    Collection<WatchStream> others =
+        change.isOfAllKeys() ? allWatchers() : watchers.getOrDefault(change.key(), Set.of());
+    others.stream()
+        .filter(client -> !prefixWatchers.contains(client))
+        .forEach(client -> client.changed(change, reply));
+  }
+
+  private Set<WatchStream> allWatchers() {
+    Set<WatchStream> all = new LinkedHashSet<>(prefixWatchers);
+    watchers.values().forEach(all::addAll);
+    return all;
+  }
+
+  @Override
+  public synchronized void skipped() {
+    passed = history.next();
+    allWatchers().forEach(WatchStream::skipped);
+  }
+
+  @Override
+  public synchronized void overflowed() {
+    allWatchers().forEach(watcher -> watcher.fallBehind(passed));
+    Set<Subscriber> all = new LinkedHashSet<>();
+    channels.values().forEach(all::addAll);
+    patterns.values().forEach(all::addAll);
+    all.forEach(Subscriber::hasMissedMessages);
+  }
+}

@@ -1,0 +1,245 @@
+package synod.server.pubsub;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import synod.commands.Reply;
+import synod.paxos.Bytes;
+import synod.server.call.Connection;
+import synod.server.call.Feed;
+import synod.server.call.MemoryBudget;
+import synod.store.keys.ChangeHistory;
+import synod.store.keys.ChangeHistory.Page;
+import synod.store.keys.ChangeHistory.Place;
+import synod.store.keys.SlotEvents.KeyChange;
+
+/**
+ * The changes of all keys that one client watches, in the order of their versions. Thread-safe.
+ *
+ * <p>A client that is behind reads them from the history as fast as it can. Once it has caught up,
+ * each slot brings its own. A client that then reads too slowly goes back to the history, so the
+ * memory for it is bounded, and it is never disconnected for that.
+ *
+ * <p>Invariant: a change that {@link #changed} drops while the client is behind stands in the
+ * history behind the place where the client reads.
+ */
+final class WatchStream implements Feed {
+  /** A client for which more than this is ready reads the rest from the history. */
+  private static final int MAX_READY_BYTES = 256 << 10;
+
+  private final ChangeHistory history;
+  private final MemoryBudget.Share memory;
+  private final Connection connection;
+
+  /** Watched keys and prefixes, each with the first version that concerns the client. */
+  private final Map<Bytes, Long> keys = new TreeMap<>();
+
+  private final Map<Bytes, Long> prefixes = new TreeMap<>();
+  private final Deque<Message> ready = new ArrayDeque<>();
+
+  /** Where the client reads the history. Empty if it has caught up. */
+  private Optional<Place> behind = Optional.empty();
+
+  /** Earlier changes were read from the history. */
+  private long next;
+
+  private record Message(long version, Reply reply, long bytes) {}
+
+  /**
+   * @param memory a share for the messages alone
+   */
+  WatchStream(ChangeHistory history, MemoryBudget.Share memory, Connection connection) {
+    this.history = history;
+    this.memory = memory;
+    this.connection = connection;
+  }
+
+  // ---------------------------------------------------------------- watches
+
+  synchronized int count() {
+    return keys.size() + prefixes.size();
+  }
+
+  private Map<Bytes, Long> watched(boolean arePrefixes) {
+    return arePrefixes ? prefixes : keys;
+  }
+
+  synchronized List<Bytes> all(boolean arePrefixes) {
+    return List.copyOf(watched(arePrefixes).keySet());
+  }
+
+  /**
+   * Begins a watch with the changes since a version. All watches of the client then go on from the
+   * earliest place, so that it receives the changes of a key in order, whichever watches cover it.
+   *
+   * @param passed all changes before this version have gone through {@link #changed}
+   * @return false, and begins nothing, if some of the changes are no longer known
+   */
+  synchronized boolean begin(Bytes key, boolean isPrefix, long from, long passed) {
+    if (!history.isKnown(from)) {
+      return false;
+    }
+    long reached = count() == 0 ? from : reached(passed);
+    keys.replaceAll((other, first) -> Math.max(first, reached));
+    prefixes.replaceAll((other, first) -> Math.max(first, reached));
+    watched(isPrefix).merge(key, from, Math::min);
+    dropMessages();
+    behind = Optional.of(Place.of(Math.min(from, reached)));
+    connection.wake();
+    return true;
+  }
+
+  /** The first version that the client has not been sent. */
+  private long reached(long passed) {
+    return ready.isEmpty()
+        ? behind.map(Place::version).orElse(Math.max(next, passed))
+        : ready.element().version();
+  }
+
+  /** Returns whether there was such a watch. */
+  synchronized boolean end(Bytes key, boolean isPrefix) {
+    return watched(isPrefix).remove(key) != null;
+  }
+
+  private boolean wants(KeyChange change) {
+    long version = change.version();
+    if (change.isOfAllKeys()) {
+      return keys.values().stream().anyMatch(first -> first <= version)
+          || prefixes.values().stream().anyMatch(first -> first <= version);
+    }
+    return wants(change.key(), version) && connection.client().mayRead(change.key());
+  }
+
+  private boolean wants(Bytes key, long version) {
+    return keys.getOrDefault(key, Long.MAX_VALUE) <= version
+        || prefixes.entrySet().stream()
+            .anyMatch(watch -> watch.getValue() <= version && begins(key, watch.getKey()));
+  }
+
+  private static boolean begins(Bytes key, Bytes prefix) {
+    int length = prefix.size();
+    return key.size() >= length && Arrays.equals(key.array(), 0, length, prefix.array(), 0, length);
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  /**
+   * A slot has changed a key, which the client may watch.
+   *
+   * @param reply what a client is told of this change
+   */
+  synchronized void changed(KeyChange change, Reply reply) {
+    if (behind.isPresent() || change.version() < next || !wants(change)) {
+      return;
+    }
+    Message message = message(change, reply);
+    if (memory.held() < MAX_READY_BYTES && memory.tryReserve(message.bytes())) {
+      ready.add(message);
+    } else {
+      behind = Optional.of(Place.of(change.version()));
+    }
+    connection.wake();
+  }
+
+  private static Message message(KeyChange change, Reply reply) {
+    long value = change.record().map(Bytes::size).orElse(0);
+    return new Message(
+        change.version(), reply, Subscriptions.OVERHEAD + change.key().size() + value);
+  }
+
+  /** The changes from the version {@code passed} on come from the history. */
+  synchronized void fallBehind(long passed) {
+    if (behind.isEmpty()) {
+      behind = Optional.of(Place.of(Math.max(next, passed)));
+      connection.wake();
+    }
+  }
+
+  /** This replica has skipped slots. */
+  synchronized void skipped() {
+    behind = Optional.of(Place.of(Long.MIN_VALUE));
+    connection.wake();
+  }
+
+  /** The client waits for changes from the history. */
+  synchronized boolean isBehind() {
+    return behind.isPresent();
+  }
+
+  private void readHistory(Place from) {
+    Optional<Page> found = history.read(from, key -> wants(key, Long.MAX_VALUE - 1));
+    if (found.isEmpty()) {
+      long version = history.next();
+      add(new Message(version, lost(version), Subscriptions.OVERHEAD));
+      behind = Optional.of(Place.of(version));
+      return;
+    }
+    Page page = found.get();
+    page.changes().stream()
+        .filter(this::wants)
+        .forEach(change -> add(message(change, reply(change))));
+    next = page.next().version();
+    behind = Optional.of(page.next()).filter(place -> !page.isLast());
+  }
+
+  private void add(Message message) {
+    memory.charge(message.bytes());
+    ready.add(message);
+  }
+
+  // ---------------------------------------------------------------- messages
+
+  /** While the memory for all clients is full, those that are behind wait. */
+  @Override
+  public synchronized boolean hasNext() {
+    while (ready.isEmpty() && behind.isPresent() && !memory.budget().isFull()) {
+      readHistory(behind.get());
+    }
+    return !ready.isEmpty();
+  }
+
+  @Override
+  public synchronized Reply next() {
+    Message message = ready.remove();
+    memory.release(message.bytes());
+    return message.reply();
+  }
+
+  private void dropMessages() {
+    ready.forEach(message -> memory.release(message.bytes()));
+    ready.clear();
+  }
+
+  @Override
+  public synchronized void close() {
+    keys.clear();
+    prefixes.clear();
+    behind = Optional.empty();
+    dropMessages();
+  }
+
+  /**
+   * Messages about changes: {@code set key version value}, {@code gone key version}, or {@code
+   * all-gone version}. The value is nil unless it is a string.
+   */
+  static Reply reply(KeyChange change) {
+    Reply version = new Reply.Int(change.version());
+    if (change.isOfAllKeys()) {
+      return new Reply.Message(List.of(Reply.text("all-gone"), version));
+    }
+    Reply key = new Reply.Bulk(change.key());
+    return new Reply.Message(
+        change.record().isPresent()
+            ? List.of(Reply.text("set"), key, version, Reply.of(change.value()))
+            : List.of(Reply.text("gone"), key, version));
+  }
+
+  /** The watches go on, but the client has to read its keys again. */
+  private static Reply lost(long next) {
+    return new Reply.Message(List.of(Reply.text("lost"), new Reply.Int(next)));
+  }
+}

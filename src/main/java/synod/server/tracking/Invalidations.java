@@ -1,0 +1,117 @@
+package synod.server.tracking;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import synod.commands.Reply;
+import synod.paxos.Bytes;
+import synod.server.call.Connection;
+import synod.server.call.Feed;
+import synod.server.call.MemoryBudget;
+
+/**
+ * The messages about cached keys that wait until a connection can receive them. A key waits once,
+ * however often it changes. Only the event loop uses it.
+ */
+final class Invalidations implements Feed {
+  /** The memory of a waiting key besides its bytes. */
+  private static final int OVERHEAD = 96;
+
+  private static final Reply INVALIDATE = Reply.text("invalidate");
+  private static final Reply MESSAGE = Reply.text("message");
+  private static final Reply CHANNEL = Reply.text("__redis__:invalidate");
+  private static final Reply NOTHING = new Reply.Several(List.of());
+
+  private final Connection connection;
+  private final MemoryBudget.Share memory;
+  private Set<Bytes> keys = new LinkedHashSet<>();
+  private boolean isOfAllKeys;
+
+  /** The id of a connection that got the messages of this one and has closed, or 0. */
+  private long brokenRedirect;
+
+  Invalidations(Connection connection, MemoryBudget.Share memory) {
+    this.connection = connection;
+    this.memory = memory;
+  }
+
+  long bytes() {
+    return memory.held();
+  }
+
+  void add(Bytes key) {
+    if (keys.add(key)) {
+      memory.charge(memoryOf(key));
+      connection.wake();
+    }
+  }
+
+  private static long memoryOf(Bytes key) {
+    return (long) OVERHEAD + key.size();
+  }
+
+  /** Adds the message that ends the whole cache. */
+  void addAllKeys() {
+    isOfAllKeys = true;
+    connection.wake();
+  }
+
+  /** Frees the memory: one message for the whole cache replaces those for keys. */
+  void collapse() {
+    dropKeys();
+    addAllKeys();
+  }
+
+  void addBrokenRedirect(long id) {
+    brokenRedirect = id;
+    connection.wake();
+  }
+
+  @Override
+  public boolean hasNext() {
+    return isOfAllKeys || brokenRedirect != 0 || !keys.isEmpty();
+  }
+
+  @Override
+  public Reply next() {
+    if (isOfAllKeys) {
+      isOfAllKeys = false;
+      return message(Reply.NIL);
+    }
+    if (brokenRedirect != 0) {
+      List<Reply> items =
+          List.of(Reply.text("tracking-redir-broken"), new Reply.Int(brokenRedirect));
+      brokenRedirect = 0;
+      return connection.client().protocol() == 3 ? new Reply.Message(items) : NOTHING;
+    }
+    Bytes key = keys.iterator().next();
+    keys.remove(key);
+    memory.release(memoryOf(key));
+    if (keys.isEmpty()) {
+      dropKeys();
+    }
+    return message(new Reply.Array(List.of(new Reply.Bulk(key))));
+  }
+
+  /** In RESP2 only a subscriber can tell a message from a reply. */
+  private Reply message(Reply names) {
+    if (connection.client().protocol() == 3) {
+      return new Reply.Message(List.of(INVALIDATE, names));
+    }
+    return connection.isSubscriber()
+        ? new Reply.Message(List.of(MESSAGE, CHANNEL, names))
+        : NOTHING;
+  }
+
+  /** A hash table that is merely cleared keeps its size. */
+  private void dropKeys() {
+    keys = new LinkedHashSet<>();
+    memory.release(memory.held());
+  }
+
+  @Override
+  public void close() {
+    dropKeys();
+    memory.close();
+  }
+}

@@ -1,0 +1,53 @@
+package synod.server.tracking;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import synod.replica.Replica;
+import synod.store.log.Outcome;
+
+/**
+ * Notices that this replica is cut off or far behind. It then hears of no changes, so silence does
+ * not mean that a cache is right. A linearizable read proves that the replica has applied all
+ * writes that were acknowledged before the read began. Times are those of {@link System#nanoTime}.
+ */
+final class MajorityCheck {
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Longer than an election, which should not empty the caches. */
+  private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final Replica replica;
+
+  /** The caches have missed no write from before this time. */
+  private final AtomicLong freshAt = new AtomicLong();
+
+  private long askedAt;
+
+  MajorityCheck(Replica replica) {
+    this.replica = replica;
+  }
+
+  /** The first cache begins. */
+  void begin(long now) {
+    freshAt.set(now);
+    askedAt = now;
+  }
+
+  /** Starts a read if one is due. If the result is true, the caller must end all caches. */
+  boolean isOverdue(long now) {
+    if (now - askedAt >= INTERVAL_NANOS) {
+      askedAt = now;
+      replica.read(
+          outcome -> {
+            if (outcome instanceof Outcome.Done) {
+              freshAt.updateAndGet(before -> now - before > 0 ? now : before);
+            }
+          });
+    }
+    boolean isOverdue = now - freshAt.get() > TRUST_NANOS;
+    if (isOverdue) {
+      freshAt.set(now);
+    }
+    return isOverdue;
+  }
+}

@@ -1,0 +1,113 @@
+package synod.server.tracking;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import synod.commands.Category;
+import synod.commands.RedisCommand;
+import synod.commands.RedisCommands;
+import synod.commands.Usage;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.server.call.Call;
+import synod.store.log.Command;
+
+/**
+ * A write of a tracking client, until its reply is written. That reply may hold values from the
+ * slot of the write, so messages about its keys wait here. Only the event loop uses it.
+ */
+final class TrackedWrite {
+  /** In place of a version: a key has changed more than once. */
+  private static final long SEVERAL = -1;
+
+  private final Call call;
+  private final Command command;
+  private final Set<Bytes> keys = new LinkedHashSet<>();
+  private final Set<Bytes> reads = new LinkedHashSet<>();
+
+  /** The version of the change of each key whose message waits. */
+  private final Map<Bytes, Long> changes = new LinkedHashMap<>();
+
+  private boolean haveAllChanged;
+  private int runs;
+  private long version;
+
+  TrackedWrite(Call call, Command command) {
+    this.call = call;
+    this.command = command;
+    if (command instanceof Command.Call single) {
+      addKeys(new Words(single.words()));
+    } else if (command instanceof Command.Transaction transaction) {
+      transaction.calls().forEach(words -> addKeys(new Words(words)));
+    }
+    if (call.commandId().isPresent()) { // a repeat gets the first answer, however old that is
+      reads.forEach(key -> changes.put(key, SEVERAL));
+    }
+  }
+
+  private void addKeys(Words words) {
+    RedisCommands.find(words).map(RedisCommand::usage).ifPresent(usage -> addKeys(usage, words));
+  }
+
+  private void addKeys(Usage usage, Words words) {
+    List<Bytes> named = usage.keys().of(words);
+    keys.addAll(named);
+    if (usage.kind() == Usage.Kind.READ
+        || usage.rights().categories().contains(Category.SCRIPTING)) {
+      reads.addAll(named);
+    }
+  }
+
+  Command command() {
+    return command;
+  }
+
+  /** All keys that the write names. */
+  Set<Bytes> keys() {
+    return keys;
+  }
+
+  /** The keys of its scripts, and of its parts that only read. */
+  Set<Bytes> reads() {
+    return reads;
+  }
+
+  /** The replica has run a command that equals this one. */
+  void ran(long asVersion) {
+    runs++;
+    version = asVersion;
+  }
+
+  /**
+   * Whether this write has certainly made that version. The log does not name connections. But if a
+   * write was done, and only one such command ran meanwhile, that command is the write.
+   */
+  private boolean hasMade(long thatVersion) {
+    return runs == 1
+        && version == thatVersion
+        && call.answered()
+        && call.failure().isEmpty()
+        && call.commandId().isEmpty();
+  }
+
+  void changed(Bytes key, long toVersion) {
+    changes.merge(key, toVersion, (first, next) -> first.equals(next) ? first : SEVERAL);
+  }
+
+  /** The keys that another command may have changed. */
+  List<Bytes> changedKeys() {
+    return changes.keySet().stream()
+        .filter(key -> !hasMade(changes.getOrDefault(key, SEVERAL)))
+        .toList();
+  }
+
+  void allChanged() {
+    haveAllChanged = true;
+  }
+
+  boolean haveAllChanged() {
+    return haveAllChanged;
+  }
+}

@@ -1,0 +1,255 @@
+package synod.server.tracking;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import synod.acl.User;
+import synod.commands.Trait;
+import synod.paxos.Bytes;
+import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.ClientTracker;
+import synod.server.tracking.TrackingOptions.Flag;
+import synod.store.log.Command;
+
+/**
+ * The keys that one client may have in its cache. Only the event loop uses it.
+ *
+ * <p>Invariant: if a reply has the value of a tracked key, the message about the next change of the
+ * key is written after that reply. A read runs in the step that tracks its keys and writes its
+ * reply. A write holds the messages about its keys back: {@link TrackedWrite}.
+ */
+final class Tracker implements ClientTracker {
+  private final Tracking.Tables tables;
+  private final Client client;
+
+  /** The messages for the client's own connection, also with {@code REDIRECT}. */
+  private final Invalidations own;
+
+  /** The least recently read comes first. */
+  private Set<Bytes> keys = new LinkedHashSet<>();
+
+  private final Deque<TrackedWrite> writes = new ArrayDeque<>();
+
+  /** The last of these writes that names each key. */
+  private Map<Bytes, TrackedWrite> lastWrites = new HashMap<>();
+
+  private volatile TrackingOptions options = new TrackingOptions(Set.of(), 0, List.of());
+
+  /** Empty once the connection of {@code REDIRECT} has closed. */
+  private volatile Optional<Invalidations> receiver = Optional.empty();
+
+  private long bytes;
+
+  /** {@code CLIENT CACHING} has reversed the default for the next command. */
+  private boolean hasOpted;
+
+  private boolean isClosed;
+
+  Tracker(Client client, Invalidations own, Tracking.Tables tables) {
+    this.client = client;
+    this.own = own;
+    this.tables = tables;
+  }
+
+  // ---------------------------------------------------------------- options
+
+  /** The new options have all prefixes of the old ones. */
+  void configure(TrackingOptions next, Invalidations to) {
+    options = next;
+    receiver = Optional.of(to);
+    next.prefixes().forEach(prefix -> tables.prefixes().add(prefix, client.id()));
+  }
+
+  TrackingOptions options() {
+    return options;
+  }
+
+  @Override
+  public String flags() {
+    return "t" + (isRedirectBroken() ? "R" : "") + (options.has(Flag.BCAST) ? "B" : "");
+  }
+
+  @Override
+  public long redirect() {
+    return options.redirect();
+  }
+
+  boolean isRedirectBroken() {
+    return receiver.isEmpty();
+  }
+
+  void breakRedirect() {
+    receiver = Optional.empty();
+    own.addBrokenRedirect(options.redirect());
+  }
+
+  void opt() {
+    hasOpted = true;
+  }
+
+  boolean hasOpted() {
+    return hasOpted;
+  }
+
+  @Override
+  public boolean tracksReads() {
+    if (options.has(Flag.OPTIN)) {
+      return hasOpted;
+    }
+    return !options.has(Flag.BCAST) && !(options.has(Flag.OPTOUT) && hasOpted);
+  }
+
+  @Override
+  public void start(Call call, Runnable handler) {
+    if (options.has(Flag.BCAST) && call.has(Trait.LOGS_IN)) {
+      Optional<String> before = client.user().map(User::name);
+      call.afterAnswer(() -> loggedIn(before));
+    }
+    call.run(handler);
+    // As in Redis, CLIENT CACHING holds for a whole transaction.
+    hasOpted = hasOpted && (client.transaction().isOpen() || call.is(0, "client"));
+  }
+
+  /** The new user may not be told of all keys that the old one has cached. */
+  private void loggedIn(Optional<String> before) {
+    if (!client.user().map(User::name).equals(before)) {
+      distrust();
+    }
+  }
+
+  // ---------------------------------------------------------------- reads and writes
+
+  @Override
+  public void track(Collection<Bytes> read) {
+    if (isClosed) {
+      return;
+    }
+    for (Bytes key : read) {
+      forget(key);
+      keys.add(key);
+      tables.keys().add(key, client.id());
+      bytes += KeyIndex.memoryOf(key);
+    }
+    tables.enforceLimits().run();
+  }
+
+  private boolean forget(Bytes key) {
+    boolean wasTracked = keys.remove(key);
+    if (wasTracked) {
+      tables.keys().remove(key, client.id());
+      bytes -= KeyIndex.memoryOf(key);
+      keys = keys.isEmpty() ? new LinkedHashSet<>() : keys;
+    }
+    return wasTracked;
+  }
+
+  @Override
+  public void writes(Call call, Command command) {
+    TrackedWrite write = new TrackedWrite(call, command);
+    writes.add(write);
+    for (Bytes key : write.keys()) {
+      lastWrites.put(key, write);
+      tables.written().add(key, client.id());
+    }
+    if (options.has(Flag.NOLOOP)) {
+      tables.noLoop().computeIfAbsent(command, unseen -> new LinkedHashSet<>()).add(write);
+    }
+    Set<Bytes> read = tracksReads() ? write.reads() : Set.of();
+    call.outermost().afterAnswer(() -> answered(write, read));
+  }
+
+  private void answered(TrackedWrite write, Set<Bytes> read) {
+    if (!isClosed) {
+      end(write);
+      track(read);
+      write.changedKeys().forEach(this::invalidate);
+      if (write.haveAllChanged()) {
+        invalidateAll();
+      }
+      tables.enforceLimits().run();
+    }
+  }
+
+  private void end(TrackedWrite write) {
+    writes.remove(write);
+    for (Bytes key : write.keys()) {
+      if (lastWrites.remove(key, write)) {
+        tables.written().remove(key, client.id());
+      }
+    }
+    lastWrites = writes.isEmpty() ? new HashMap<>() : lastWrites;
+    Set<TrackedWrite> equal =
+        options.has(Flag.NOLOOP) ? tables.noLoop().get(write.command()) : null;
+    if (equal != null && equal.remove(write) && equal.isEmpty()) {
+      tables.noLoop().remove(write.command());
+    }
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  void changed(Bytes key, long version) {
+    TrackedWrite last = lastWrites.get(key);
+    if (last == null) {
+      invalidate(key);
+    } else {
+      last.changed(key, version);
+    }
+  }
+
+  void allChanged() {
+    if (writes.isEmpty()) {
+      invalidateAll();
+    } else {
+      writes.getLast().allChanged();
+    }
+  }
+
+  @Override
+  public void distrust() {
+    invalidateAll();
+    tables.enforceLimits().run();
+    if (!writes.isEmpty()) {
+      writes.getLast().allChanged();
+    }
+  }
+
+  private void invalidate(Bytes key) {
+    if (forget(key) || (options.hasPrefixOf(key) && client.mayRead(key))) {
+      receiver.ifPresentOrElse(to -> to.add(key), this::breakRedirect);
+    }
+  }
+
+  /** Also names each key: the cache of Lettuce does not understand the message for all keys. */
+  private void invalidateAll() {
+    receiver.ifPresentOrElse(Invalidations::addAllKeys, this::breakRedirect);
+    shrinkTo(0);
+  }
+
+  // ---------------------------------------------------------------- memory
+
+  /** The memory of the tracked keys. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** Invalidates the keys that were read least recently. */
+  void shrinkTo(long mostBytes) {
+    while (bytes > mostBytes) {
+      invalidate(keys.iterator().next());
+    }
+  }
+
+  void close() {
+    isClosed = true;
+    List.copyOf(writes).forEach(this::end);
+    List.copyOf(keys).forEach(this::forget);
+    options.prefixes().forEach(prefix -> tables.prefixes().remove(prefix, client.id()));
+  }
+}

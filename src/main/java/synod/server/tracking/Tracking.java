@@ -1,0 +1,251 @@
+package synod.server.tracking;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.replica.Replica;
+import synod.server.call.Client;
+import synod.server.call.Connection;
+import synod.server.call.MemoryBudget;
+import synod.server.call.StoreEvents;
+import synod.store.keys.SlotEvents;
+import synod.store.log.Command;
+
+/**
+ * Tells the clients of this replica when keys in their caches change. The changes come from the
+ * slots that the replica applies, so it does not matter which replica took a write.
+ *
+ * <pre>
+ *   applied slot -> Tracking -> Tracker --------------------> Invalidations -> ConnectionWriter
+ *                                  +-> TrackedWrite, until its reply -^
+ * </pre>
+ *
+ * The state belongs to the server's event loop.
+ */
+public final class Tracking implements StoreEvents.Listener {
+  /** The client with the most keys loses one in so many when the table is full. */
+  private static final int EVICTED_PART = 16;
+
+  private final MajorityCheck majority;
+  private final long maxKeyBytes;
+  private final long maxPrefixBytes;
+  private final MemoryBudget messages;
+  private final Map<Long, Tracker> trackers = new ConcurrentHashMap<>();
+  private final Map<Long, Invalidations> receivers = new LinkedHashMap<>();
+  private final Set<Long> redirectedTo = new LinkedHashSet<>();
+  private final Tables tables =
+      new Tables(
+          new KeyIndex(),
+          new KeyIndex(),
+          new KeyIndex(),
+          new ConcurrentHashMap<>(),
+          this::enforceLimits);
+
+  /**
+   * The tables in which all trackers register.
+   *
+   * @param keys that clients have read
+   * @param written keys that unanswered writes name
+   * @param noLoop the unanswered writes of clients with {@code NOLOOP}
+   * @param enforceLimits a tracker runs it after it has added keys or messages
+   */
+  record Tables(
+      KeyIndex keys,
+      KeyIndex prefixes,
+      KeyIndex written,
+      Map<Command, Set<TrackedWrite>> noLoop,
+      Runnable enforceLimits) {}
+
+  /** The limits are parts of {@code memoryBytes}, the memory for requests and replies. */
+  public Tracking(Replica replica, long memoryBytes) {
+    this.majority = new MajorityCheck(replica);
+    this.maxKeyBytes = memoryBytes / 4;
+    this.maxPrefixBytes = memoryBytes / 16;
+    this.messages = new MemoryBudget(memoryBytes / 4);
+  }
+
+  // ---------------------------------------------------------------- clients
+
+  /** Begins to track for a connection, or changes its options. */
+  void start(Connection connection, TrackingOptions asked, Connection receiver) {
+    Client client = connection.client();
+    TrackingOptions options = asked.after(trackerOf(client).map(Tracker::options));
+    long added = asked.prefixes().stream().mapToLong(KeyIndex::memoryOf).sum();
+    if (added > 0 && tables.prefixes().bytes() + added > maxPrefixBytes) {
+      throw CommandError.of("the clients of this replica track too many prefixes");
+    }
+    if (trackers.isEmpty()) {
+      majority.begin(System.nanoTime());
+    }
+    Invalidations own = invalidationsOf(connection);
+    Tracker tracker = trackers.computeIfAbsent(client.id(), id -> new Tracker(client, own, tables));
+    if (receiver != connection) {
+      redirectedTo.add(receiver.client().id());
+    }
+    tracker.configure(options, invalidationsOf(receiver));
+    client.setTracker(Optional.of(tracker));
+  }
+
+  /** Present while {@code CLIENT TRACKING} is on. */
+  Optional<Tracker> trackerOf(Client client) {
+    return Optional.ofNullable(trackers.get(client.id()));
+  }
+
+  private Invalidations invalidationsOf(Connection connection) {
+    Invalidations queue =
+        receivers.computeIfAbsent(
+            connection.client().id(), id -> new Invalidations(connection, messages.share()));
+    connection.client().setInvalidations(queue);
+    return queue;
+  }
+
+  public void stop(Client client) {
+    trackerOf(client).ifPresent(Tracker::close);
+    client.setTracker(Optional.empty());
+    trackers.remove(client.id());
+  }
+
+  /** The connection of the client has closed. */
+  public void closed(Client client) {
+    Invalidations queue = receivers.remove(client.id());
+    if (queue != null) {
+      stop(client);
+      queue.close();
+    }
+    if (redirectedTo.remove(client.id())) {
+      redirectingTo(client).forEach(Tracker::breakRedirect);
+    }
+  }
+
+  private Stream<Tracker> redirectingTo(Client receiver) {
+    return trackers.values().stream()
+        .filter(tracker -> tracker.options().redirect() == receiver.id());
+  }
+
+  /**
+   * The messages for a client whose connection the server is about to close. Jedis and Lettuce keep
+   * using their caches when a connection has merely ended.
+   */
+  public Reply lastMessages(Client client) {
+    trackerOf(client).ifPresent(Tracker::distrust);
+    if (redirectedTo.contains(client.id())) { // their connections may end after this one
+      redirectingTo(client).forEach(Tracker::distrust);
+    }
+    List<Reply> last = new ArrayList<>();
+    client
+        .invalidations()
+        .ifPresent(
+            queue -> {
+              while (queue.hasNext()) {
+                last.add(queue.next());
+              }
+            });
+    return new Reply.Several(last);
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  @Override
+  public boolean wantsChanges() {
+    return !trackers.isEmpty();
+  }
+
+  @Override
+  public boolean wantsCommands() {
+    return !tables.noLoop().isEmpty();
+  }
+
+  @Override
+  public void ran(Command command, long version) {
+    tables.noLoop().getOrDefault(command, Set.of()).forEach(write -> write.ran(version));
+  }
+
+  @Override
+  public void applied(SlotEvents events) {
+    if (!trackers.isEmpty()) {
+      events.changes().forEach(this::changed);
+    }
+  }
+
+  private void changed(SlotEvents.KeyChange change) {
+    if (change.isOfAllKeys()) {
+      tellAll(Tracker::allChanged);
+      return;
+    }
+    Set<Long> clients = new LinkedHashSet<>();
+    tables.keys().find(change.key(), clients);
+    tables.written().find(change.key(), clients);
+    tables.prefixes().findPrefixes(change.key(), clients);
+    for (long id : clients) {
+      Objects.requireNonNull(trackers.get(id)).changed(change.key(), change.version());
+    }
+    enforceLimits();
+  }
+
+  @Override
+  public void skipped() {
+    if (!trackers.isEmpty()) {
+      tellAll(Tracker::distrust);
+    }
+  }
+
+  /** Ends all caches if this replica may have missed changes for too long. */
+  public void sweep(long now) {
+    if (!trackers.isEmpty() && majority.isOverdue(now)) {
+      tellAll(Tracker::distrust);
+    }
+  }
+
+  private void tellAll(Consumer<Tracker> news) {
+    trackers.values().forEach(news);
+    enforceLimits();
+  }
+
+  // ---------------------------------------------------------------- memory
+
+  /** Takes memory from the clients that have the most, so that one cannot empty other caches. */
+  private void enforceLimits() {
+    while (tables.keys().bytes() > maxKeyBytes) {
+      Tracker largest =
+          Collections.max(trackers.values(), Comparator.comparingLong(Tracker::bytes));
+      largest.shrinkTo(largest.bytes() - largest.bytes() / EVICTED_PART);
+    }
+    if (messages.isFull()) {
+      long fairShare =
+          messages.max() / 2 / receivers.values().stream().filter(Invalidations::hasNext).count();
+      receivers.values().stream()
+          .filter(queue -> queue.bytes() > fairShare)
+          .forEach(Invalidations::collapse);
+    }
+  }
+
+  public int clients() {
+    return trackers.size();
+  }
+
+  /** The lines in {@code INFO stats}. */
+  public Map<String, Object> stats() {
+    Map<String, Object> lines = new LinkedHashMap<>();
+    lines.put("tracking_total_items", tables.keys().size());
+    lines.put("tracking_total_prefixes", tables.prefixes().size());
+    lines.put(
+        "tracking_memory",
+        tables.keys().bytes()
+            + tables.prefixes().bytes()
+            + tables.written().bytes()
+            + messages.used());
+    return lines;
+  }
+}

@@ -1,0 +1,124 @@
+package synod.server.tracking;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import synod.acl.User;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.paxos.Bytes;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Connection;
+import synod.server.call.Connections;
+import synod.server.tracking.TrackingOptions.Flag;
+
+/** The subcommands of {@code CLIENT} for client-side caches. */
+public final class TrackingCommands {
+  private final Tracking tracking;
+  private final Connections connections;
+
+  public TrackingCommands(Tracking tracking, Connections connections) {
+    this.tracking = tracking;
+    this.connections = connections;
+  }
+
+  /** {@code TRACKING} is exclusive, so the options do not change while a read or write runs. */
+  public List<CommandSpec> specs() {
+    return Stream.of(
+            CommandSpec.exclusive(
+                "tracking",
+                -3,
+                "ON|OFF [REDIRECT id] [BCAST] [PREFIX prefix...] [OPTIN|OPTOUT] [NOLOOP]:"
+                    + " messages when cached keys change",
+                this::tracking),
+            CommandSpec.local(
+                "caching", 3, "YES or NO: whether the next command is tracked", this::caching),
+            CommandSpec.local(
+                "getredir",
+                2,
+                "The connection that gets the messages of tracking",
+                call -> call.answer(new Reply.Int(call.client().redirect()))),
+            CommandSpec.local("trackinginfo", 2, "The options of tracking", this::info))
+        .map(spec -> spec.in(Category.CONNECTION))
+        .toList();
+  }
+
+  private void tracking(Call call) {
+    TrackingOptions options = TrackingOptions.of(call);
+    if (call.is(2, "ON")) {
+      tracking.start(call.connection(), options, receiver(call, options.redirect()));
+    } else if (call.is(2, "OFF")) {
+      tracking.stop(call.client());
+    } else {
+      throw CommandError.of("syntax error");
+    }
+    call.answer(Reply.OK);
+  }
+
+  /** Another user must neither learn names of keys nor get messages that it does not expect. */
+  private Connection receiver(Call call, long id) {
+    Connection receiver =
+        id == 0
+            ? call.connection()
+            : connections.find(id).orElseThrow(TrackingOptions::noSuchClient);
+    if (!receiver.client().user().map(User::name).equals(call.client().user().map(User::name))) {
+      throw new CommandError("NOPERM REDIRECT needs a connection of the same user");
+    }
+    return receiver;
+  }
+
+  private void caching(Call call) {
+    Optional<Tracker> tracker = tracking.trackerOf(call.client());
+    if (tracker.isEmpty()) {
+      throw CommandError.of(
+          "CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
+              + " OPTOUT mode enabled");
+    }
+    if (!call.is(2, "YES") && !call.is(2, "NO")) {
+      throw CommandError.of("syntax error");
+    }
+    Flag mode = call.is(2, "YES") ? Flag.OPTIN : Flag.OPTOUT;
+    if (!tracker.get().options().has(mode)) {
+      String word = call.text(2).toUpperCase(Locale.ROOT);
+      throw CommandError.of(
+          "CLIENT CACHING "
+              + word
+              + " is only valid when tracking is enabled in "
+              + mode
+              + " mode.");
+    }
+    tracker.get().opt();
+    call.answer(Reply.OK);
+  }
+
+  private void info(Call call) {
+    Optional<Tracker> tracker = tracking.trackerOf(call.client());
+    List<String> flags = tracker.map(TrackingCommands::flags).orElse(List.of("off"));
+    List<Bytes> prefixes = tracker.map(on -> on.options().prefixes()).orElse(List.of());
+    call.answer(
+        new Reply.Pairs(
+            List.of(
+                Reply.text("flags"), new Reply.Members(flags.stream().map(Reply::text).toList()),
+                Reply.text("redirect"), new Reply.Int(call.client().redirect()),
+                Reply.text("prefixes"),
+                    new Reply.Array(prefixes.stream().<Reply>map(Reply.Bulk::new).toList()))));
+  }
+
+  private static List<String> flags(Tracker tracker) {
+    List<String> flags = new ArrayList<>(List.of("on"));
+    for (Flag flag : tracker.options().flags()) {
+      flags.add(flag.name().toLowerCase(Locale.ROOT));
+      if (tracker.hasOpted() && (flag == Flag.OPTIN || flag == Flag.OPTOUT)) {
+        flags.add(flag == Flag.OPTIN ? "caching-yes" : "caching-no");
+      }
+    }
+    if (tracker.isRedirectBroken()) {
+      flags.add("broken_redirect");
+    }
+    return flags;
+  }
+}

@@ -1,0 +1,328 @@
+package synod.server.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import synod.paxos.Bytes;
+import synod.server.RawClient;
+import synod.server.WaitingFixture;
+import synod.store.KvStateMachine;
+import synod.store.keys.SlotEvents;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+
+/** Clients that wait until a key has something. SameAsRedisTest compares answers without a wait. */
+final class WaitingTest extends WaitingFixture {
+
+  @Test
+  void whoWaitsLongestIsServedFirst() throws Exception {
+    List<RawClient> clients = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      clients.add(waiting("BLPOP", "other", "jobs", "0"));
+    }
+    assertTrue(ask("INFO", "clients").contains("blocked_clients:5"));
+
+    assertEquals(":3", ask("RPUSH", "jobs", "a", "b", "c"));
+    assertEquals("[jobs, a]", clients.get(0).reply());
+    assertEquals("[jobs, b]", clients.get(1).reply());
+    assertEquals("[jobs, c]", clients.get(2).reply());
+    assertEquals(":1", ask("RPUSH", "other", "d"));
+    assertEquals("[other, d]", clients.get(3).reply());
+    ask("EVAL", "redis.call('rpush', KEYS[1], 'e')", "1", "jobs");
+    assertEquals("[jobs, e]", clients.get(4).reply());
+
+    assertEquals(":0", ask("LLEN", "jobs"));
+    for (RawClient client : clients) {
+      client.close();
+    }
+  }
+
+  @Test
+  void aWaitCostsNoSlot() throws Exception {
+    int before = slots();
+
+    try (RawClient client = waiting("BLPOP", "jobs", "0.05")) {
+      assertEquals("nil array", client.reply());
+    }
+
+    assertEquals(before, slots());
+  }
+
+  @Test
+  void seesATransactionOnlyAsAWhole() throws Exception {
+    try (RawClient client = waiting("BLPOP", "jobs", "0");
+        RawClient other = connect()) {
+      other.call("MULTI").call("RPUSH", "jobs", "a").call("LPOP", "jobs").call("EXEC");
+      for (int i = 0; i < 3; i++) {
+        other.reply();
+      }
+      assertEquals("[:1, a]", other.reply());
+
+      other.call("RPUSH", "jobs", "b").reply();
+      assertEquals("[jobs, b]", client.reply());
+    }
+  }
+
+  @Test
+  void servesAllKindsOfWaits() throws Exception {
+    try (RawClient mover = waiting("BLMOVE", "from", "to", "LEFT", "RIGHT", "0");
+        RawClient member = waiting("BZPOPMIN", "scores", "0");
+        RawClient members = waiting("BZMPOP", "0", "1", "more", "MAX", "COUNT", "2");
+        RawClient items = waiting("BLMPOP", "0", "2", "x", "y", "RIGHT", "COUNT", "2")) {
+      ask("RPUSH", "from", "a");
+      ask("ZADD", "scores", "2", "b", "1", "c");
+      ask("ZADD", "more", "2", "d", "1", "e", "3", "f");
+      ask("RPUSH", "y", "1", "2", "3");
+
+      assertEquals("a", mover.reply());
+      assertEquals("[a]", ask("LRANGE", "to", "0", "-1"));
+      assertEquals("[scores, c, 1]", member.reply());
+      assertEquals("[more, [[f, 3], [d, 2]]]", members.reply());
+      assertEquals("[y, [3, 2]]", items.reply());
+    }
+  }
+
+  /** Both items were meant for the first client, which takes one. */
+  @Test
+  void whatAClientLeavesGoesToTheNext() throws Exception {
+    try (RawClient first = waiting("BLPOP", "a", "b", "0");
+        RawClient second = waiting("BLPOP", "b", "0");
+        RawClient other = connect()) {
+      other.call("MULTI").call("RPUSH", "a", "1").call("RPUSH", "b", "2").call("EXEC");
+
+      assertEquals("[a, 1]", first.reply());
+      assertEquals("[b, 2]", second.reply());
+    }
+  }
+
+  @Test
+  void aMoveToAValueOfAnotherTypeFailsAndHoldsUpNobody() throws Exception {
+    ask("SET", "text", "x");
+    try (RawClient first = waiting("BLMOVE", "jobs", "text", "LEFT", "LEFT", "0");
+        RawClient second = waiting("BLPOP", "jobs", "0")) {
+      ask("RPUSH", "jobs", "a");
+
+      assertTrue(first.reply().startsWith("-WRONGTYPE"));
+      assertEquals("[jobs, a]", second.reply());
+    }
+  }
+
+  @Test
+  void aWaitIsNoSlowCommand() throws Exception {
+    try (RawClient client = waiting("BLPOP", "jobs", "0.3")) {
+      assertEquals("nil array", client.reply());
+    }
+
+    assertEquals("[]", ask("SLOWLOG", "GET"));
+  }
+
+  /** A value of another type does not end the wait, as in Redis. */
+  @Test
+  void waitsForItsType() throws Exception {
+    try (RawClient client = waiting("BLPOP", "jobs", "0")) {
+      ask("SET", "jobs", "text");
+      ask("DEL", "jobs");
+      ask("ZADD", "jobs", "1", "a");
+      ask("DEL", "jobs");
+      ask("RPUSH", "jobs", "a");
+
+      assertEquals("[jobs, a]", client.reply());
+    }
+  }
+
+  @Test
+  void nothingIsRemovedForAClientThatIsGone() throws Exception {
+    waiting("BLPOP", "jobs", "0").close();
+    try (RawClient half = waiting("BRPOP", "jobs", "0")) {
+      half.socket.shutdownOutput();
+      await("nobody waits", () -> ask("INFO", "clients").contains("blocked_clients:0"));
+      ask("RPUSH", "jobs", "a", "b");
+
+      assertEquals("[a, b]", ask("LRANGE", "jobs", "0", "-1"));
+    }
+  }
+
+  /** The client leaves while its command is on its way through the log. */
+  @Test
+  void whatWasRemovedForAClientThatIsGoneComesBack() throws Exception {
+    RawClient client = waiting("BLPOP", "jobs", "0");
+    replica.hold();
+    try (RawClient pusher = connect()) {
+      pusher.call("RPUSH", "jobs", "a", "b");
+      replica.awaitHeld(1);
+      replica.releaseNewest();
+      assertEquals(":2", pusher.reply());
+      replica.awaitHeld(1);
+      client.socket.setSoLinger(true, 0);
+      client.close();
+      await("the client is gone", () -> !ask("CLIENT", "LIST").contains(" flags=b "));
+      replica.releaseAll();
+    }
+    await("the item is back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a, b]"));
+  }
+
+  /** The second answer that is lost is the one to the command that puts the items back. */
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, false"})
+  void anAttemptWithoutAnAnswerNeitherLosesNorDoublesItems(boolean isTaken, boolean isPutBack)
+      throws Exception {
+    ask("RPUSH", "jobs", "a", "b", "c");
+    replica.loseNextAnswer(isTaken);
+    replica.loseNextAnswer(isPutBack);
+
+    assertTrue(ask("BLMPOP", "0", "1", "jobs", "RIGHT", "COUNT", "2").startsWith("-UNBLOCKED"));
+
+    assertEquals("[a, b, c]", ask("LRANGE", "jobs", "0", "-1"));
+  }
+
+  @Test
+  void anItemThatIsThereComesHoweverShortTheTimeout() throws Exception {
+    assertEquals("[jobs, a]", popAfter(50, "0.001"));
+  }
+
+  @Test
+  void nothingIsRemovedAfterTheTimeout() throws Exception {
+    assertEquals("nil array", popAfter(60_001, "60"));
+    assertEquals(":1", ask("LLEN", "jobs"));
+  }
+
+  /** The command takes so many ms on its way to the log. */
+  private String popAfter(long ms, String timeout) throws Exception {
+    ask("RPUSH", "jobs", "a");
+    replica.hold();
+    try (RawClient client = connect().call("BLPOP", "jobs", timeout)) {
+      replica.awaitHeld(1);
+      replica.advance(ms);
+      replica.releaseAll();
+      return client.reply();
+    }
+  }
+
+  @Test
+  void aKeyOfAnotherTypeBeforeAFilledOneEndsTheWait() throws Exception {
+    try (RawClient client = waiting("BLPOP", "text", "jobs", "0")) {
+      ask("SET", "text", "x");
+      ask("RPUSH", "jobs", "a");
+
+      assertTrue(client.reply().startsWith("-WRONGTYPE"));
+    }
+  }
+
+  @Test
+  void aReplicaWithoutAQuorumEndsItsWaits() throws Exception {
+    try (RawClient client = waiting("BLPOP", "jobs", "0")) {
+      replica.endWith(Outcome.NotDone.of(Outcome.Cause.NO_QUORUM));
+
+      assertTrue(client.reply().startsWith("-UNBLOCKED this replica gets no answer"));
+    }
+  }
+
+  /** As another replica does it for a client. */
+  private void takeForAnother(List<Outcome> outcomes) {
+    String until = String.valueOf(Long.MAX_VALUE);
+    replica.write(
+        Command.Call.of("synod", "take", until, "3", "blpop", "jobs", "0"), outcomes::add);
+  }
+
+  @Test
+  void leavesTheNextItemToAReplicaThatMissedTheLast() throws Exception {
+    try (RawClient first = waiting("BLPOP", "jobs", "0")) {
+      ask("RPUSH", "jobs", "a");
+      assertEquals("[jobs, a]", first.reply());
+    }
+    List<Outcome> others = new ArrayList<>();
+    takeForAnother(others);
+    try (RawClient second = waiting("BLPOP", "jobs", "0")) {
+      replica.followStore(
+          new KvStateMachine.Follower() {
+            @Override
+            public void applied(SlotEvents events) {
+              if (others.size() == 1 && !events.changes().isEmpty()) {
+                takeForAnother(others);
+              }
+            }
+
+            @Override
+            public void skipped() {}
+          });
+      ask("RPUSH", "jobs", "b");
+      assertTrue(others.get(1).toString().contains("Bulk[bytes=b]"), others.toString());
+      ask("RPUSH", "jobs", "c");
+      assertEquals("[jobs, c]", second.reply());
+    }
+  }
+
+  /** A replica that was cut off applies both slots in one turn. */
+  @Test
+  void aDeletedUserLeavesTheQueueWorking() throws Exception {
+    try (RawClient old = waitingAs("old", "BLPOP", "jobs", "0")) {
+      Bytes name = Bytes.utf8("old");
+      Optional<Bytes> rules = Optional.ofNullable(replica.state().users().get("old"));
+      loop.run(
+          () -> {
+            replica.write(new Command.ChangeUser(name, rules, Optional.empty()), outcome -> {});
+            replica.write(Command.Call.of("lpush", "jobs", "job"), outcome -> {});
+          });
+
+      assertTrue(old.reply().startsWith("-NOPERM"));
+      assertEquals("[jobs, job]", ask("BLPOP", "jobs", "3"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"resetkeys, NOPERM No permissions", "-blpop, NOPERM User", "off, NOPERM the user"})
+  void aWaitEndsWhenItsUserLosesTheRight(String rule, String error) throws Exception {
+    try (RawClient client = waitingAs("shop", "BLPOP", "jobs", "0")) {
+      ask("ACL", "SETUSER", "shop", rule);
+
+      String reply = client.reply();
+      assertTrue(reply.startsWith("-" + error), reply);
+    }
+  }
+
+  @Test
+  void aWaitOutlastsOtherChangesOfItsUser() throws Exception {
+    try (RawClient client = waitingAs("shop", "BLPOP", "jobs", "0")) {
+      ask("ACL", "SETUSER", "shop", "~more", "-flushall");
+      ask("RPUSH", "jobs", "a");
+
+      assertEquals("[jobs, a]", client.reply());
+    }
+  }
+
+  private RawClient waitingAs(String user, String... words) throws Exception {
+    ask("ACL", "SETUSER", user, "on", "nopass", "~jobs", "+@all");
+    RawClient client = connect();
+    assertEquals("+OK", client.call("AUTH", user, "any").reply());
+    await(client, words);
+    return client;
+  }
+
+  @Test
+  void anotherClientEndsAWait() throws Exception {
+    try (RawClient client = connect()) {
+      String id = await(client, "BLPOP", "jobs", "0");
+      assertEquals(":1", ask("CLIENT", "UNBLOCK", id, "ERROR"));
+      assertEquals("-UNBLOCKED client unblocked via CLIENT UNBLOCK", client.reply());
+
+      await(client, "BLPOP", "jobs", "0");
+      assertEquals(":1", ask("CLIENT", "UNBLOCK", id));
+      assertEquals("nil array", client.reply());
+    }
+  }
+
+  @Test
+  void aServerThatStopsEndsAllWaits() throws Exception {
+    try (RawClient client = waiting("BLPOP", "jobs", "0")) {
+      server.close();
+
+      assertTrue(client.reply().startsWith("-UNBLOCKED this replica stops"));
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package synod.server.discovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.paxos.ReplicaId;
+import synod.server.RawClient;
+import synod.server.ServerFixture;
+
+/**
+ * What a replica tells clients with Sentinel or Cluster support. It is replica 2 of three; replica
+ * 1 leads, and replica 3 is down.
+ */
+final class FindTheLeaderTest extends ServerFixture {
+  private static final String NO_SUCH_MASTER = "-ERR No such master with that name";
+  private static final String NO_CLUSTER = "-ERR This instance has cluster support disabled";
+
+  private String say(String request) throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      return client.call(request.split(" ", -1)).reply();
+    }
+  }
+
+  private static String id(int replica) {
+    return String.format(Locale.ROOT, "%040d", replica);
+  }
+
+  // ---------------------------------------------------------------- Sentinel
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "SENTINEL GET-MASTER-ADDR-BY-NAME synod | [10.0.0.1, 7001]",
+        "SENTINEL GET-MASTER-ADDR-BY-NAME other | nil array",
+        "SENTINEL MASTER other | " + NO_SUCH_MASTER,
+        "SENTINEL REPLICAS other | " + NO_SUCH_MASTER,
+        "SENTINEL SLAVES other | " + NO_SUCH_MASTER,
+        "SENTINEL SENTINELS other | " + NO_SUCH_MASTER,
+        "SENTINEL CKQUORUM other | " + NO_SUCH_MASTER,
+        "SENTINEL CKQUORUM synod | +OK 2 usable Sentinels. Quorum and failover authorization can be"
+            + " reached",
+      })
+  void leadsClientsOfASentinel(String request, String reply) throws IOException {
+    assertEquals(reply, say(request));
+  }
+
+  @Test
+  void aSentinelShowsWhoIsDown() throws IOException {
+    String replicas = say("SENTINEL REPLICAS synod");
+
+    assertTrue(replicas.contains("10.0.0.2, port, 7001, runid, " + id(2) + ", flags, slave,"));
+    assertTrue(replicas.contains("flags, s_down,slave,disconnected,"), replicas);
+    assertEquals(3, replicas.split("\\[name, ", -1).length, "a replica each");
+    assertTrue(say("SENTINEL MASTERS").startsWith("[[name, synod, ip, 10.0.0.1, port, 7001,"));
+    String sentinels = say("SENTINEL SENTINELS synod");
+    assertTrue(sentinels.contains("10.0.0.1") && sentinels.contains("10.0.0.3"), sentinels);
+  }
+
+  @Test
+  void subscribersHearOfEachNewLeader() throws IOException {
+    try (RawClient client = new RawClient(server);
+        RawClient other = new RawClient(server)) {
+      client.call("SUBSCRIBE", "+switch-master").reply();
+      replica.lead(Optional.empty());
+      replica.lead(Optional.of(new ReplicaId(1)));
+      replica.lead(Optional.empty());
+      replica.lead(Optional.of(new ReplicaId(3)));
+      assertEquals("[message, +switch-master, synod 10.0.0.1 7001 10.0.0.3 7001]", client.reply());
+
+      assertEquals(":0", other.call("PUBLISH", "+switch-master", "synod a 1 b 2").reply());
+      replica.lead(Optional.of(new ReplicaId(2)));
+      assertEquals("[message, +switch-master, synod 10.0.0.3 7001 10.0.0.2 7001]", client.reply());
+    }
+  }
+
+  @Test
+  void withoutALeaderClientsUseTheReplicaThatTheyAsk() throws IOException {
+    replica.lead(Optional.empty());
+
+    assertEquals("[10.0.0.2, 7001]", say("SENTINEL GET-MASTER-ADDR-BY-NAME synod"));
+    assertTrue(say("CLUSTER SLOTS").startsWith("[[:0, :16383, [10.0.0.2, :7001, "));
+    assertTrue(say("CLUSTER INFO").startsWith("cluster_state:fail\r\n"));
+  }
+
+  // ---------------------------------------------------------------- Cluster
+
+  @Test
+  void theLeaderServesAllSlots() throws IOException {
+    assertEquals(
+        "[[:0, :16383, [10.0.0.1, :7001, "
+            + id(1)
+            + ", []], [10.0.0.2, :7001, "
+            + id(2)
+            + ", []]]]",
+        say("CLUSTER SLOTS"));
+    assertEquals(
+        String.join(
+            "\n",
+            id(1) + " 10.0.0.1:7001@2561 master - 0 0 7 connected 0-16383",
+            id(2) + " 10.0.0.2:7001@2561 myself,slave " + id(1) + " 0 0 7 connected",
+            id(3) + " 10.0.0.3:7001@2561 slave,fail " + id(1) + " 0 0 7 disconnected",
+            ""),
+        say("CLUSTER NODES"));
+    assertTrue(say("CLUSTER SHARDS").endsWith("health, failed]]]]"));
+    assertEquals(id(2), say("CLUSTER MYID"));
+    assertTrue(say("CLUSTER INFO").contains("cluster_state:ok\r\n"));
+  }
+
+  @Test
+  void clientsWithoutSuchSupportSeeASingleServer() throws IOException {
+    assertTrue(say("HELLO").contains("mode, standalone, role, master"));
+    String info = say("INFO");
+    assertTrue(info.contains("redis_mode:standalone") && info.contains("role:master"), info);
+    assertEquals("[master, :0, []]", say("ROLE"));
+  }
+
+  /** The keys have the slots that redis-cli computes. */
+  @ParameterizedTest
+  @CsvSource({
+    "123456789, 12739",
+    "a{b}c, 3300",
+    "b, 3300",
+    "a{}b, 13694",
+    "{a, 10276",
+    "a}{b}{c}, 3300",
+  })
+  void computesSlotsAsRedisDoes(String key, int slot) throws IOException {
+    assertEquals(":" + slot, say("CLUSTER KEYSLOT " + key));
+  }
+
+  @Test
+  void countsTheKeysOfASlot() throws IOException {
+    for (int i = 0; i < 2500; i++) {
+      say("SET {b}" + i + " x");
+    }
+    say("SET a x");
+
+    assertEquals(":2500", say("CLUSTER COUNTKEYSINSLOT 3300"));
+    assertEquals(":1", say("CLUSTER COUNTKEYSINSLOT 15495"));
+    assertEquals("-ERR Invalid slot", say("CLUSTER COUNTKEYSINSLOT 16384"));
+  }
+
+  // ---------------------------------------------------------------- libraries that guess
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SE.Redis", "SE.Redis-cache", "rueidis", "valkey"})
+  void aLibraryThatTakesWhatItFindsFindsNoCluster(String library) throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      client.call("CLIENT", "SETINFO", "LIB-NAME", library).reply();
+
+      assertEquals(NO_CLUSTER, client.call("CLUSTER", "SLOTS").reply());
+    }
+  }
+
+  /** Its earlier versions do not tell their name. */
+  @Test
+  void stackExchangeRedisFindsNoCluster() throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      client.call("CONFIG", "GET", "timeout").reply();
+      client.call("SENTINEL", "MASTERS").reply();
+      client.call("INFO", "server").reply();
+
+      assertEquals(NO_CLUSTER, client.call("CLUSTER", "NODES").reply());
+    }
+  }
+
+  // ---------------------------------------------------------------- rights
+
+  @Test
+  void aUserNeedsTheRightsOfRedis() throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      client.call("ACL SETUSER shop on >pw ~* &* +@all -@dangerous".split(" ")).reply();
+      client
+          .call("ACL SETUSER finder on >pw &+switch-master +subscribe +sentinel".split(" "))
+          .reply();
+      client.call("AUTH", "shop", "pw").reply();
+      assertTrue(client.call("CLUSTER", "SLOTS").reply().startsWith("[[:0"));
+      assertEquals("+OK", client.call("READONLY").reply());
+      assertTrue(client.call("SENTINEL", "MASTERS").reply().startsWith("-NOPERM"));
+      client.call("AUTH", "finder", "pw").reply();
+      assertTrue(client.call("SENTINEL", "MASTERS").reply().startsWith("[[name"));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package synod.server.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import synod.server.RawClient;
+import synod.server.Server;
+import synod.server.ServerFixture;
+import synod.server.call.ServerSettings;
+
+final class ConnectionLimitsTest extends ServerFixture {
+
+  @Override
+  public ServerSettings.Limits limits() {
+    return new ServerSettings.Limits(
+        64, 64, 4096, MIB, 64, 2, Duration.ofMillis(100), Duration.ZERO);
+  }
+
+  @Test
+  void refusesClientsBeyondTheMaximum() throws IOException {
+    try (RawClient first = new RawClient(server);
+        RawClient second = new RawClient(server)) {
+      assertEquals("+PONG", first.call("PING").reply());
+      assertEquals("+PONG", second.call("PING").reply());
+      try (RawClient third = new RawClient(server)) {
+        assertEquals("-ERR max number of clients reached", third.reply());
+        assertTrue(third.isClosedByServer());
+      }
+      assertEquals("+PONG", first.call("PING").reply());
+    }
+  }
+
+  @Test
+  void closesAConnectionWithAnIncompleteRequest() throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      client.send("*2\r\n$4\r\nECHO\r\n$10\r\nab");
+
+      assertTrue(client.isClosedByServer());
+    }
+  }
+
+  @Test
+  void namesThePortThatIsInUse() {
+    ServerSettings same = ServerSettings.of("127.0.0.1", server.port());
+
+    Server.StartException error =
+        assertThrows(Server.StartException.class, () -> Server.open(same, loop, replica));
+
+    String said = String.valueOf(error.getMessage());
+    assertTrue(said.contains("127.0.0.1 port " + server.port()), said);
+    assertTrue(said.contains("stop the process that listens there"), said);
+  }
+
+  @Test
+  void refusesInvalidSettings() {
+    assertThrows(IllegalArgumentException.class, () -> ServerSettings.of("127.0.0.1", 65_536));
+    assertThrows(IllegalArgumentException.class, () -> ServerSettings.of(" ", 0));
+    assertThrows(
+        IllegalArgumentException.class,
+        () ->
+            new ServerSettings.Limits(
+                64, 64, 64, MIB, 64, 2, Duration.ofSeconds(1), Duration.ZERO));
+  }
+}
