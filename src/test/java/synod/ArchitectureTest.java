@@ -152,6 +152,21 @@ class ArchitectureTest {
         "call");
   }
 
+  @Test
+  void thePackagesOfTheConsoleHaveAnOrder() {
+    inOrder(
+        "synod.tools.console",
+        ITSELF,
+        "top",
+        "load",
+        "trace",
+        "explain",
+        "cluster",
+        "transfer",
+        "remote",
+        "shell");
+  }
+
   /** Stands for the parent among its sub-packages. */
   private static final String ITSELF = "";
 
@@ -237,7 +252,7 @@ class ArchitectureTest {
         List.of("synod", "synod.replica", "synod.config", "synod.akka"), "com.typesafe.config..");
     onlyIn(List.of("synod.replica", "synod.tools.sim"), "com.fasterxml..");
     onlyIn(List.of("synod.server", "synod.server.net", "synod.transport"), "io.netty..");
-    onlyIn(List.of("synod.tools.console"), "org.jline..");
+    onlyIn(List.of("synod.tools.console", "synod.tools.console.top"), "org.jline..");
     onlyIn(List.of("synod.server.call", "synod.tools.load"), "org.HdrHistogram..");
   }
 

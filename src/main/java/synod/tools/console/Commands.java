@@ -10,9 +10,29 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.jline.terminal.Terminal;
 import synod.diagnostics.Fact;
+import synod.tools.console.cluster.ClusterCommands;
+import synod.tools.console.cluster.MemberCommands;
+import synod.tools.console.cluster.RepairCommand;
+import synod.tools.console.cluster.UpgradeCommand;
+import synod.tools.console.explain.ExplainCommands;
+import synod.tools.console.load.BenchCommand;
+import synod.tools.console.load.LoadCommand;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.EventStream;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Question;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.top.TopCommand;
+import synod.tools.console.trace.TraceCommand;
+import synod.tools.console.transfer.ExportCommand;
+import synod.tools.console.transfer.ImportCommand;
+import synod.tools.console.transfer.PrefixCommands;
 
 /** All commands, by name. State: whether {@code exit} was called. */
-final class Commands {
+public final class Commands {
   /** At the end of a line, outside quotes: prints the output as JSON. */
   private static final String JSON = "--json";
 
@@ -35,7 +55,7 @@ final class Commands {
   private boolean ended;
 
   /** {@code run}: the directory for pictures. */
-  Commands(ClusterClient client, Screen screen, Launcher launcher, Path run) {
+  public Commands(ClusterClient client, Screen screen, Launcher launcher, Path run) {
     this.client = client;
     this.screen = screen;
     this.launcher = launcher;
@@ -87,7 +107,7 @@ final class Commands {
   }
 
   /** Replaces how long commands wait for their end or for the user. */
-  void waitWith(Command.Waiter other) {
+  public void waitWith(Command.Waiter other) {
     waiter = other;
   }
 
@@ -98,7 +118,7 @@ final class Commands {
   }
 
   /** Replaces how the user is asked. */
-  void askWith(Question other) {
+  public void askWith(Question other) {
     question = other;
   }
 
@@ -109,7 +129,7 @@ final class Commands {
   // ---------------------------------------------------------------- running a line
 
   /** Runs one line. Returns false and prints the reason if it fails. */
-  boolean run(String line) {
+  public boolean run(String line) {
     String stripped = line.stripTrailing();
     if (!stripped.endsWith(" " + JSON)) {
       return runCommand(line);

@@ -1,11 +1,17 @@
 package synod.tools.console;
 
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.transfer.BackupCommand;
 
 /** The commands that read and write data: keys, sessions, and copies of the whole store. */
 final class DataCommands {
@@ -194,23 +200,13 @@ final class DataCommands {
   }
 
   private void backup(List<String> words) throws Command.Failed {
-    new BackupCommand(client, screen).run(absolutePath(words.get(0)));
+    new BackupCommand(client, screen).run(RawText.absolutePath(words.get(0)));
   }
 
   private void restore(List<String> words) throws Command.Failed {
     List<String> arguments = new ArrayList<>(List.of("restore"));
-    arguments.add(absolutePath(words.get(0)).toString());
+    arguments.add(RawText.absolutePath(words.get(0)).toString());
     arguments.addAll(words.subList(1, words.size()));
     launcher.run(arguments);
-  }
-
-  /** Resolves a file name against the directory in which the console was started. */
-  static Path absolutePath(String raw) throws Command.Failed {
-    try {
-      return Path.of(RawText.decode(raw)).toAbsolutePath().normalize();
-    } catch (InvalidPathException e) {
-      throw new Command.Failed(
-          "'" + RawText.decode(raw) + "' is not a valid path: " + e.getReason());
-    }
   }
 }

@@ -10,6 +10,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import synod.diagnostics.Fact;
+import synod.tools.console.cluster.ClusterCommands;
+import synod.tools.console.cluster.ClusterStatus;
+import synod.tools.console.cluster.Verification;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.EventStream;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Screen;
 
 /**
  * {@code demo}: shows in a minute that the store survives crashes of roles and of the leader. Fails

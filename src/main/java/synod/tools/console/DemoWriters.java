@@ -8,6 +8,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.Daemon;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
 
 /**
  * Clients that put one key after the other until they are stopped. Each has its own connection and

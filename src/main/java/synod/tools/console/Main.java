@@ -13,6 +13,14 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import synod.client.Access;
+import synod.tools.console.cluster.ClusterStatus;
+import synod.tools.console.cluster.RollingRestart;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
 
 /**
  * Starts the console. {@code run-cluster.sh} calls it with {@link Options}.

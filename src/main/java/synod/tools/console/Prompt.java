@@ -23,9 +23,13 @@ import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.NonBlockingReader;
+import synod.tools.console.cluster.ClusterCommands;
+import synod.tools.console.cluster.MemberCommands;
+import synod.tools.console.load.LoadCommand;
+import synod.tools.console.remote.Address;
 
 /** Reads commands from the terminal, with history and completion. */
-final class Prompt {
+public final class Prompt {
   private static final int POLL_MS = 100;
 
   /** The exit code of shells after Ctrl-C. */
@@ -146,7 +150,7 @@ final class Prompt {
   }
 
   /** The possible words at an index of the line. */
-  static List<String> completions(Commands commands, List<String> words, int index) {
+  public static List<String> completions(Commands commands, List<String> words, int index) {
     String name = words.get(0);
     if (index == 0) {
       return commands.names();

@@ -6,6 +6,16 @@
  * server except the formats of traces and of {@code DUMP}, so it loads few classes and starts in a
  * fraction of a second.
  *
+ * <p>Each package uses only those below it in this list:
+ *
+ * <pre>
+ *   top, load, trace, explain   one command each, in this order
+ *   cluster                     status, faults, members, upgrade, repair
+ *   transfer                    import, export, backup
+ *   remote                      connections to the replicas, the launcher
+ *   shell                       commands, typed text, output
+ * </pre>
+ *
  * <p>Invariants:
  *
  * <ul>

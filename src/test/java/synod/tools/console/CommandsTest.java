@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import synod.diagnostics.EventLine;
 import synod.diagnostics.EventText;
 import synod.paxos.Event;
+import synod.tools.console.cluster.ClusterCommands;
+import synod.tools.console.remote.Address;
 
 final class CommandsTest extends ConsoleFixture {
   private static final String FOUND = "*2\r\n:9\r\n$1\r\nv\r\n";

@@ -5,14 +5,18 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.shell.Screen;
 
 /** The commands of a console whose screen is a string. */
-abstract class ConsoleFixture {
+public abstract class ConsoleFixture {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-  final Screen screen =
+  public final Screen screen =
       new Screen(new PrintStream(output, true, StandardCharsets.UTF_8), 0, Screen.Style.PLAIN);
 
-  final Commands commands(Address... replicas) {
+  public final Commands commands(Address... replicas) {
     return new Commands(
         new ClusterClient(List.of(replicas)),
         screen,
@@ -20,11 +24,11 @@ abstract class ConsoleFixture {
         Path.of("target"));
   }
 
-  final String output() {
+  public final String output() {
     return output.toString(StandardCharsets.UTF_8).strip();
   }
 
-  final List<String> outputLines() {
+  public final List<String> outputLines() {
     return output().lines().toList();
   }
 }

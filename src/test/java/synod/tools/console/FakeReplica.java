@@ -10,9 +10,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import synod.testing.RespServer;
+import synod.tools.console.remote.Address;
 
 /** A server with the replies of a test. Answers pings itself. State: the requests so far. */
-final class FakeReplica implements Closeable {
+public final class FakeReplica implements Closeable {
   private static final List<String> PING = List.of("PING");
   private static final List<String> MEMBERS = List.of("SYNOD", "MEMBERS");
 
@@ -20,7 +21,7 @@ final class FakeReplica implements Closeable {
   private final RespServer server;
 
   /** {@code answers}: returns the reply to a request; an empty one closes the connection. */
-  FakeReplica(Function<List<String>, String> answers) throws IOException {
+  public FakeReplica(Function<List<String>, String> answers) throws IOException {
     server =
         new RespServer(
             words -> {
@@ -30,19 +31,19 @@ final class FakeReplica implements Closeable {
   }
 
   /** An address at which no server listens. */
-  static Address closed(int id) throws IOException {
+  public static Address closed(int id) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return new Address(id, server.getInetAddress().getHostAddress(), server.getLocalPort());
     }
   }
 
-  Address address(int id) {
+  public Address address(int id) {
     InetSocketAddress address = server.address();
     return new Address(id, address.getAddress().getHostAddress(), address.getPort());
   }
 
   /** All requests but the pings and the questions for members and levels of the console itself. */
-  List<List<String>> requests() {
+  public List<List<String>> requests() {
     synchronized (requests) {
       return requests.stream()
           .filter(words -> !words.equals(PING) && !words.equals(MEMBERS))

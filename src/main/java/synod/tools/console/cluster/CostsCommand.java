@@ -1,0 +1,106 @@
+package synod.tools.console.cluster;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Poll;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.Table;
+
+/**
+ * {@code costs}: which clients, commands and keys kept the replicas busy in the last minute. Each
+ * replica knows its own clients, so the console adds up what all of them say.
+ */
+final class CostsCommand {
+  private static final int TIMEOUT_MS = 3000;
+  private static final int DEFAULT_ROWS = 5;
+  private static final int MAX_ROWS = 1000;
+
+  private final ClusterClient client;
+  private final Screen screen;
+
+  CostsCommand(ClusterClient client, Screen screen) {
+    this.client = client;
+    this.screen = screen;
+  }
+
+  /** The cost of a client, a command or a key, at all replicas. */
+  private record Cost(
+      String kind, String name, TreeSet<Integer> replicas, long micros, long calls, long failed) {
+    private Cost plus(Cost other) {
+      TreeSet<Integer> both = new TreeSet<>(replicas);
+      both.addAll(other.replicas);
+      return new Cost(
+          kind, name, both, micros + other.micros, calls + other.calls, failed + other.failed);
+    }
+
+    private List<String> row() {
+      return List.of(
+          kind,
+          String.valueOf(TimeUnit.MICROSECONDS.toMillis(micros)),
+          String.valueOf(calls),
+          String.valueOf(failed),
+          replicas.stream().map(String::valueOf).collect(Collectors.joining(" ")),
+          name);
+    }
+  }
+
+  void run(List<String> words) throws Command.Failed {
+    String count = words.isEmpty() ? String.valueOf(DEFAULT_ROWS) : words.get(0);
+    if (!count.matches("[1-9][0-9]{0,2}")) {
+      throw new Command.Failed("usage: costs, or costs 20 for more lines");
+    }
+    Map<Integer, RespReply> replies =
+        Poll.ask(client.replicas(), TIMEOUT_MS, "SYNOD", "COSTS", String.valueOf(MAX_ROWS));
+    if (replies.isEmpty()) {
+      throw new Command.Failed(ClusterClient.NO_REPLICA);
+    }
+    screen.print(table(replies, Integer.parseInt(count)));
+  }
+
+  /** {@code replies}: to {@code SYNOD COSTS}, by replica. */
+  static Table table(Map<Integer, RespReply> replies, int rows) {
+    Map<String, Cost> costs = new LinkedHashMap<>();
+    replies.forEach(
+        (id, reply) -> {
+          List<RespReply> lines =
+              reply instanceof RespReply.Items items ? items.items() : List.of();
+          for (RespReply line : lines) {
+            String[] parts = line.text().split(" ", 5);
+            if (parts.length == 5) {
+              // Client 7 of one replica is not client 7 of another.
+              String scope = parts[0].equals("client") ? String.valueOf(id) : "";
+              costs.merge(scope + parts[0] + " " + parts[4], cost(id, parts), Cost::plus);
+            }
+          }
+        });
+    Table table = new Table("what", "ms", "calls", "failed", "replica", "name");
+    for (String kind : List.of("client", "command", "key")) {
+      List<Cost> sorted = new ArrayList<>(costs.values());
+      sorted.sort(Comparator.comparingLong(Cost::micros).reversed());
+      sorted.stream()
+          .filter(cost -> cost.kind().equals(kind))
+          .limit(rows)
+          .forEach(cost -> table.add(cost.row()));
+    }
+    return table;
+  }
+
+  private static Cost cost(int replica, String... parts) {
+    return new Cost(
+        parts[0],
+        parts[4],
+        new TreeSet<>(List.of(replica)),
+        Long.parseLong(parts[1]),
+        Long.parseLong(parts[2]),
+        Long.parseLong(parts[3]));
+  }
+}

@@ -1,0 +1,127 @@
+package synod.tools.console.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.MemberFields;
+import synod.tools.console.remote.ReplicaFields;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.Table;
+
+/** The commands that show and change the members of the cluster. */
+public final class MemberCommands {
+  public static final List<String> CHANGES = List.of("add", "remove", "replace", "move", "set");
+  static final String DRY_RUN = "DRYRUN";
+
+  private static final String NEWCOMER = "newcomer.";
+
+  private static final String HELP =
+      """
+      member add ID HOST ARTERY-PORT LINK-PORT CLIENT-PORT   a replica that has learned (join) votes
+      member remove ID...                                    these replicas leave
+      member replace ID...                                   these go on with a new disk or machine
+      member move ID HOST ARTERY-PORT LINK-PORT CLIENT-PORT  a member has another address
+      member set ID...                                       the whole new list, all in one step
+      A list may name several members, and a new one with its address as in 'add'. Behind a member:
+      learner (only learns), voter, priority N. At the end: quorums PHASE1 PHASE2, and dryrun, which
+      only tells what would change.""";
+
+  private final ClusterClient client;
+  private final Screen screen;
+
+  public MemberCommands(ClusterClient client, Screen screen) {
+    this.client = client;
+    this.screen = screen;
+  }
+
+  public List<Command> all() {
+    return List.of(
+        new Command("members", List.of(), "the members, and where they are", words -> members()),
+        new Command(
+            "member",
+            List.of("[" + String.join("|", CHANGES) + "]", "[ID...]"),
+            "change the members; 'member' alone explains it",
+            this::member),
+        new Command(
+            "quorums",
+            List.of("PHASE1", "PHASE2", "[dryrun]"),
+            "how many replicas an election and a write need",
+            words -> change("QUORUMS", words)));
+  }
+
+  // ---------------------------------------------------------------- members
+
+  private void members() throws Command.Failed {
+    ReplicaFields answer = client.members();
+    Table table =
+        new Table("id", "role", "reached", "host", "artery", "link", "client", "priority", "disk");
+    for (String name : MemberFields.memberNames(answer)) {
+      Map<String, String> member = MemberFields.parts(answer.text(name));
+      List<String> row = new ArrayList<>(List.of(name.substring(MemberFields.MEMBER.length())));
+      row.add(
+          MemberFields.part(member, "role")
+              + (MemberFields.part(member, "leads").equals("yes") ? " *" : ""));
+      Stream.of("reached", "host", "artery", "link", "client", "priority", "disk")
+          .forEach(column -> row.add(MemberFields.part(member, column)));
+      table.add(row);
+    }
+    screen.print(table);
+    screen.print(
+        String.format(
+            Locale.ROOT,
+            "epoch %s from slot %s; quorums of %s",
+            answer.text("epoch"),
+            answer.text("first_slot"),
+            answer.text("quorums").replace(" ", " and ")));
+    newcomers(answer);
+  }
+
+  /** With the command that makes each a member. */
+  private void newcomers(ReplicaFields answer) {
+    answer
+        .fields()
+        .forEach(
+            (name, line) -> {
+              if (name.startsWith(NEWCOMER)) {
+                Map<String, String> at = MemberFields.parts(line);
+                screen.print(
+                    String.format(
+                        Locale.ROOT,
+                        "a newcomer learns: 'member add %s %s %s %s %s' makes it a member",
+                        name.substring(NEWCOMER.length()),
+                        MemberFields.part(at, "host"),
+                        MemberFields.part(at, "artery"),
+                        MemberFields.part(at, "link"),
+                        MemberFields.part(at, "client")));
+              }
+            });
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  private void member(List<String> words) throws Command.Failed {
+    if (words.isEmpty()) {
+      HELP.lines().forEach(screen::print);
+    } else {
+      change("MEMBER", words);
+    }
+  }
+
+  /** First tells what the change does, then makes it. */
+  private void change(String command, List<String> words) throws Command.Failed {
+    boolean isDryRun = words.get(words.size() - 1).equalsIgnoreCase(DRY_RUN);
+    List<String> request = new ArrayList<>(List.of("SYNOD", command));
+    request.addAll(isDryRun ? words.subList(0, words.size() - 1) : words);
+    EpochChange change = new EpochChange(client, screen, request);
+    if (isDryRun) {
+      change.explain();
+    } else {
+      change.explainAndMake();
+      screen.print("ok: this is in force");
+    }
+  }
+}

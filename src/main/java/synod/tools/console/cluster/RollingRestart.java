@@ -1,0 +1,122 @@
+package synod.tools.console.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.remote.Poll;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Screen;
+
+/**
+ * Restarts one replica after another while the store serves. The next one follows only when the
+ * last one votes again, so a majority is there all the time. The leader comes last, after it has
+ * handed over.
+ */
+public final class RollingRestart {
+  private static final int TIMEOUT_MS = 2000;
+  private static final int POLL_MS = 200;
+
+  /** A replica that was away for long first fetches a snapshot. */
+  private static final long VOTES_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private final ClusterClient client;
+  private final Screen screen;
+  private final Launcher launcher;
+
+  public RollingRestart(ClusterClient client, Screen screen, Launcher launcher) {
+    this.client = client;
+    this.screen = screen;
+    this.launcher = launcher;
+  }
+
+  public void run() throws Command.Failed {
+    requireLines();
+    ClusterStatus status = ClusterStatus.query(client.replicas());
+    int leader =
+        status
+            .leader()
+            .orElseThrow(
+                () -> new Command.Failed("there is no leader, so nothing was restarted: 'status'"));
+    for (Address replica : client.replicas()) {
+      String reason = whyNotVoting(replica);
+      if (!reason.isEmpty()) {
+        throw new Command.Failed(
+            "nothing was restarted, since replica " + replica.id() + " does not vote: " + reason);
+      }
+    }
+    List<Address> order = new ArrayList<>(client.replicas());
+    order.removeIf(replica -> replica.id() == leader);
+    for (Address replica : order) {
+      restart(replica);
+    }
+    Address last = client.find(String.valueOf(leader));
+    Optional<Address> successor = successor(order, status);
+    if (successor.isPresent()) {
+      Address next = successor.get();
+      client.callWithoutTimeout(next, "SYNOD", "LEAD");
+      screen.print("replica " + next.id() + " leads in the place of replica " + leader);
+    }
+    restart(last);
+    screen.print("ok: all " + client.replicas().size() + " replicas run anew, and vote");
+  }
+
+  /** Empty if the leader is the only voter. */
+  static Optional<Address> successor(List<Address> others, ClusterStatus status) {
+    return others.stream().filter(other -> !status.onlyLearns(other.id())).findFirst();
+  }
+
+  /** The launcher takes each replica from the configuration file. */
+  private void requireLines() throws Command.Failed {
+    for (Address member : client.replicas()) {
+      if (client.configured().stream().noneMatch(line -> line.id() == member.id())) {
+        throw new Command.Failed(
+            "nothing was restarted, since the configuration file does not list "
+                + member
+                + ", which is a member: add its line, with the ports that 'members' shows");
+      }
+    }
+  }
+
+  private void restart(Address replica) throws Command.Failed {
+    launcher.run("restart", replica);
+    long begun = System.nanoTime();
+    String reason = whyNotVoting(replica);
+    while (!reason.isEmpty()) {
+      if (System.nanoTime() - begun > VOTES_WITHIN_NANOS) {
+        throw new Command.Failed(
+            "replica "
+                + replica.id()
+                + " does not vote again, so no other one is restarted: "
+                + reason);
+      }
+      pause();
+      reason = whyNotVoting(replica);
+    }
+  }
+
+  private static void pause() throws Command.Failed {
+    try {
+      Thread.sleep(POLL_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Command.Failed("interrupted");
+    }
+  }
+
+  /** Empty if the replica has caught up and votes. */
+  private static String whyNotVoting(Address replica) {
+    Map<Integer, RespReply> replies =
+        Poll.ask(List.of(replica), TIMEOUT_MS, "SYNOD", "READY", "VOTER");
+    RespReply reply = replies.get(replica.id());
+    if (reply == null) {
+      return "it does not answer";
+    }
+    return reply instanceof RespReply.Failure failure ? failure.message() : "";
+  }
+}

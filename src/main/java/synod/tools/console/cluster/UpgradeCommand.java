@@ -1,0 +1,85 @@
+package synod.tools.console.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import synod.paxos.Level;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Poll;
+import synod.tools.console.remote.ReplicaFields;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.Table;
+
+/** Shows which versions run, and ends an upgrade. */
+public final class UpgradeCommand {
+  private static final int TIMEOUT_MS = 3000;
+
+  private final ClusterClient client;
+  private final Screen screen;
+
+  public UpgradeCommand(ClusterClient client, Screen screen) {
+    this.client = client;
+    this.screen = screen;
+  }
+
+  public Command command() {
+    return new Command(
+        "upgrade",
+        List.of("[finish]"),
+        "levels of log and versions; 'finish' ends an upgrade",
+        this::run);
+  }
+
+  private void run(List<String> words) throws Command.Failed {
+    if (words.isEmpty()) {
+      show();
+    } else if (words.get(0).equalsIgnoreCase("finish")) {
+      requireNoOldVersion();
+      new EpochChange(client, screen, List.of("SYNOD", "UPGRADE", "FINISH")).make();
+      screen.print("ok: the log has the newest level, and versions without it cannot return");
+    } else {
+      throw new Command.Failed("say 'upgrade', or 'upgrade finish'");
+    }
+  }
+
+  /** A replica of an older version would answer OK: it knows no higher level than the log has. */
+  private void requireNoOldVersion() throws Command.Failed {
+    for (ReplicaFields replica : levels().values()) {
+      if (replica.has("version") && replica.number("version") < Level.NEWEST) {
+        throw new Command.Failed(
+            "replica " + replica.id() + " runs an older version: upgrade it first");
+      }
+    }
+  }
+
+  private void show() {
+    Map<Integer, ReplicaFields> answers = levels();
+    Table table = new Table("id", "level of the log", "newest level of the version");
+    for (Address replica : client.replicas()) {
+      Optional<ReplicaFields> levels = Optional.ofNullable(answers.get(replica.id()));
+      table.add(
+          List.of(
+              String.valueOf(replica.id()),
+              levels.map(one -> one.text("log")).orElse("-"),
+              levels.map(one -> one.text("version")).orElse("no answer")));
+    }
+    screen.print(table);
+  }
+
+  /** Of the members that answer, by their ids. */
+  private Map<Integer, ReplicaFields> levels() {
+    Map<Integer, ReplicaFields> levels = new TreeMap<>();
+    Poll.ask(client.replicas(), TIMEOUT_MS, "SYNOD", "UPGRADE")
+        .forEach(
+            (id, reply) -> {
+              if (reply instanceof RespReply.Items) {
+                levels.put(id, new ReplicaFields(id, reply.fields()));
+              }
+            });
+    return levels;
+  }
+}

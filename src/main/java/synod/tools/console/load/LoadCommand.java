@@ -1,0 +1,254 @@
+package synod.tools.console.load;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.load.Chart;
+import synod.tools.load.Plan;
+import synod.tools.load.Result;
+import synod.tools.load.Run;
+
+/**
+ * {@code load}: runs the load generator, prints the result, and draws a chart. Removes its keys at
+ * the end. If the console is killed before that, the next load removes them.
+ */
+public final class LoadCommand {
+  public static final List<String> KINDS =
+      Stream.of(Plan.Kind.values()).map(Plan.Kind::toString).toList();
+
+  private static final List<String> PARAMETERS =
+      List.of("put|get|mix", "[CLIENTS]", "[SECONDS]", "[SIZE]");
+  private static final List<String> DEFAULTS = List.of("", "16", "10", "100");
+  private static final Pattern SIZE =
+      Pattern.compile("([0-9]{1,9})(B|KIB|MIB|)", Pattern.CASE_INSENSITIVE);
+  private static final int KIB = 1024;
+
+  private static final DateTimeFormatter FILE_TIME =
+      DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneId.systemDefault());
+
+  private final ClusterClient client;
+  private final Screen screen;
+  private final Path directory;
+  private final Command.Waiter waiter;
+
+  /** {@code directory}: where the charts are written. */
+  public LoadCommand(ClusterClient client, Screen screen, Path directory, Command.Waiter waiter) {
+    this.client = client;
+    this.screen = screen;
+    this.directory = directory;
+    this.waiter = waiter;
+  }
+
+  public Command command() {
+    return new Command(
+        "load", PARAMETERS, "run many clients and draw a chart; Enter ends", this::load);
+  }
+
+  // ---------------------------------------------------------------- arguments
+
+  /** Parses the arguments, and fills in defaults. */
+  static Plan parsePlan(List<String> words) throws Command.Failed {
+    return new Plan(
+        parseKind(words.get(0)),
+        parseNumber("clients", word(words, 1), Plan.MAX_CLIENTS),
+        parseSeconds(word(words, 2)),
+        parseSize(word(words, 3)));
+  }
+
+  private static String word(List<String> words, int at) {
+    return at < words.size() ? words.get(at) : DEFAULTS.get(at);
+  }
+
+  private static Plan.Kind parseKind(String word) throws Command.Failed {
+    if (!KINDS.contains(word.toLowerCase(Locale.ROOT))) {
+      throw new Command.Failed(
+          String.format(
+              Locale.ROOT,
+              "a load is put, get or mix, not '%s'; such as: load put 64 10 1KiB",
+              RawText.decode(word)));
+    }
+    return Plan.Kind.valueOf(word.toUpperCase(Locale.ROOT));
+  }
+
+  static int parseSeconds(String word) throws Command.Failed {
+    return parseNumber("seconds", word, Plan.MAX_SECONDS);
+  }
+
+  private static int parseNumber(String name, String word, int max) throws Command.Failed {
+    int number = word.matches("[0-9]{1,9}") ? Integer.parseInt(word) : 0;
+    if (number < 1 || number > max) {
+      throw new Command.Failed(
+          String.format(
+              Locale.ROOT,
+              "%s: a whole number from 1 to %d is allowed, not '%s'",
+              name,
+              max,
+              RawText.decode(word)));
+    }
+    return number;
+  }
+
+  private static int parseSize(String word) throws Command.Failed {
+    Matcher size = SIZE.matcher(word);
+    long bytes = size.matches() ? Long.parseLong(size.group(1)) * unit(size.group(2)) : 0;
+    if (bytes < 1 || bytes > Plan.MAX_VALUE_BYTES) {
+      throw new Command.Failed(
+          String.format(
+              Locale.ROOT,
+              "size: from 1 to %d bytes are allowed, such as 100, 4KiB or 1MiB, not '%s'",
+              Plan.MAX_VALUE_BYTES,
+              RawText.decode(word)));
+    }
+    return (int) bytes;
+  }
+
+  private static int unit(String name) {
+    return switch (name.toUpperCase(Locale.ROOT)) {
+      case "KIB" -> KIB;
+      case "MIB" -> KIB * KIB;
+      default -> 1;
+    };
+  }
+
+  // ---------------------------------------------------------------- the run
+
+  private void load(List<String> words) throws Command.Failed {
+    Plan plan = parsePlan(words);
+    Keys keys = new Keys(client, plan);
+    client.firstReachable();
+    if (plan.kind().reads()) {
+      screen.print("puts the " + plan.keys() + " keys " + Plan.KEY_PREFIX + "* that are read");
+      keys.put();
+    }
+    screen.print(plan + " on " + plan.keys() + " keys");
+    LoadOutput output = new LoadOutput(screen, plan);
+    Result result;
+    List<Chart.Mark> marks;
+    try (LoadEvents events = new LoadEvents(client.replicas(), leader())) {
+      events.awaitConnections();
+      Run run = Run.start(plan, targets(), client.access(), output);
+      waiter.await(run.done());
+      result = run.stop();
+      marks = events.marks();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Command.Failed("interrupted; the keys " + Plan.KEY_PREFIX + "* remain");
+    }
+    output.clearProgress();
+    output.printResult(result, marks);
+    screen.print("picture: " + writeChart(result, marks));
+    if (result.total().isOutage()) {
+      throw new Command.Failed("no request succeeded; 'status' shows the replicas");
+    }
+    try {
+      keys.remove();
+    } catch (Command.Failed e) {
+      throw new Command.Failed(
+          String.format(
+              Locale.ROOT,
+              "the keys %s* remain, the next load removes them: %s",
+              Plan.KEY_PREFIX,
+              e.getMessage()));
+    }
+  }
+
+  /** The selected replica, or all. */
+  private List<InetSocketAddress> targets() {
+    return client.selected().map(List::of).orElse(client.replicas()).stream()
+        .map(replica -> new InetSocketAddress(replica.host(), replica.port()))
+        .toList();
+  }
+
+  private int leader() {
+    try {
+      RespReply reply = client.callRepeatable("SYNOD", "LEADER");
+      return reply instanceof RespReply.Whole id ? (int) id.number() : 0;
+    } catch (Command.Failed e) {
+      return 0;
+    }
+  }
+
+  private Path writeChart(Result result, List<Chart.Mark> marks) throws Command.Failed {
+    String name =
+        "load-" + result.plan().kind() + "-" + FILE_TIME.format(result.startedAt()) + ".svg";
+    Path file = directory.resolve(name).toAbsolutePath();
+    try {
+      Files.createDirectories(directory);
+      return Files.writeString(file, Chart.svg(result, marks));
+    } catch (IOException e) {
+      throw new Command.Failed(file + " cannot be written: " + e.getMessage());
+    }
+  }
+
+  /** The keys of the load generator in the store. Each request has many of them. */
+  public static final class Keys {
+    private static final int MAX_PER_REQUEST = 200;
+    private static final int MAX_REQUEST_BYTES = 256 << 10;
+    private static final long BUSY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final ClusterClient client;
+    private final Plan plan;
+
+    public Keys(ClusterClient client, Plan plan) {
+      this.client = client;
+      this.plan = plan;
+    }
+
+    void put() throws Command.Failed {
+      String value = "x".repeat(plan.valueBytes());
+      int step = Math.max(1, Math.min(MAX_PER_REQUEST, MAX_REQUEST_BYTES / plan.valueBytes()));
+      for (int from = 0; from < plan.keys(); from += step) {
+        List<String> words = new ArrayList<>(List.of("MSET"));
+        for (int key = from; key < Math.min(plan.keys(), from + step); key++) {
+          words.add(Plan.keyName(key));
+          words.add(value);
+        }
+        call(words);
+      }
+    }
+
+    /** Removes all possible keys, also those of an earlier load that was killed. */
+    public void remove() throws Command.Failed {
+      for (int from = 0; from < Plan.MAX_KEYS; from += MAX_PER_REQUEST) {
+        List<String> words = new ArrayList<>(List.of("DEL"));
+        for (int key = from; key < Math.min(Plan.MAX_KEYS, from + MAX_PER_REQUEST); key++) {
+          words.add(Plan.keyName(key));
+        }
+        call(words);
+      }
+    }
+
+    /** Retries while the store is still busy with the load. */
+    private void call(List<String> words) throws Command.Failed {
+      long end = System.nanoTime() + BUSY_TIMEOUT_NS;
+      while (true) {
+        try {
+          client.callRepeatable(words.toArray(String[]::new));
+          return;
+        } catch (Command.Failed e) {
+          if (!e.getMessage().startsWith("BUSY") || System.nanoTime() - end > 0) {
+            throw e;
+          }
+          LockSupport.parkNanos(RETRY_DELAY_NS);
+        }
+      }
+    }
+  }
+}

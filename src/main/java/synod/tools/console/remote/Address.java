@@ -1,0 +1,48 @@
+package synod.tools.console.remote;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.ArrayList;
+import java.util.List;
+import synod.client.Access;
+
+/** The address of a replica's client port, and what a client needs there. */
+public record Address(int id, String host, int port, Access access) {
+  public Address(int id, String host, int port) {
+    this(id, host, port, Access.OPEN);
+  }
+
+  /** Parses {@code 1@127.0.0.1:7001,2@...}. */
+  public static List<Address> parseList(String text, Access access) {
+    List<Address> addresses = new ArrayList<>();
+    for (String one : text.split(",", -1)) {
+      int at = one.indexOf('@');
+      int colon = one.lastIndexOf(':');
+      if (at < 1 || colon < at) {
+        throw new IllegalArgumentException("not an address of a replica: '" + one + "'");
+      }
+      addresses.add(
+          new Address(
+              Integer.parseInt(one.substring(0, at)),
+              one.substring(at + 1, colon),
+              Integer.parseInt(one.substring(colon + 1)),
+              access));
+    }
+    return List.copyOf(addresses);
+  }
+
+  public boolean isOnThisMachine() {
+    try {
+      InetAddress address = InetAddress.getByName(host);
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "replica " + id + " (" + host + ":" + port + ")";
+  }
+}

@@ -1,0 +1,341 @@
+package synod.tools.console.remote;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import synod.client.Access;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
+import synod.tools.console.shell.Command;
+
+/**
+ * Sends commands to the cluster, through any replica or through the one that {@code use} selected.
+ * State: the selected replica, the order in which the others are tried, and the open connections.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>Without a selection, members that serve come first ({@link MemberSurvey}). A replica that
+ *       cannot be reached, or is no member, is skipped.
+ *   <li>A command that a replica may have received is sent again only if that is harmless.
+ * </ul>
+ */
+public final class ClusterClient {
+  /** As the user has called it. */
+  private static final String LAUNCHER = System.getProperty("synod.called", "./run-cluster.sh");
+
+  public static final String NO_REPLICA =
+      "no replica answers; '" + LAUNCHER + " start' starts them";
+
+  /** Longer than a gateway keeps a command, so that the replica reports the outcome. */
+  private static final int COMMAND_TIMEOUT_MS = 15_000;
+
+  private static final int PING_TIMEOUT_MS = 1000;
+
+  /** The code of the error that tells the session and the number of the command. */
+  private static final String UNKNOWN = "UNKNOWN ";
+
+  private final List<Address> configured;
+  private List<Address> replicas;
+  private final Map<Integer, RespConnection> connections = new TreeMap<>();
+  private Optional<Address> selected = Optional.empty();
+  private Optional<MemberSurvey> survey = Optional.empty();
+  private final List<Address> order = new ArrayList<>();
+  private boolean knowsMembers;
+
+  public ClusterClient(List<Address> replicas) {
+    this.configured = replicas;
+    this.replicas = replicas;
+    this.order.addAll(replicas);
+  }
+
+  /** Those that the configuration file lists. */
+  public List<Address> configured() {
+    return configured;
+  }
+
+  /** The members of now. */
+  public List<Address> replicas() {
+    if (!knowsMembers) {
+      knowsMembers = true;
+      askForMembers();
+    }
+    return replicas;
+  }
+
+  /** The members when they were last asked for. */
+  public List<Address> lastKnown() {
+    return replicas;
+  }
+
+  /** The members may have changed since the last command. */
+  public void forgetMembers() {
+    knowsMembers = false;
+  }
+
+  private void askForMembers() {
+    MemberSurvey taken = MemberSurvey.take(replicas, configured);
+    survey = Optional.of(taken);
+    if (!taken.members().equals(replicas)) {
+      replaceMembers(taken.members());
+    }
+    order.sort(Comparator.comparing(taken::standing));
+  }
+
+  /** The answer to {@code SYNOD MEMBERS} of the selected replica, or of the best informed one. */
+  public ReplicaFields members() throws Command.Failed {
+    replicas();
+    Optional<ReplicaFields> newest = survey.flatMap(MemberSurvey::newest);
+    return selected.isEmpty() && newest.isPresent()
+        ? newest.get()
+        : new ReplicaFields(0, callRepeatable("SYNOD", "MEMBERS").fields());
+  }
+
+  /** The latest epoch that a replica told of when the members were last asked for; else -1. */
+  public long epoch() {
+    return survey.map(MemberSurvey::epoch).orElse(-1L);
+  }
+
+  /** As it was when the members were last asked for. */
+  public MemberSurvey.Standing standing(Address replica) {
+    return survey.map(taken -> taken.standing(replica)).orElse(MemberSurvey.Standing.SILENT);
+  }
+
+  private void replaceMembers(List<Address> members) {
+    for (Address old : replicas) {
+      RespConnection open = connections.get(old.id());
+      if (open != null && !members.contains(old)) {
+        connections.remove(old.id());
+        open.close();
+      }
+    }
+    replicas = members;
+    order.clear();
+    order.addAll(members);
+  }
+
+  /** The same for all replicas. */
+  public Access access() {
+    return replicas.get(0).access();
+  }
+
+  public Address find(String id) throws Command.Failed {
+    return replicas().stream()
+        .filter(replica -> String.valueOf(replica.id()).equals(id))
+        .findFirst()
+        .orElseThrow(
+            () -> new Command.Failed("there is no replica '" + id + "'; there are " + ids()));
+  }
+
+  private String ids() {
+    return replicas.stream().map(r -> String.valueOf(r.id())).collect(Collectors.joining(", "));
+  }
+
+  public Optional<Address> selected() {
+    return selected;
+  }
+
+  public void useOnly(Address replica) {
+    selected = Optional.of(replica);
+  }
+
+  public void useAny() {
+    selected = Optional.empty();
+  }
+
+  // ---------------------------------------------------------------- through any replica
+
+  /** Sends a command that may be applied twice: a read, or one with a session and a number. */
+  public RespReply callRepeatable(String... words) throws Command.Failed {
+    return call(List.of(words), true);
+  }
+
+  /** Sends a command at most once. Fails if the outcome is unknown. */
+  public RespReply callOnce(String... words) throws Command.Failed {
+    return call(List.of(words), false);
+  }
+
+  private RespReply call(List<String> words, boolean repeatable) throws Command.Failed {
+    RespReply reply = callFirstReachable(words, repeatable);
+    if (selected.isEmpty()
+        && reply.equals(new RespReply.Failure(NotDone.of(Cause.NO_MEMBER).error()))) {
+      askForMembers();
+      reply = callFirstReachable(words, repeatable);
+    }
+    return checked(reply);
+  }
+
+  private RespReply callFirstReachable(List<String> words, boolean repeatable)
+      throws Command.Failed {
+    List<String> errors = new ArrayList<>();
+    for (Address replica : candidates()) {
+      Optional<RespConnection> connection = connect(replica, errors);
+      if (connection.isPresent()) {
+        Optional<RespReply> reply = call(replica, connection.get(), words, errors);
+        if (reply.isPresent()) {
+          return reply.get();
+        }
+        if (!repeatable) {
+          throw new Command.Failed(
+              errors.get(errors.size() - 1)
+                  + ". The outcome is unknown: it may have been done; look with get");
+        }
+      }
+    }
+    throw unreachable(errors);
+  }
+
+  /** The selected replica, or the first that can be reached. */
+  public Address firstReachable() throws Command.Failed {
+    List<String> errors = new ArrayList<>();
+    for (Address replica : candidates()) {
+      if (connect(replica, errors).isPresent()) {
+        return replica;
+      }
+    }
+    throw unreachable(errors);
+  }
+
+  /** The selected replica, or all members, the most promising one first. */
+  public List<Address> candidates() {
+    if (selected.isPresent()) {
+      return List.of(selected.get());
+    }
+    if (survey.isEmpty()) {
+      replicas();
+    }
+    return List.copyOf(order);
+  }
+
+  private Command.Failed unreachable(List<String> errors) {
+    return new Command.Failed(
+        String.join("; ", errors)
+            + (selected.isPresent()
+                ? ". 'use any' goes to another replica"
+                : ". 'start REPLICA' or '" + LAUNCHER + " start' starts replicas"));
+  }
+
+  // ---------------------------------------------------------------- to one replica
+
+  /** Sends a command to one replica, whichever is selected. */
+  public RespReply callReplica(Address replica, String... words) throws Command.Failed {
+    List<String> errors = new ArrayList<>();
+    Optional<RespReply> reply =
+        connect(replica, errors)
+            .flatMap(connection -> call(replica, connection, List.of(words), errors));
+    return checked(reply.orElseThrow(() -> new Command.Failed(String.join("; ", errors))));
+  }
+
+  /**
+   * Sends a command to one replica and waits as long as it takes. A ping with a timeout comes
+   * first, because the system accepts connections for a paused process too.
+   */
+  public RespReply callWithoutTimeout(Address replica, String... words) throws Command.Failed {
+    try (RespConnection connection = new RespConnection(replica, PING_TIMEOUT_MS)) {
+      checked(connection.call(List.of("PING")));
+      connection.disableTimeout();
+      return checked(connection.call(List.of(words)));
+    } catch (IOException e) {
+      throw new Command.Failed(replica + " gave no answer: " + reason(e));
+    }
+  }
+
+  /** Finds out why a replica did not answer. */
+  public static String reasonForSilence(Address replica) {
+    try (RespConnection connection = new RespConnection(replica, PING_TIMEOUT_MS)) {
+      return connection.call(List.of("PING")) instanceof RespReply.Failure failure
+          ? failure.message()
+          : "it did not answer in time, but answers now";
+    } catch (ConnectException e) {
+      return "down";
+    } catch (IOException e) {
+      return reason(e);
+    }
+  }
+
+  // ---------------------------------------------------------------- connections
+
+  /** Returns an open connection. Pings an old one first, because it may be dead. */
+  private Optional<RespConnection> connect(Address replica, List<String> errors) {
+    RespConnection open = connections.get(replica.id());
+    try {
+      if (open != null && open.call(List.of("PING")) instanceof RespReply.Text) {
+        return Optional.of(open);
+      }
+    } catch (IOException dead) {
+      disconnect(replica);
+    }
+    try {
+      RespConnection connection = new RespConnection(replica, COMMAND_TIMEOUT_MS);
+      connections.put(replica.id(), connection);
+      return Optional.of(connection);
+    } catch (IOException e) {
+      errors.add(replica + " cannot be reached: " + reason(e));
+      return Optional.empty();
+    }
+  }
+
+  private Optional<RespReply> call(
+      Address replica, RespConnection connection, List<String> words, List<String> errors) {
+    try {
+      RespReply reply = connection.call(words);
+      if (order.remove(replica)) {
+        order.add(0, replica);
+      }
+      return Optional.of(reply);
+    } catch (IOException e) {
+      disconnect(replica);
+      errors.add(replica + " gave no answer: " + reason(e));
+      return Optional.empty();
+    }
+  }
+
+  private void disconnect(Address replica) {
+    if (order.remove(replica)) {
+      order.add(replica);
+    }
+    RespConnection connection = connections.remove(replica.id());
+    if (connection != null) {
+      connection.close();
+    }
+  }
+
+  private static String reason(IOException e) {
+    if (e instanceof UnknownHostException) {
+      return "its host does not resolve";
+    }
+    return e instanceof SocketTimeoutException ? "timed out" : String.valueOf(e.getMessage());
+  }
+
+  private static RespReply checked(RespReply reply) throws Command.Failed {
+    if (reply instanceof RespReply.Failure failure) {
+      throw new Command.Failed(
+          unknownOutcome(failure.message()).map(ClusterClient::describe).orElse(failure.message()));
+    }
+    return reply;
+  }
+
+  private static Optional<FieldLine> unknownOutcome(String error) {
+    return error.startsWith(UNKNOWN)
+        ? FieldLine.parse(error.substring(UNKNOWN.length()), "session", "number")
+        : Optional.empty();
+  }
+
+  private static String describe(FieldLine unknown) {
+    return String.format(
+        Locale.ROOT,
+        "the outcome is unknown: %s; 'outcome %s %s' settles it",
+        unknown.rest(),
+        unknown.field("session"),
+        unknown.field("number"));
+  }
+}

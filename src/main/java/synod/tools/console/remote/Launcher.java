@@ -1,0 +1,46 @@
+package synod.tools.console.remote;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Screen;
+
+/**
+ * Runs the launcher, which starts and kills the processes of this machine: {@code run-cluster.sh},
+ * or {@code synod.jar} where there is no {@code sh}.
+ */
+public record Launcher(Path script, Screen screen) {
+  private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+
+  /** Runs a command for one replica, and prints its output. */
+  public void run(String command, Address replica) throws Command.Failed {
+    run(List.of(command, String.valueOf(replica.id())));
+  }
+
+  /** Runs a command, and prints its output. */
+  public void run(List<String> arguments) throws Command.Failed {
+    List<String> command = new ArrayList<>();
+    if (script.toString().endsWith(".jar")) {
+      command.addAll(List.of(JAVA.toString(), "-jar"));
+    }
+    command.add(script.toString());
+    command.addAll(arguments);
+    try {
+      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      process.getOutputStream().close();
+      process.inputReader().lines().forEach(screen::print);
+      int code = process.waitFor();
+      if (code != 0) {
+        throw new Command.Failed(
+            script.getFileName() + " " + arguments.get(0) + " ended with code " + code);
+      }
+    } catch (IOException e) {
+      throw new Command.Failed(script + " cannot be run: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Command.Failed("interrupted");
+    }
+  }
+}

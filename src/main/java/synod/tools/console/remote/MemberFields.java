@@ -1,0 +1,61 @@
+package synod.tools.console.remote;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import synod.client.Access;
+
+/** Reads an answer to {@code SYNOD MEMBERS}. */
+public final class MemberFields {
+  /** Begins the name of a member's field. The member's id follows. */
+  public static final String MEMBER = "member.";
+
+  private MemberFields() {}
+
+  /** Where clients reach the members of the answer. */
+  static List<Address> addresses(ReplicaFields answer, Access access) {
+    return memberNames(answer).stream()
+        .map(
+            name -> {
+              Map<String, String> member = parts(answer.text(name));
+              return new Address(
+                  Integer.parseInt(name.substring(MEMBER.length())),
+                  part(member, "host"),
+                  Integer.parseInt(part(member, "client")),
+                  access);
+            })
+        .toList();
+  }
+
+  /** Whether the replica that gave this answer knows a leader, and reaches it. */
+  static boolean reachesLeader(ReplicaFields answer) {
+    return memberNames(answer).stream()
+        .map(name -> parts(answer.text(name)))
+        .anyMatch(one -> part(one, "leads").equals("yes") && part(one, "reached").equals("yes"));
+  }
+
+  /** Whether the replica takes {@code EPOCH} in a change, and lets a client read a backup. */
+  public static boolean isOfLevelEight(ReplicaFields answer) {
+    return answer.has("newest_level");
+  }
+
+  public static List<String> memberNames(ReplicaFields answer) {
+    return answer.fields().keySet().stream().filter(name -> name.startsWith(MEMBER)).toList();
+  }
+
+  /** Splits {@code host=a client=7001}. */
+  public static Map<String, String> parts(String line) {
+    Map<String, String> parts = new TreeMap<>();
+    for (String part : line.split(" ", -1)) {
+      int sign = part.indexOf('=');
+      if (sign > 0) {
+        parts.put(part.substring(0, sign), part.substring(sign + 1));
+      }
+    }
+    return parts;
+  }
+
+  public static String part(Map<String, String> parts, String name) {
+    return parts.getOrDefault(name, "");
+  }
+}

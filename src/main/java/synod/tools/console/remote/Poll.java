@@ -1,0 +1,98 @@
+package synod.tools.console.remote;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import javax.net.ssl.SSLException;
+import synod.client.Access;
+import synod.tools.top.ReplicaStatus;
+
+/** Sends the same request to all replicas at once, each on a connection of its own. */
+public final class Poll {
+  public static final List<String> STATUS = List.of("SYNOD", "STATUS");
+
+  /** Part of the error with which a replica, like Redis, refuses one client too many. */
+  private static final String FULL = "max number of clients";
+
+  private static final Executor EXECUTOR = task -> Daemon.start("poll", task);
+
+  private Poll() {}
+
+  /** Returns the replies by replica, without those that did not answer in time. */
+  public static Map<Integer, RespReply> ask(
+      List<Address> replicas, int timeoutMs, String... words) {
+    Map<Integer, RespReply> replies = callEach(replicas, replica -> ask(replica, timeoutMs, words));
+    replies.values().removeIf(RespReply.Nil.class::isInstance);
+    return replies;
+  }
+
+  private static RespReply ask(Address replica, int timeoutMs, String... words) {
+    try (RespConnection connection = new RespConnection(replica, timeoutMs)) {
+      return connection.call(List.of(words));
+    } catch (IOException e) {
+      return new RespReply.Nil();
+    }
+  }
+
+  /** Returns the status of every replica, also of those that do not answer. */
+  public static Map<Integer, ReplicaStatus> status(List<Address> replicas, int timeoutMs) {
+    return callEach(replicas, replica -> status(replica, timeoutMs));
+  }
+
+  private static ReplicaStatus status(Address replica, int timeoutMs) {
+    try (RespConnection connection = new RespConnection(replica, timeoutMs)) {
+      return toStatus(connection.call(STATUS));
+    } catch (IOException e) {
+      return toStatus(e);
+    }
+  }
+
+  /** Converts the reply to {@link #STATUS}. */
+  public static ReplicaStatus toStatus(RespReply reply) {
+    long now = System.nanoTime();
+    if (reply instanceof RespReply.Failure failure && failure.message().contains(FULL)) {
+      return ReplicaStatus.withoutAnswer(ReplicaStatus.Presence.FULL, now);
+    }
+    if (reply instanceof RespReply.Failure failure) {
+      return ReplicaStatus.forbidden(failure.message(), now);
+    }
+    return reply.fields().isEmpty()
+        ? ReplicaStatus.withoutAnswer(ReplicaStatus.Presence.SILENT, now)
+        : ReplicaStatus.up(reply.fields(), now);
+  }
+
+  /**
+   * Distinguishes a dead process from a silent one. The process is dead if the connection is
+   * refused or closed. After a timeout it may be paused, hang, or be behind a broken network: the
+   * system accepts connections for a paused process too.
+   */
+  public static ReplicaStatus toStatus(IOException e) {
+    if (e instanceof Access.RefusedException || e instanceof SSLException) {
+      return ReplicaStatus.forbidden(String.valueOf(e.getMessage()), System.nanoTime());
+    }
+    boolean dead =
+        e instanceof EOFException
+            || (e instanceof SocketException && !(e instanceof NoRouteToHostException));
+    return ReplicaStatus.withoutAnswer(
+        dead ? ReplicaStatus.Presence.DOWN : ReplicaStatus.Presence.SILENT, System.nanoTime());
+  }
+
+  private static <T> Map<Integer, T> callEach(List<Address> replicas, Function<Address, T> call) {
+    List<CompletableFuture<T>> results =
+        replicas.stream()
+            .map(replica -> CompletableFuture.supplyAsync(() -> call.apply(replica), EXECUTOR))
+            .toList();
+    Map<Integer, T> byReplica = new TreeMap<>();
+    for (int i = 0; i < replicas.size(); i++) {
+      byReplica.put(replicas.get(i).id(), results.get(i).join());
+    }
+    return byReplica;
+  }
+}

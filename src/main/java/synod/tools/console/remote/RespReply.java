@@ -1,0 +1,71 @@
+package synod.tools.console.remote;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import synod.tools.console.shell.RawText;
+
+/** A reply in RESP2. */
+public sealed interface RespReply {
+
+  /** A simple string or a bulk string, as in {@link RawText}. */
+  record Text(String raw) implements RespReply {}
+
+  /** An integer. */
+  record Whole(long number) implements RespReply {}
+
+  /** No value. */
+  record Nil() implements RespReply {}
+
+  /** An error. */
+  record Failure(String message) implements RespReply {
+    /** Whether the error has this code, which is its first word. */
+    public boolean is(String code) {
+      return message.equals(code) || message.startsWith(code + " ");
+    }
+  }
+
+  /** An array. */
+  record Items(List<RespReply> items) implements RespReply {}
+
+  /** The decoded text of a string. */
+  default String text() {
+    return this instanceof Text text ? RawText.decode(text.raw()) : String.valueOf(this);
+  }
+
+  /** The reply as a line for the terminal. */
+  default String display() {
+    if (this instanceof Items array) {
+      return String.join("  ", array.items().stream().map(RespReply::display).toList());
+    }
+    if (this instanceof Whole whole) {
+      return String.valueOf(whole.number());
+    }
+    if (this instanceof Failure failure) {
+      return failure.message();
+    }
+    return this instanceof Text text ? RawText.display(text.raw()) : "(none)";
+  }
+
+  /** The reply as a value for {@code Json}. */
+  default Object jsonValue() {
+    if (this instanceof Items array) {
+      return array.items().stream().map(RespReply::jsonValue).toList();
+    }
+    if (this instanceof Whole whole) {
+      return whole.number();
+    }
+    return this instanceof Nil ? Optional.empty() : display();
+  }
+
+  /** The fields of an array of alternating names and values; empty for any other reply. */
+  default Map<String, String> fields() {
+    Map<String, String> fields = new LinkedHashMap<>();
+    List<RespReply> items = this instanceof Items array ? array.items() : List.of();
+    for (int i = 0; i + 1 < items.size(); i += 2) {
+      fields.put(items.get(i).text(), items.get(i + 1).text());
+    }
+    return fields;
+  }
+}

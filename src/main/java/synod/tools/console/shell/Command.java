@@ -1,0 +1,70 @@
+package synod.tools.console.shell;
+
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * A command of the console.
+ *
+ * @param parameters their names; optional ones are in brackets, such as {@code [COUNT]}, and the
+ *     last one may stand for several words, such as {@code COMMAND...} or {@code [COMMAND...]}
+ */
+public record Command(String name, List<String> parameters, String summary, Action action) {
+
+  /** Executes a command with the words after its name. */
+  public interface Action {
+    void run(List<String> arguments) throws Failed;
+  }
+
+  /** Waits until a long command is done, or until the user ends it. */
+  public interface Waiter {
+    void await(CountDownLatch done) throws InterruptedException;
+  }
+
+  /** Reports that a command failed. The message has the reason and, if possible, a remedy. */
+  public static final class Failed extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final boolean isBesideData;
+
+    public Failed(String message) {
+      this(message, false);
+    }
+
+    private Failed(String message, boolean isBesideData) {
+      super(message);
+      this.isBesideData = isBesideData;
+    }
+
+    /** The same for a command whose standard output is data, which the message is no part of. */
+    public Failed besideData() {
+      return new Failed(getMessage(), true);
+    }
+
+    public boolean isBesideData() {
+      return isBesideData;
+    }
+
+    @Override
+    public String getMessage() {
+      return String.valueOf(super.getMessage());
+    }
+  }
+
+  public String usage() {
+    return (name + " " + String.join(" ", parameters)).strip();
+  }
+
+  public void run(List<String> arguments) throws Failed {
+    long required = parameters.stream().filter(parameter -> !parameter.startsWith("[")).count();
+    boolean takesMore = usage().matches(".*[.]{3}]?");
+    if (arguments.size() > parameters.size() && !takesMore && !parameters.isEmpty()) {
+      throw new Failed(
+          "usage: " + usage() + "; a word with blanks needs quotes, such as 'two words'");
+    }
+    if (arguments.size() < required || (arguments.size() > parameters.size() && !takesMore)) {
+      throw new Failed("usage: " + usage());
+    }
+    action.run(arguments);
+  }
+}

@@ -1,0 +1,18 @@
+package synod.tools.console.shell;
+
+/** Asks the user before something is lost. */
+@FunctionalInterface
+public interface Question {
+  /** Says yes to everything that a script has confirmed with this word. */
+  String YES = "--yes";
+
+  /** Where nobody can answer. */
+  Question NOBODY =
+      question -> {
+        throw new Command.Failed(
+            "this needs a yes: " + question + "? '" + YES + "' behind it says so in a script");
+      };
+
+  /** Returns whether the user agrees. */
+  boolean ask(String question) throws Command.Failed;
+}

@@ -1,0 +1,193 @@
+package synod.tools.console.shell;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Converts between the text that a user types and reads, and the bytes of keys and values. These
+ * bytes are held in strings with one char for each byte ("raw"), which can be compared and used in
+ * records.
+ */
+public final class RawText {
+  private RawText() {}
+
+  public static String encode(String text) {
+    return fromBytes(text.getBytes(UTF_8));
+  }
+
+  /** Decodes UTF-8, and replaces invalid bytes. */
+  public static String decode(String raw) {
+    return new String(toBytes(raw), UTF_8);
+  }
+
+  public static String fromBytes(byte[] bytes) {
+    return new String(bytes, ISO_8859_1);
+  }
+
+  public static byte[] toBytes(String raw) {
+    return raw.getBytes(ISO_8859_1);
+  }
+
+  // ---------------------------------------------------------------- output
+
+  /**
+   * The value as text if it is unambiguous, otherwise in quotes, which {@link #parseWords} reads.
+   * Quotes also mark values that look quoted, or like {@code (none)}.
+   */
+  public static String display(String raw) {
+    return validText(raw).filter(RawText::isUnambiguous).orElseGet(() -> quote(raw));
+  }
+
+  private static boolean isUnambiguous(String text) {
+    return !text.isEmpty()
+        && "\"'(".indexOf(text.charAt(0)) < 0
+        && text.codePoints().noneMatch(Character::isISOControl)
+        && text.strip().equals(text);
+  }
+
+  private static Optional<String> validText(String raw) {
+    try {
+      return Optional.of(UTF_8.newDecoder().decode(ByteBuffer.wrap(toBytes(raw))).toString());
+    } catch (CharacterCodingException binary) {
+      return Optional.empty();
+    }
+  }
+
+  private static String quote(String raw) {
+    Optional<String> text = validText(raw);
+    String content = text.orElse(raw);
+    StringBuilder quoted = new StringBuilder("\"");
+    for (int i = 0; i < content.length(); i++) {
+      char c = content.charAt(i);
+      switch (c) {
+        case '"', '\\' -> quoted.append('\\').append(c);
+        case '\n' -> quoted.append("\\n");
+        case '\r' -> quoted.append("\\r");
+        case '\t' -> quoted.append("\\t");
+        default -> {
+          boolean printable = !Character.isISOControl(c) && (text.isPresent() || c < 0x7f);
+          // The control characters from U+0080 on have two bytes in UTF-8.
+          quoted
+              .append(text.isPresent() && c >= 0x80 && !printable ? "\\xc2" : "")
+              .append(
+                  printable ? String.valueOf(c) : String.format(Locale.ROOT, "\\x%02x", (int) c));
+        }
+      }
+    }
+    return quoted.append('"').toString();
+  }
+
+  // ---------------------------------------------------------------- input
+
+  /**
+   * Splits a line into raw words. Blanks separate words, except in quotes. Outside single quotes,
+   * {@code \n \r \t \0 \xHH} are bytes, and a backslash before any other character stands for that
+   * character. A blank line and a comment, which begins with {@code #}, have no words.
+   *
+   * @throws Command.Failed if a quote is not closed or an escape is invalid
+   */
+  public static List<String> parseWords(String line) throws Command.Failed {
+    return line.stripLeading().startsWith("#") ? List.of() : new Parser(line).words();
+  }
+
+  /** Parses one line. State: the position. */
+  private static final class Parser {
+    private final byte[] line;
+    private int at;
+
+    private Parser(String line) {
+      this.line = line.getBytes(UTF_8);
+    }
+
+    private List<String> words() throws Command.Failed {
+      List<String> words = new ArrayList<>();
+      while (true) {
+        while (at < line.length && isBlank(line[at])) {
+          at++;
+        }
+        if (at == line.length) {
+          return words;
+        }
+        words.add(word());
+      }
+    }
+
+    private String word() throws Command.Failed {
+      ByteArrayOutputStream word = new ByteArrayOutputStream();
+      while (at < line.length && !isBlank(line[at])) {
+        switch (line[at]) {
+          case '\'', '"' -> quotation(word);
+          case '\\' -> escape(word);
+          default -> word.write(line[at++]);
+        }
+      }
+      return fromBytes(word.toByteArray());
+    }
+
+    private void quotation(ByteArrayOutputStream word) throws Command.Failed {
+      int opened = at;
+      byte quote = line[at++];
+      while (at < line.length && line[at] != quote) {
+        if (quote == '"' && line[at] == '\\') {
+          escape(word);
+        } else {
+          word.write(line[at++]);
+        }
+      }
+      if (at == line.length) {
+        throw new Command.Failed(
+            "the quote " + (char) quote + " at column " + (opened + 1) + " is not closed");
+      }
+      at++;
+    }
+
+    private void escape(ByteArrayOutputStream word) throws Command.Failed {
+      if (at + 1 == line.length) {
+        throw new Command.Failed("the line ends within an escape: write \\\\ for a backslash");
+      }
+      char kind = (char) line[at + 1];
+      at += 2;
+      switch (kind) {
+        case 'n' -> word.write('\n');
+        case 'r' -> word.write('\r');
+        case 't' -> word.write('\t');
+        case '0' -> word.write(0);
+        case 'x' -> word.write(hexByte());
+        default -> word.write(kind);
+      }
+    }
+
+    private int hexByte() throws Command.Failed {
+      int high = at < line.length ? Character.digit(line[at], 16) : -1;
+      int low = at + 1 < line.length ? Character.digit(line[at + 1], 16) : -1;
+      if (high < 0 || low < 0) {
+        throw new Command.Failed("after \\x come two hexadecimal digits, such as \\x0a");
+      }
+      at += 2;
+      return high * 16 + low;
+    }
+
+    private static boolean isBlank(byte b) {
+      return b == ' ' || b == '\t' || b == '\r' || b == '\n';
+    }
+  }
+
+  /** Resolves a file name against the directory in which the console was started. */
+  public static Path absolutePath(String raw) throws Command.Failed {
+    try {
+      return Path.of(decode(raw)).toAbsolutePath().normalize();
+    } catch (InvalidPathException e) {
+      throw new Command.Failed("'" + decode(raw) + "' is not a valid path: " + e.getReason());
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package synod.tools.console.shell;
+
+import java.io.PrintStream;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Prints the output of commands: as lines, or as one JSON object for each command. State: the JSON
+ * object, while a command prints one.
+ */
+public final class Screen {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
+
+  private final PrintStream out;
+  private final int width;
+  private final Style style;
+  private Optional<Json.Document> document = Optional.empty();
+
+  /** Colours the output, or leaves it plain. */
+  public enum Style {
+    PLAIN("", "", ""),
+    COLOUR("\u001b[32m", "\u001b[31m", "\u001b[2m");
+
+    private final String good;
+    private final String bad;
+    private final String faint;
+
+    Style(String good, String bad, String faint) {
+      this.good = good;
+      this.bad = bad;
+      this.faint = faint;
+    }
+
+    public String good(String text) {
+      return colour(good, text);
+    }
+
+    public String bad(String text) {
+      return colour(bad, text);
+    }
+
+    public String faint(String text) {
+      return colour(faint, text);
+    }
+
+    private static String colour(String colour, String text) {
+      return colour.isEmpty() || text.isEmpty() ? text : colour + text + "\u001b[0m";
+    }
+  }
+
+  /** {@code width}: the columns of the terminal; 0 for a file or a pipe. */
+  public Screen(PrintStream out, int width, Style style) {
+    this.out = out;
+    this.width = width;
+    this.style = style;
+  }
+
+  /** The time of day in the zone of this machine. */
+  public static String time(long micros) {
+    return TIME.format(Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(micros)));
+  }
+
+  public static String duration(long micros) {
+    return micros < 10_000_000
+        ? String.format(Locale.ROOT, "%.1f ms", micros / 1000.0)
+        : TimeUnit.MICROSECONDS.toSeconds(micros) + " s";
+  }
+
+  /** The columns of the terminal; 0 if there is no limit. */
+  public int width() {
+    return document.isPresent() ? 0 : width;
+  }
+
+  public Style style() {
+    return document.isPresent() ? Style.PLAIN : style;
+  }
+
+  // ---------------------------------------------------------------- JSON
+
+  /** Collects the output in a JSON object until {@link #endJson}. */
+  public void beginJson() {
+    document = Optional.of(new Json.Document());
+  }
+
+  /** Prints the JSON object, if one was begun. */
+  public void endJson() {
+    Optional<Json.Document> complete = document;
+    document = Optional.empty();
+    complete.ifPresent(json -> print(json.text()));
+  }
+
+  public boolean isJson() {
+    return document.isPresent();
+  }
+
+  // ---------------------------------------------------------------- output
+
+  public void print(String line) {
+    if (document.isPresent()) {
+      document.get().addLine(line);
+    } else {
+      out.println(line);
+      out.flush();
+    }
+  }
+
+  /** Prints a single result: as a line, or as a named value in JSON. */
+  public void print(String name, Object value, String line) {
+    if (document.isPresent()) {
+      document.get().put(name, value);
+    } else {
+      print(line);
+    }
+  }
+
+  public void print(Table table) {
+    if (document.isPresent()) {
+      document.get().addTable(table);
+    } else {
+      List<String> lines = table.lines(width);
+      print(style.faint(lines.get(0)));
+      lines.stream().skip(1).forEach(this::print);
+    }
+  }
+
+  public void printError(String message) {
+    if (document.isPresent()) {
+      document.get().put("error", message);
+    } else {
+      print(style.bad("error: ") + message);
+    }
+  }
+
+  /** Whether {@link #overwrite} works. */
+  public boolean isTerminal() {
+    return width() > 0;
+  }
+
+  /** Replaces the last line that was printed this way. An empty line removes it. */
+  public void overwrite(String line) {
+    int room = Math.max(0, width - 1);
+    String shown = line.substring(0, Math.min(room, line.length()));
+    out.print("\r" + shown + " ".repeat(room - shown.length()) + (line.isEmpty() ? "\r" : ""));
+    out.flush();
+  }
+}

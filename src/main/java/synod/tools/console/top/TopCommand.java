@@ -1,0 +1,216 @@
+package synod.tools.console.top;
+
+import java.io.IOException;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jline.terminal.Terminal;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Daemon;
+import synod.tools.console.remote.EventStream;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.remote.Poll;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Screen;
+import synod.tools.top.Line;
+import synod.tools.top.ReplicaStatus;
+import synod.tools.top.View;
+
+/** {@code top}: the live view, or one frame of it. State: the terminal, if there is one. */
+public final class TopCommand {
+  private static final long ONCE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(2500);
+  private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final int DEFAULT_WIDTH = 100;
+
+  /** {@code once} waits for this many polls, because a rate needs two. */
+  private static final int ENOUGH_POLLS = 3;
+
+  private final ClusterClient client;
+  private final Screen screen;
+  private final Launcher launcher;
+  private Optional<Terminal> terminal = Optional.empty();
+
+  public TopCommand(ClusterClient client, Screen screen, Launcher launcher) {
+    this.client = client;
+    this.screen = screen;
+    this.launcher = launcher;
+  }
+
+  public Command command() {
+    return new Command("top", List.of("[once]"), "the live view; 'once' prints it", this::top);
+  }
+
+  public void useTerminal(Terminal one) {
+    terminal = Optional.of(one);
+  }
+
+  private void top(List<String> words) throws Command.Failed {
+    if (words.equals(List.of("once")) || words.equals(List.of("--once"))) {
+      printOnce();
+    } else if (words.isEmpty()) {
+      Terminal usable =
+          terminal
+              .filter(TopScreen::canShow)
+              .orElseThrow(
+                  () ->
+                      new Command.Failed(
+                          "the live view needs a terminal (TERM is dumb, or this is a script);"
+                              + " 'top once' prints one frame"));
+      show(usable);
+    } else {
+      throw new Command.Failed("usage: top, or top once");
+    }
+  }
+
+  private void show(Terminal on) throws Command.Failed {
+    View view = newView(TopScreen.symbols(on));
+    try (Poller poller = new Poller(client.replicas(), view, true);
+        TopKeys keys = new TopKeys(poller::replicas, view, launcher.script());
+        TopScreen top = new TopScreen(on, screen.style() != Screen.Style.PLAIN)) {
+      poller.start();
+      top.run(view, keys);
+    } catch (IOException e) {
+      throw new Command.Failed("the terminal is closed: " + e.getMessage());
+    }
+  }
+
+  private View newView(Line.Symbols symbols) {
+    return new View(client.replicas().stream().map(Address::id).toList(), symbols);
+  }
+
+  private void printOnce() {
+    View view = newView(Line.Symbols.UNICODE);
+    long end = System.nanoTime() + ONCE_TIMEOUT_NS;
+    try (Poller poller = new Poller(client.replicas(), view, false)) {
+      poller.start();
+      while (!view.wasPolled(ENOUGH_POLLS) && System.nanoTime() < end) {
+        LockSupport.parkNanos(CHECK_NS);
+      }
+    }
+    int width = Math.max(View.MIN_WIDTH, screen.width() == 0 ? DEFAULT_WIDTH : screen.width());
+    view.stateLines(now(width, View.MIN_HEIGHT)).stream()
+        .map(Line::toString)
+        .forEach(screen::print);
+  }
+
+  static View.Moment now(int width, int height) {
+    return new View.Moment(width, height, Poller.timeOfDay(), System.nanoTime());
+  }
+
+  /**
+   * Polls each replica four times a second and follows its events. Each replica has its own threads
+   * and connections, so one that hangs does not delay the others. State: the members, and whether
+   * it is closed.
+   */
+  private static final class Poller implements AutoCloseable {
+    private static final long PERIOD_MS = 250;
+    private static final long MEMBERS_PERIOD_MS = 1000;
+    private static final int TIMEOUT_MS = 1000;
+    private static final DateTimeFormatter TIME =
+        DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+
+    private final View view;
+    private final boolean withEvents;
+    private volatile List<Address> replicas;
+    private volatile boolean closed;
+
+    private interface Task {
+      void run() throws InterruptedException;
+    }
+
+    private Poller(List<Address> replicas, View view, boolean withEvents) {
+      this.replicas = replicas;
+      this.view = view;
+      this.withEvents = withEvents;
+    }
+
+    private void start() {
+      replicas.forEach(this::start);
+      ClusterClient client = new ClusterClient(replicas);
+      Daemon.start("top-members", () -> repeat(() -> !closed, () -> followMembers(client)));
+    }
+
+    private void start(Address replica) {
+      Daemon.start("top-" + replica.id(), () -> repeat(() -> polls(replica), () -> poll(replica)));
+      if (withEvents) {
+        Daemon.start(
+            "top-events-" + replica.id(),
+            () -> repeat(() -> polls(replica), () -> follow(replica)));
+      }
+    }
+
+    private boolean polls(Address replica) {
+      return !closed && replicas.contains(replica);
+    }
+
+    private void followMembers(ClusterClient client) throws InterruptedException {
+      TimeUnit.MILLISECONDS.sleep(MEMBERS_PERIOD_MS);
+      client.forgetMembers();
+      List<Address> before = replicas;
+      List<Address> members = client.replicas();
+      if (!members.equals(before)) {
+        view.follow(members.stream().map(Address::id).toList());
+        replicas = members;
+        members.stream().filter(member -> !before.contains(member)).forEach(this::start);
+      }
+    }
+
+    private List<Address> replicas() {
+      return replicas;
+    }
+
+    private static String timeOfDay() {
+      return LocalTime.now(ZoneId.systemDefault()).format(TIME);
+    }
+
+    private static void repeat(BooleanSupplier goesOn, Task task) {
+      try {
+        while (goesOn.getAsBoolean()) {
+          task.run();
+          TimeUnit.MILLISECONDS.sleep(PERIOD_MS);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    /** Polls on one connection until it fails. */
+    private void poll(Address replica) throws InterruptedException {
+      try (RespConnection connection = new RespConnection(replica, TIMEOUT_MS)) {
+        while (polls(replica)) {
+          update(replica, Poll.toStatus(connection.call(Poll.STATUS)));
+          TimeUnit.MILLISECONDS.sleep(PERIOD_MS);
+        }
+      } catch (IOException e) {
+        update(replica, Poll.toStatus(e));
+      }
+    }
+
+    private void update(Address replica, ReplicaStatus status) {
+      view.update(replica.id(), status, timeOfDay());
+    }
+
+    private void follow(Address replica) throws InterruptedException {
+      try (EventStream events =
+          new EventStream(List.of(replica), (id, event) -> view.handle(id, event, now(0, 0)))) {
+        boolean ended = false;
+        while (polls(replica) && !ended) {
+          ended = events.ended().await(PERIOD_MS, TimeUnit.MILLISECONDS);
+        }
+      }
+    }
+
+    @Override
+    public void close() {
+      closed = true;
+    }
+  }
+}

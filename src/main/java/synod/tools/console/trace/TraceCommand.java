@@ -1,0 +1,269 @@
+package synod.tools.console.trace;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import synod.diagnostics.Entry;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Daemon;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.diagram.Diagram;
+import synod.tools.diagram.Ladder;
+import synod.tools.diagram.ShiViz;
+import synod.tools.diagram.TraceFilter;
+
+/**
+ * {@code trace}: records the messages between replicas, and prints or draws them. State: the
+ * recording that {@code trace start} began, if it still runs.
+ */
+public final class TraceCommand {
+  private final ClusterClient client;
+  private final Screen screen;
+  private final Command.Waiter waiter;
+  private Optional<TraceRecording> started = Optional.empty();
+
+  public TraceCommand(ClusterClient client, Screen screen, Command.Waiter waiter) {
+    this.client = client;
+    this.screen = screen;
+    this.waiter = waiter;
+  }
+
+  public Command command() {
+    return new Command(
+        "trace",
+        List.of("TIME|start|stop", "[FILE]", "[slot|election]", "[SLOT]"),
+        "messages between replicas; FILE is .svg, .txt or .log",
+        this::trace);
+  }
+
+  private void trace(List<String> words) throws Command.Failed {
+    Arguments arguments = Arguments.parse(words);
+    switch (arguments.action()) {
+      case START -> start();
+      case STOP -> stop(arguments);
+      case RECORD -> recordFor(arguments);
+    }
+  }
+
+  private void start() throws Command.Failed {
+    if (started.isPresent()) {
+      throw new Command.Failed("a trace is running already; 'trace stop FILE.svg' ends it");
+    }
+    started = Optional.of(startRecording());
+    screen.print(
+        "ok: traces until 'trace stop FILE.svg', at most "
+            + TraceRecording.MAX_ENTRIES
+            + " messages and events");
+  }
+
+  private void stop(Arguments arguments) throws Command.Failed {
+    TraceRecording recording =
+        started.orElseThrow(
+            () ->
+                new Command.Failed("no trace is running; 'trace start' begins one, or 'trace 5s'"));
+    arguments.checkFile();
+    started = Optional.empty();
+    output(arguments, recording);
+  }
+
+  private void recordFor(Arguments arguments) throws Command.Failed {
+    arguments.checkFile();
+    TraceRecording recording = startRecording();
+    CountDownLatch done = new CountDownLatch(1);
+    Daemon.start("trace-end", () -> recording.awaitEnd(arguments.time(), done));
+    try {
+      waiter.await(done);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    output(arguments, recording);
+  }
+
+  private TraceRecording startRecording() throws Command.Failed {
+    TraceRecording recording = new TraceRecording(client.replicas());
+    if (!recording.awaitStart()) {
+      recording.close();
+      throw new Command.Failed(ClusterClient.NO_REPLICA);
+    }
+    recording.down().forEach(id -> screen.print("replica " + id + " is down: skipped"));
+    return recording;
+  }
+
+  private void output(Arguments arguments, TraceRecording recording) throws Command.Failed {
+    List<Entry> entries = recording.stop();
+    recording.warnings().forEach(screen::print);
+    List<Entry> selected = TraceFilter.filter(entries, arguments.slot(), arguments.election());
+    if (arguments.file().isEmpty()) {
+      Ladder.lines(selected).forEach(screen::print);
+      return;
+    }
+    String text =
+        switch (arguments.format()) {
+          case SVG ->
+              Diagram.svg(
+                  entries,
+                  new Diagram.Options(arguments.title(), arguments.slot(), arguments.election()));
+          case LADDER -> String.join("\n", Ladder.lines(selected)) + "\n";
+          case SHIVIZ -> ShiViz.log(selected);
+        };
+    screen.print("ok: " + entries.size() + " messages and events, in " + arguments.write(text));
+  }
+
+  /**
+   * The arguments of {@code trace}.
+   *
+   * @param time how long to record; zero for {@code start} and {@code stop}
+   * @param file an absolute path; empty to print a ladder
+   * @param slot the only slot to show, if any
+   * @param election whether to show only what belongs to elections
+   */
+  record Arguments(
+      Action action, Duration time, Optional<Path> file, OptionalLong slot, boolean election) {
+    private static final Pattern TIME = Pattern.compile("([0-9]{1,6})(ms|s|m)");
+    private static final Duration MAX_TIME = Duration.ofMinutes(10);
+
+    enum Action {
+      START,
+      STOP,
+      RECORD
+    }
+
+    /** The output format, which the extension of the file selects. */
+    enum Format {
+      SVG,
+      LADDER,
+      SHIVIZ
+    }
+
+    static Arguments parse(List<String> words) throws Command.Failed {
+      String first = words.get(0);
+      List<String> rest = words.subList(1, words.size());
+      if (first.equals("start")) {
+        if (!rest.isEmpty()) {
+          throw new Command.Failed("'trace start' takes nothing more; FILE and slot go to 'stop'");
+        }
+        return new Arguments(
+            Action.START, Duration.ZERO, Optional.empty(), OptionalLong.empty(), false);
+      }
+      return first.equals("stop")
+          ? parse(Action.STOP, Duration.ZERO, rest)
+          : parse(Action.RECORD, parseTime(first), rest);
+    }
+
+    private static Arguments parse(Action action, Duration time, List<String> rest)
+        throws Command.Failed {
+      boolean hasFile = !rest.isEmpty() && !isOption(rest.get(0));
+      List<String> options = hasFile ? rest.subList(1, rest.size()) : rest;
+      Optional<Path> file =
+          hasFile ? Optional.of(RawText.absolutePath(rest.get(0))) : Optional.empty();
+      boolean election = options.equals(List.of("election"));
+      OptionalLong slot = OptionalLong.empty();
+      if (options.size() == 2 && options.get(0).equals("slot")) {
+        slot = OptionalLong.of(parseSlot(options.get(1)));
+      } else if (!election && !options.isEmpty()) {
+        throw new Command.Failed(
+            String.format(
+                Locale.ROOT,
+                "'slot NUMBER' or 'election' may follow the file, not '%s'",
+                RawText.decode(String.join(" ", options))));
+      }
+      Arguments arguments = new Arguments(action, time, file, slot, election);
+      if (hasFile) {
+        arguments.format();
+      }
+      return arguments;
+    }
+
+    private static boolean isOption(String word) {
+      return word.equals("slot") || word.equals("election");
+    }
+
+    private static Duration parseTime(String word) throws Command.Failed {
+      Matcher time = TIME.matcher(word.toLowerCase(Locale.ROOT));
+      Duration duration = time.matches() ? toDuration(time) : Duration.ZERO;
+      if (duration.isZero() || duration.compareTo(MAX_TIME) > 0) {
+        throw new Command.Failed(
+            String.format(
+                Locale.ROOT,
+                "a trace takes 'start', 'stop' or a time up to 10m, such as 5s or 500ms, not '%s'",
+                RawText.decode(word)));
+      }
+      return duration;
+    }
+
+    private static Duration toDuration(Matcher time) {
+      long number = Long.parseLong(time.group(1));
+      return switch (time.group(2)) {
+        case "ms" -> Duration.ofMillis(number);
+        case "m" -> Duration.ofMinutes(number);
+        default -> Duration.ofSeconds(number);
+      };
+    }
+
+    private static long parseSlot(String word) throws Command.Failed {
+      if (!word.matches("[0-9]{1,18}") || Long.parseLong(word) == 0) {
+        throw new Command.Failed(
+            "a slot is a number from 1 on, not '" + RawText.decode(word) + "'");
+      }
+      return Long.parseLong(word);
+    }
+
+    Format format() throws Command.Failed {
+      String name = file.map(Path::toString).orElse("").toLowerCase(Locale.ROOT);
+      if (name.endsWith(".svg")) {
+        return Format.SVG;
+      }
+      if (name.endsWith(".txt")) {
+        return Format.LADDER;
+      }
+      if (name.endsWith(".log")) {
+        return Format.SHIVIZ;
+      }
+      throw new Command.Failed(
+          String.format(
+              Locale.ROOT,
+              "a trace goes to FILE.svg (a diagram), FILE.txt (a ladder) or FILE.log (for ShiViz), not"
+                  + " '%s'",
+              file.map(Path::getFileName).map(Path::toString).orElse("")));
+    }
+
+    String title() {
+      return election ? "An election" : slot.isPresent() ? "Slot " + slot.getAsLong() : "Synod";
+    }
+
+    /** Fails before the recording if the file cannot be written after it. */
+    void checkFile() throws Command.Failed {
+      if (file.isPresent()) {
+        Path path = file.get();
+        Optional<Path> parent = Optional.ofNullable(path.getParent());
+        boolean writable =
+            Files.exists(path)
+                ? Files.isRegularFile(path) && Files.isWritable(path)
+                : parent.filter(Files::isDirectory).filter(Files::isWritable).isPresent();
+        if (!writable) {
+          throw new Command.Failed(
+              path + " cannot be written: check that its directory exists and is writable");
+        }
+      }
+    }
+
+    Path write(String text) throws Command.Failed {
+      Path path = file.orElseThrow();
+      try {
+        return Files.writeString(path, text);
+      } catch (IOException e) {
+        throw new Command.Failed(path + " cannot be written: " + e.getMessage());
+      }
+    }
+  }
+}

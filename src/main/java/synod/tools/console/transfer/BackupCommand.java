@@ -1,0 +1,225 @@
+package synod.tools.console.transfer;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import synod.paxos.StoreException;
+import synod.storage.BackupReader;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.MemberFields;
+import synod.tools.console.remote.MemberSurvey.Standing;
+import synod.tools.console.remote.Poll;
+import synod.tools.console.remote.ReplicaFields;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.WholeFile;
+
+/**
+ * Copies the whole store to a file on the machine of the console.
+ *
+ * <ul>
+ *   <li>The backup comes from a replica whose state a quorum has confirmed, so it has all writes
+ *       that were acknowledged before the command.
+ *   <li>Without such a replica it comes from the one with the most slots. The command then warns,
+ *       and fails unless {@code use} has selected that replica.
+ *   <li>The replica writes the file on its own machine only if the console cannot: the replica is
+ *       of version 0.1, or the user lacks the right to read a backup or to write to the directory.
+ * </ul>
+ */
+public final class BackupCommand {
+  private static final int CONFIRM_TIMEOUT_MS = 3000;
+
+  /** The replica may make another snapshot between two pieces. */
+  private static final int PIECE_TIMEOUT_MS = 300_000;
+
+  private final ClusterClient client;
+  private final Screen screen;
+
+  public BackupCommand(ClusterClient client, Screen screen) {
+    this.client = client;
+    this.screen = screen;
+  }
+
+  /**
+   * A backup that is on disk.
+   *
+   * @param fields as the replica has answered them
+   * @param isHere whether the console has written it
+   */
+  private record Made(ReplicaFields fields, boolean isHere) {}
+
+  public void run(Path file) throws Command.Failed {
+    client.replicas();
+    Optional<Address> confirmed = firstConfirmed();
+    Address replica = confirmed.isPresent() ? confirmed.get() : mostAdvanced();
+    boolean isNew = isOfLevelEight(replica);
+    Made made = isNew ? download(replica, file) : writeThere(replica, file);
+    String summary = summary(made, file);
+    // A replica of version 0.1 confirms nothing itself.
+    if (isNew ? !made.fields().has("warning") : confirmed.isPresent()) {
+      screen.print("ok: " + summary);
+      return;
+    }
+    screen.print(summary);
+    String warning =
+        "THIS BACKUP MAY LACK ACKNOWLEDGED WRITES: no quorum has confirmed the state of replica "
+            + replica.id();
+    if (client.selected().isEmpty()) {
+      throw new Command.Failed(warning + ". 'status' tells why");
+    }
+    screen.print("warning", warning, "warning: " + warning);
+  }
+
+  private static String summary(Made made, Path file) {
+    return String.format(
+        Locale.ROOT,
+        "replica %d has copied slot %s, %s keys, digest %s, to %s on %s machine",
+        made.fields().id(),
+        made.fields().text("slot"),
+        made.fields().text("keys"),
+        made.fields().text("digest"),
+        file,
+        made.isHere() ? "this" : "its");
+  }
+
+  // ---------------------------------------------------------------- which replica
+
+  /** A replica outside the cluster may have a quorum of its own. */
+  private List<Address> candidates() {
+    List<Address> inside =
+        client.candidates().stream()
+            .filter(replica -> client.standing(replica) != Standing.OUTSIDE)
+            .toList();
+    return inside.isEmpty() ? client.candidates() : inside;
+  }
+
+  /** One on this machine comes first: it may have to write the file itself. */
+  private Optional<Address> firstConfirmed() {
+    return candidates().stream()
+        .sorted(Comparator.comparing(client::standing).thenComparing(one -> !one.isOnThisMachine()))
+        .filter(replica -> ask(replica, "READY") instanceof RespReply.Text)
+        .findFirst();
+  }
+
+  private Address mostAdvanced() throws Command.Failed {
+    Map<Integer, RespReply> statuses =
+        Poll.ask(candidates(), CONFIRM_TIMEOUT_MS, "SYNOD", "STATUS");
+    Optional<Address> best =
+        candidates().stream()
+            .filter(replica -> statuses.containsKey(replica.id()))
+            .max(Comparator.comparingLong(replica -> applied(statuses, replica.id())));
+    return best.isPresent() ? best.get() : client.firstReachable();
+  }
+
+  private static long applied(Map<Integer, RespReply> statuses, int id) {
+    return new ReplicaFields(id, statuses.getOrDefault(id, new RespReply.Nil()).fields())
+        .leadingNumber("applied");
+  }
+
+  private boolean isOfLevelEight(Address replica) throws Command.Failed {
+    RespReply members = ask(replica, "MEMBERS");
+    if (members instanceof RespReply.Nil) {
+      throw new Command.Failed(
+          replica + " gave no answer: " + ClusterClient.reasonForSilence(replica));
+    }
+    return MemberFields.isOfLevelEight(new ReplicaFields(replica.id(), members.fields()));
+  }
+
+  private static RespReply ask(Address replica, String subcommand) {
+    return Poll.ask(List.of(replica), CONFIRM_TIMEOUT_MS, "SYNOD", subcommand)
+        .getOrDefault(replica.id(), new RespReply.Nil());
+  }
+
+  // ---------------------------------------------------------------- the file
+
+  private Made writeThere(Address replica, Path file) throws Command.Failed {
+    RespReply reply =
+        client.callWithoutTimeout(replica, "SYNOD", "BACKUP", RawText.encode(file.toString()));
+    return new Made(new ReplicaFields(replica.id(), reply.fields()), false);
+  }
+
+  private Made download(Address replica, Path file) throws Command.Failed {
+    Path directory = file.resolveSibling("");
+    if (Files.isDirectory(directory) && !Files.isWritable(directory) && replica.isOnThisMachine()) {
+      return writeThere(replica, file);
+    }
+    requireFree(file);
+    try (RespConnection connection = new RespConnection(replica, 0)) {
+      RespReply offer = connection.call(List.of("SYNOD", "BACKUP"));
+      if (offer instanceof RespReply.Failure failure) {
+        if (failure.is("NOPERM")) {
+          return writeThere(replica, file);
+        }
+        throw new Command.Failed(failure.message());
+      }
+      ReplicaFields fields = new ReplicaFields(replica.id(), offer.fields());
+      connection.setTimeout(PIECE_TIMEOUT_MS);
+      save(connection, fields, file);
+      return new Made(fields, true);
+    } catch (IOException | StoreException e) {
+      throw new Command.Failed(
+          "cannot copy the state of " + replica + " to " + file + ": " + e.getMessage());
+    }
+  }
+
+  /** Makes no directory: a disk that is not mounted would be mistaken for an empty one. */
+  private static void requireFree(Path file) throws Command.Failed {
+    Path directory = file.resolveSibling("");
+    if (!Files.isDirectory(directory)) {
+      throw new Command.Failed(
+          "there is no directory " + directory + ": mount its disk, or make the directory");
+    }
+    if (Files.exists(file) && !isEmptyDirectory(file)) {
+      throw new Command.Failed(file + " is there already: name a file that is not there yet");
+    }
+    Optional<Path> data = BackupReader.dataDirectoryAround(file);
+    if (data.isPresent()) {
+      throw new Command.Failed(file + " lies within the data directory " + data.get());
+    }
+  }
+
+  /** Earlier versions wrote a backup into a directory, so scripts create one first. */
+  private static boolean isEmptyDirectory(Path path) {
+    try (Stream<Path> files = Files.list(path)) {
+      return files.findAny().isEmpty();
+    } catch (IOException noDirectory) {
+      return false;
+    }
+  }
+
+  private static void save(RespConnection connection, ReplicaFields offer, Path file)
+      throws IOException {
+    try (WholeFile whole = new WholeFile(file)) {
+      copy(connection, offer, whole.out());
+      BackupReader.verify(whole.sync());
+      if (isEmptyDirectory(file)) {
+        Files.delete(file);
+      }
+      whole.complete();
+    }
+  }
+
+  private static void copy(RespConnection connection, ReplicaFields offer, OutputStream out)
+      throws IOException {
+    for (long offset = 0; offset < offer.number("bytes"); ) {
+      RespReply reply =
+          connection.call(List.of("SYNOD", "BACKUP", offer.text("id"), String.valueOf(offset)));
+      if (!(reply instanceof RespReply.Text piece) || piece.raw().isEmpty()) {
+        throw new IOException("it ends after " + offset + " bytes: " + reply.display());
+      }
+      out.write(RawText.toBytes(piece.raw()));
+      offset += piece.raw().length();
+    }
+  }
+}

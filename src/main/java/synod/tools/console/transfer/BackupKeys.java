@@ -1,0 +1,58 @@
+package synod.tools.console.transfer;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import synod.commands.Reply;
+import synod.paxos.Bytes;
+import synod.paxos.StoreException;
+import synod.storage.BackupReader;
+import synod.store.StoreReader;
+import synod.store.log.Command.CallLimits;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+
+/** Answers reads from a backup, as a replica would. */
+public record BackupKeys(StoreReader state) implements Pipeline {
+  private static final CallLimits LIMITS =
+      new CallLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, false);
+
+  public static BackupKeys open(Path file) throws Command.Failed {
+    if (!Files.isRegularFile(file)) {
+      throw new Command.Failed("there is no file " + file + " on this machine");
+    }
+    try {
+      return new BackupKeys(BackupReader.open(file));
+    } catch (StoreException e) {
+      throw new Command.Failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public List<RespReply> call(List<List<String>> commands) {
+    return commands.stream().map(this::read).toList();
+  }
+
+  private RespReply read(List<String> words) {
+    return converted(
+        state.read(words.stream().map(word -> Bytes.of(RawText.toBytes(word))).toList(), LIMITS));
+  }
+
+  private static RespReply converted(Reply reply) {
+    if (reply instanceof Reply.Bulk bulk) {
+      return new RespReply.Text(RawText.fromBytes(bulk.bytes().array()));
+    } else if (reply instanceof Reply.Simple simple) {
+      return new RespReply.Text(simple.text());
+    } else if (reply instanceof Reply.Int number) {
+      return new RespReply.Whole(number.value());
+    } else if (reply instanceof Reply.Array array) {
+      return new RespReply.Items(array.items().stream().map(BackupKeys::converted).toList());
+    } else if (reply instanceof Reply.Pairs pairs) {
+      return converted(new Reply.Array(pairs.flat()));
+    } else if (reply instanceof Reply.Failure failure) {
+      return new RespReply.Failure(failure.text());
+    }
+    return new RespReply.Nil();
+  }
+}

@@ -1,0 +1,283 @@
+package synod.tools.console.transfer;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.OptionalLong;
+import synod.commands.CommandError;
+import synod.commands.Reals;
+import synod.commands.dump.Dumped;
+import synod.commands.dump.DumpedStream;
+import synod.commands.dump.Payload;
+import synod.paxos.Bytes;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.WholeFile;
+
+/** {@code export}: writes all keys as commands that {@code redis-cli --pipe} sends to a Redis. */
+public final class ExportCommand {
+  private static final String STANDARD_OUTPUT = "-";
+  private static final int LONGEST = 16 << 20;
+
+  private final ClusterClient client;
+  private final Screen screen;
+  private final Launcher launcher;
+
+  public ExportCommand(ClusterClient client, Screen screen, Launcher launcher) {
+    this.client = client;
+    this.screen = screen;
+    this.launcher = launcher;
+  }
+
+  public Command command() {
+    return new Command(
+        "export",
+        List.of("FILE", "[BACKUP]"),
+        "write all keys for 'redis-cli --pipe'; -: to stdout",
+        this::run);
+  }
+
+  private void run(List<String> words) throws Command.Failed {
+    if (words.size() > 1) {
+      exportBackup(words.get(0), RawText.absolutePath(words.get(1)));
+      return;
+    }
+    boolean isData = words.get(0).equals(STANDARD_OUTPUT);
+    if (isData && (screen.isTerminal() || screen.isJson())) {
+      throw new Command.Failed("'export -' is for a pipe, such as: export - | redis-cli --pipe");
+    }
+    try (StoreWriter store = new StoreWriter(client)) {
+      export(store, words.get(0), screen);
+    } catch (Command.Failed e) {
+      throw isData ? e.besideData() : e;
+    }
+  }
+
+  /** A backup may need more memory than the console has. */
+  private void exportBackup(String file, Path backup) throws Command.Failed {
+    if (file.equals(STANDARD_OUTPUT)) {
+      throw new Command.Failed("here a backup needs a file: './run-cluster.sh export - BACKUP'");
+    }
+    launcher.run(List.of("export", RawText.absolutePath(file).toString(), backup.toString()));
+  }
+
+  /** Writes the keys that a server or a backup has. */
+  public static void export(Pipeline store, String name, Screen screen) throws Command.Failed {
+    if (name.equals(STANDARD_OUTPUT)) {
+      try {
+        write(store, System.out);
+      } catch (IOException e) {
+        throw new Command.Failed("cannot write: " + e.getMessage());
+      }
+      if (System.out.checkError()) {
+        throw new Command.Failed("the standard output was closed before the end");
+      }
+      return;
+    }
+    Path file = RawText.absolutePath(name);
+    try {
+      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        throw new FileAlreadyExistsException(file.toString());
+      }
+      long keys = writeWhole(store, file);
+      screen.print(
+          "keys", keys, "ok: " + keys + (keys == 1 ? " key is in " : " keys are in ") + file);
+    } catch (FileAlreadyExistsException e) {
+      throw new Command.Failed(e.getFile() + " exists already");
+    } catch (NoSuchFileException e) {
+      throw new Command.Failed(
+          Files.exists(file)
+              ? file + " exists already"
+              : "there is no directory " + file.getParent());
+    } catch (IOException e) {
+      throw new Command.Failed(file + " cannot be written: " + e);
+    }
+  }
+
+  /** The file gets its name when it has all keys. */
+  private static long writeWhole(Pipeline store, Path file) throws Command.Failed, IOException {
+    try (WholeFile whole = new WholeFile(file)) {
+      long keys = write(store, whole.out());
+      whole.complete();
+      return keys;
+    }
+  }
+
+  private static long write(Pipeline store, OutputStream out) throws Command.Failed, IOException {
+    try {
+      Copy copy = new Copy(store, out);
+      new KeyReader(store).scan("", copy::add);
+      copy.flush();
+      return copy.keys;
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** The commands so far. */
+  private static final class Copy {
+    private final Pipeline store;
+    private final KeyReader reader;
+    private final OutputStream out;
+    private final ExpiryTimes times = ExpiryTimes.ofStore();
+    private final ByteArrayOutputStream waiting = new ByteArrayOutputStream();
+    private long keys;
+
+    private Copy(Pipeline store, OutputStream out) {
+      this.store = store;
+      this.reader = new KeyReader(store);
+      this.out = out;
+    }
+
+    /**
+     * Lists are read at once if their length permits it. While an item leaves a list at its head,
+     * the others move, and reading in pieces would miss one.
+     */
+    private void add(List<String> names) throws Command.Failed {
+      List<KeyReader.Entry> small = new ArrayList<>();
+      long bytes = 0;
+      for (KeyReader.Entry key : reader.describe(names)) {
+        if (key.isLarge() && !key.type().equals("list")) {
+          addLarge(key);
+        } else {
+          small.add(key);
+          bytes += key.bytes();
+        }
+        if (bytes > 4 * KeyReader.LARGE) {
+          addSmall(small);
+          small.clear();
+          bytes = 0;
+        }
+      }
+      addSmall(small);
+    }
+
+    private void addSmall(List<KeyReader.Entry> small) throws Command.Failed {
+      List<List<String>> reads = new ArrayList<>();
+      for (KeyReader.Entry key : small) {
+        reads.add(List.of(times.command(), key.name()));
+        reads.add(List.of("DUMP", key.name()));
+      }
+      List<KeyReader.Entry> refused = new ArrayList<>();
+      Iterator<KeyReader.Entry> keys = small.iterator();
+      store.callGroups(
+          2,
+          reads,
+          replies -> {
+            KeyReader.Entry key = keys.next();
+            boolean isRefused =
+                replies.get(1) instanceof RespReply.Text payload
+                    ? !add(key.name(), times.read(replies.get(0)), payload)
+                    : replies.get(1) instanceof RespReply.Failure;
+            if (isRefused) {
+              refused.add(key);
+            }
+          });
+      for (KeyReader.Entry key : refused) {
+        addLarge(key);
+      }
+    }
+
+    /**
+     * Adds a key, unless it was created between the two commands: then its time is unknown. Returns
+     * false if it has too many elements to be read at once.
+     */
+    private boolean add(String name, OptionalLong expiry, RespReply.Text payload)
+        throws Command.Failed {
+      if (expiry.isEmpty()) {
+        return true;
+      }
+      Dumped value;
+      try {
+        value = Payload.read(Bytes.of(RawText.toBytes(payload.raw())), LONGEST);
+      } catch (CommandError tooMany) {
+        return false;
+      }
+      write(name, value);
+      end(name, expiry.getAsLong());
+      return true;
+    }
+
+    private void addLarge(KeyReader.Entry key) throws Command.Failed {
+      write(List.of("DEL", key.name()));
+      reader.readInPieces(key, key.name(), this::write);
+      OptionalLong expiry = times.read(store.callOne(times.command(), key.name()));
+      if (expiry.isPresent()) {
+        end(key.name(), expiry.getAsLong());
+      } else {
+        write(List.of("DEL", key.name())); // it has gone meanwhile
+      }
+    }
+
+    /** {@code expiry}: as in {@link ExpiryTimes#read}. */
+    private void end(String name, long expiry) {
+      if (expiry > 0) {
+        write(List.of("PEXPIREAT", name, String.valueOf(expiry)));
+      }
+      keys++;
+    }
+
+    private void write(String name, Dumped value) throws Command.Failed {
+      if (value instanceof Dumped.Text text) {
+        write(List.of("SET", name, raw(text.value())));
+        return;
+      }
+      write(List.of("DEL", name));
+      if (value instanceof DumpedStream stream) {
+        new StreamWrites(name, this::write).writeAll(stream);
+        return;
+      }
+      List<String> elements = new ArrayList<>();
+      String command = "RPUSH";
+      if (value instanceof Dumped.Items list) {
+        list.items().forEach(item -> elements.add(raw(item)));
+      } else if (value instanceof Dumped.Members set) {
+        command = "SADD";
+        set.names().forEach(member -> elements.add(raw(member)));
+      } else if (value instanceof Dumped.Fields hash) {
+        command = "HSET";
+        hash.values().forEach((field, one) -> elements.addAll(List.of(raw(field), raw(one))));
+      } else if (value instanceof Dumped.Scores sorted) {
+        command = "ZADD";
+        sorted
+            .scores()
+            .forEach((member, one) -> elements.addAll(List.of(Reals.text(one), raw(member))));
+      }
+      KeyReader.write(command, name, elements, this::write);
+    }
+
+    private static String raw(Bytes bytes) {
+      return RawText.fromBytes(bytes.array());
+    }
+
+    private void write(List<String> words) {
+      RespConnection.write(words, waiting);
+      if (waiting.size() > KeyReader.LARGE) {
+        flush();
+      }
+    }
+
+    private void flush() {
+      try {
+        waiting.writeTo(out);
+        waiting.reset();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package synod.tools.console.transfer;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import synod.client.Access;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+
+/**
+ * A Redis or Valkey that is copied. One connection has one request at a time, or some small ones,
+ * and waits while the store writes: so the server has time for its clients.
+ */
+final class ImportSource implements Pipeline, AutoCloseable {
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:(\\[[0-9a-fA-F:.]+])|([^:/\\[\\]]+)):([0-9]{1,5})(?:/([0-9]{1,9}))?");
+
+  private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,9}):keys=(\\d{1,18})");
+
+  private static final int TIMEOUT_MS = 60_000;
+
+  private final String name;
+  private final int database;
+  private final RespConnection connection;
+
+  private ImportSource(String name, int database, RespConnection connection) {
+    this.name = name;
+    this.database = database;
+    this.connection = connection;
+  }
+
+  /**
+   * Connects to {@code HOST:PORT[/DATABASE]}. The environment may have {@code SYNOD_IMPORT_USER},
+   * {@code SYNOD_IMPORT_PASSWORD} and {@code SYNOD_IMPORT_TLS}, the directory with {@code ca.pem}.
+   */
+  static ImportSource open(String address, Map<String, String> environment) throws Command.Failed {
+    Matcher parts = ADDRESS.matcher(address);
+    if (!parts.matches() || Integer.parseInt(parts.group(3)) > 65_535) {
+      throw new Command.Failed(
+          "'" + address + "' is no address: write HOST:PORT, or HOST:PORT/DATABASE");
+    }
+    String host =
+        Optional.ofNullable(parts.group(2))
+            .orElseGet(() -> parts.group(1).replaceAll("[\\[\\]]", ""));
+    Optional<Path> certificates =
+        Optional.of(environment.getOrDefault("SYNOD_IMPORT_TLS", ""))
+            .filter(directory -> !directory.isEmpty())
+            .map(Path::of);
+    Access access = new Access(certificates, "default", "");
+    RespConnection connection;
+    try {
+      connection =
+          new RespConnection(
+              new Address(0, host, Integer.parseInt(parts.group(3)), access), TIMEOUT_MS);
+    } catch (IOException e) {
+      throw new Command.Failed(address + " cannot be reached: " + e.getMessage());
+    }
+    int database = Optional.ofNullable(parts.group(4)).map(Integer::parseInt).orElse(0);
+    ImportSource source = new ImportSource(address, database, connection);
+    source.begin(environment);
+    return source;
+  }
+
+  private void begin(Map<String, String> environment) throws Command.Failed {
+    String user = environment.getOrDefault("SYNOD_IMPORT_USER", "");
+    String password = environment.getOrDefault("SYNOD_IMPORT_PASSWORD", "");
+    try {
+      if (!password.isEmpty()) {
+        List<String> login = new ArrayList<>(List.of("AUTH", RawText.encode(password)));
+        if (!user.isEmpty()) {
+          login.add(1, RawText.encode(user));
+        }
+        callSure(login.toArray(String[]::new));
+      }
+      callSure("SELECT", String.valueOf(database));
+    } catch (Command.Failed e) {
+      close();
+      throw new Command.Failed(
+          e.getMessage().contains("NOAUTH")
+              ? name + " asks for a password: set SYNOD_IMPORT_PASSWORD, and SYNOD_IMPORT_USER"
+              : (e.getMessage().startsWith(name) ? "" : name + " refuses ") + e.getMessage());
+    }
+  }
+
+  /** A line for each database with keys but the one that is copied; none if INFO is refused. */
+  List<String> otherDatabases() throws Command.Failed {
+    RespReply info = call(List.of(List.of("INFO", "keyspace"))).get(0);
+    return DATABASE
+        .matcher(info instanceof RespReply.Failure ? "" : info.text())
+        .results()
+        .filter(found -> Integer.parseInt(found.group(1)) != database)
+        .map(
+            found ->
+                "not read: "
+                    + KeyReader.counted(Long.parseLong(found.group(2)))
+                    + " in database "
+                    + found.group(1))
+        .toList();
+  }
+
+  @Override
+  public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
+    try {
+      return connection.callAll(commands);
+    } catch (IOException e) {
+      throw new Command.Failed(name + " gave no answer: " + e.getMessage() + "; import it again");
+    }
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

@@ -1,0 +1,298 @@
+package synod.tools.console.transfer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+
+/**
+ * Reads the keys of a server, Redis or Synod: small ones many at once, large ones in pieces. So a
+ * copy takes some MB of memory, and no request keeps the server busy for long.
+ */
+final class KeyReader {
+  /** A value with more elements, or more bytes, is read in pieces. */
+  private static final int MANY = 512;
+
+  static final int LARGE = 256 << 10;
+
+  private static final String PAGE = "200";
+
+  /** A piece has about this many bytes. The first one of a value has few elements. */
+  private static final int PIECE_BYTES = 256 << 10;
+
+  static final int FIRST_PIECE = 4;
+
+  /** Elements of which nobody knows the length: long ones may come behind short ones. */
+  private static final int MOST_ASKED = 32;
+
+  private static final int LONG_STRING = 1 << 20;
+
+  private final Pipeline server;
+  private final long clockShift;
+
+  KeyReader(Pipeline server) {
+    this(server, 0);
+  }
+
+  /** {@code clockShift}: see {@link ExpiryTimes#clockShift}. */
+  KeyReader(Pipeline server, long clockShift) {
+    this.server = server;
+    this.clockShift = clockShift;
+  }
+
+  /**
+   * A key.
+   *
+   * @param type in the words of {@code TYPE}
+   * @param bytes an estimate, {@link #LARGE} or more for a value that is read in pieces
+   */
+  record Entry(String name, String type, long bytes) {
+    boolean isLarge() {
+      return bytes >= LARGE;
+    }
+  }
+
+  /** Receives something that may fail. */
+  interface Sink<T> {
+    void accept(T next) throws Command.Failed;
+  }
+
+  // ---------------------------------------------------------------- names
+
+  /** Visits the names of all keys that begin like this, page by page. A name may come twice. */
+  void scan(String prefix, Sink<List<String>> pages) throws Command.Failed {
+    String cursor = "0";
+    do {
+      RespReply reply =
+          prefix.isEmpty()
+              ? server.callSure("SCAN", cursor, "COUNT", PAGE)
+              : server.callSure("SCAN", cursor, "MATCH", escaped(prefix) + "*", "COUNT", "1000");
+      List<RespReply> parts = items(reply);
+      cursor = raw(parts.get(0));
+      List<String> names = items(parts.get(1)).stream().map(KeyReader::raw).toList();
+      if (!names.isEmpty()) {
+        pages.accept(names);
+      }
+    } while (!cursor.equals("0"));
+  }
+
+  /** A prefix as a pattern that matches nothing else. */
+  static String escaped(String prefix) {
+    return prefix.replaceAll("([*?\\[\\]\\\\^])", "\\\\$1");
+  }
+
+  static List<RespReply> items(RespReply reply) throws Command.Failed {
+    if (reply instanceof RespReply.Items array) {
+      return array.items();
+    }
+    throw new Command.Failed("unexpected answer: " + reply.display());
+  }
+
+  static String raw(RespReply reply) {
+    return reply instanceof RespReply.Text text ? text.raw() : "";
+  }
+
+  static long number(RespReply reply) {
+    return reply instanceof RespReply.Whole whole ? whole.number() : 0;
+  }
+
+  // ---------------------------------------------------------------- sizes
+
+  /** Types and sizes, without keys that are gone. */
+  List<Entry> describe(List<String> names) throws Command.Failed {
+    List<RespReply> types = server.callEach("TYPE", names);
+    for (RespReply type : types) {
+      if (type instanceof RespReply.Failure failure) {
+        throw new Command.Failed("TYPE: " + failure.message());
+      }
+    }
+    List<List<String>> sizes = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      sizes.add(List.of(sizeCommand(raw(types.get(i))), names.get(i)));
+    }
+    List<RespReply> lengths = server.call(sizes);
+    List<List<String>> usages = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      boolean isFew = !sizes.get(i).get(0).equals("STRLEN") && number(lengths.get(i)) <= MANY;
+      usages.add(
+          isFew
+              ? List.of("MEMORY", "USAGE", names.get(i), "SAMPLES", "0")
+              : List.of("EXISTS", names.get(i)));
+    }
+    List<RespReply> memory = server.call(usages);
+    List<Entry> entries = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      String type = raw(types.get(i));
+      long length = number(lengths.get(i));
+      boolean isMeasured = usages.get(i).get(0).equals("MEMORY");
+      long bytes = isMeasured ? number(memory.get(i)) : type.equals("string") ? length : LARGE;
+      if (!type.equals("none")) {
+        entries.add(new Entry(names.get(i), type, bytes));
+      }
+    }
+    return entries;
+  }
+
+  private static String sizeCommand(String type) {
+    return switch (type) {
+      case "string" -> "STRLEN";
+      case "hash" -> "HLEN";
+      case "set" -> "SCARD";
+      case "zset" -> "ZCARD";
+      case "list" -> "LLEN";
+      case "stream" -> "XLEN";
+      default -> "EXISTS";
+    };
+  }
+
+  // ---------------------------------------------------------------- large values
+
+  /**
+   * Reads a value in pieces, as the commands that write it to the key {@code to}. Elements that
+   * change meanwhile may be in the copy or not, as with all scans.
+   */
+  void readInPieces(Entry key, String to, Sink<List<String>> commands) throws Command.Failed {
+    switch (key.type()) {
+      case "string" -> readString(key, to, commands);
+      case "hash" -> scan("HSCAN", key.name(), pairs -> write("HSET", to, pairs, commands));
+      case "set" -> scan("SSCAN", key.name(), members -> write("SADD", to, members, commands));
+      case "zset" ->
+          scan("ZSCAN", key.name(), pairs -> write("ZADD", to, swapped(pairs), commands));
+      case "stream" ->
+          new StreamPieces(server, key.name(), clockShift).copyTo(new StreamWrites(to, commands));
+      default -> readList(key.name(), items -> write("RPUSH", to, items, commands));
+    }
+  }
+
+  /** The longest strings do not fit into memory several times. */
+  private void readString(Entry key, String to, Sink<List<String>> commands) throws Command.Failed {
+    if (key.bytes() <= LONG_STRING) {
+      RespReply value = server.callSure("GET", key.name());
+      if (value instanceof RespReply.Text text) {
+        commands.accept(List.of("SET", to, text.raw()));
+      }
+      return;
+    }
+    for (long from = 0; from < key.bytes(); from += LONG_STRING) {
+      String last = String.valueOf(from + LONG_STRING - 1);
+      RespReply piece = server.callSure("GETRANGE", key.name(), String.valueOf(from), last);
+      commands.accept(List.of("APPEND", to, raw(piece)));
+    }
+  }
+
+  private void scan(String command, String key, Sink<List<String>> pieces) throws Command.Failed {
+    Gathered gathered = new Gathered(pieces);
+    String cursor = "0";
+    do {
+      String from = cursor;
+      List<RespReply> parts =
+          gathered.ask(count -> List.of(command, key, from, "COUNT", String.valueOf(count)));
+      cursor = raw(parts.get(0));
+      gathered.add(items(parts.get(1)));
+    } while (!cursor.equals("0"));
+    gathered.end();
+  }
+
+  private void readList(String key, Sink<List<String>> pieces) throws Command.Failed {
+    Gathered gathered = new Gathered(pieces);
+    long at = 0;
+    while (true) {
+      long from = at;
+      List<RespReply> items =
+          gathered.ask(
+              count ->
+                  List.of("LRANGE", key, String.valueOf(from), String.valueOf(from + count - 1)));
+      if (items.isEmpty()) {
+        gathered.end();
+        return;
+      }
+      gathered.add(items);
+      at += items.size();
+    }
+  }
+
+  /** Elements that were read and not handed on. State: also how many to ask for. */
+  private final class Gathered {
+    private final Sink<List<String>> pieces;
+    private List<String> elements = new ArrayList<>();
+    private long bytes;
+    private long count = FIRST_PIECE;
+
+    private Gathered(Sink<List<String>> pieces) {
+      this.pieces = pieces;
+    }
+
+    /** A server refuses elements that are too long together, but gives one of them. */
+    private List<RespReply> ask(LongFunction<List<String>> question) throws Command.Failed {
+      RespReply reply = server.call(List.of(question.apply(count))).get(0);
+      if (reply instanceof RespReply.Failure) {
+        count = 1;
+        reply = server.callSure(question.apply(count).toArray(String[]::new));
+      }
+      return items(reply);
+    }
+
+    private void add(List<RespReply> found) throws Command.Failed {
+      long before = bytes;
+      for (RespReply element : found) {
+        elements.add(raw(element));
+        bytes += raw(element).length();
+      }
+      count = nextCount(count, found.size(), bytes - before);
+      if (elements.size() >= MANY || bytes >= PIECE_BYTES) {
+        end();
+      }
+    }
+
+    private void end() throws Command.Failed {
+      pieces.accept(elements);
+      elements = new ArrayList<>();
+      bytes = 0;
+    }
+  }
+
+  /** How many elements to ask for after a reply with so many elements and bytes. */
+  static long nextCount(long asked, int found, long bytes) {
+    long fitting = PIECE_BYTES * (1L + found) / (1 + bytes);
+    return Math.max(1, Math.min(Math.min(4 * asked, fitting), MOST_ASKED));
+  }
+
+  /** The scores come behind the members, and go before them. */
+  private static List<String> swapped(List<String> pairs) {
+    List<String> swapped = new ArrayList<>();
+    for (int i = 0; i + 1 < pairs.size(); i += 2) {
+      swapped.add(pairs.get(i + 1));
+      swapped.add(pairs.get(i));
+    }
+    return swapped;
+  }
+
+  /** Writes elements with commands that are not too long. A server may give more than was asked. */
+  static void write(String command, String key, List<String> elements, Sink<List<String>> commands)
+      throws Command.Failed {
+    boolean hasPairs = command.equals("HSET") || command.equals("ZADD");
+    Predicate<List<String>> isFull =
+        words ->
+            (!hasPairs || words.size() % 2 == 0)
+                && (words.size() > 2 * MANY
+                    || words.stream().mapToLong(String::length).sum() > PIECE_BYTES);
+    List<String> words = new ArrayList<>(List.of(command, key));
+    for (String element : elements) {
+      words.add(element);
+      if (isFull.test(words)) {
+        commands.accept(words);
+        words = new ArrayList<>(List.of(command, key));
+      }
+    }
+    if (words.size() > 2) {
+      commands.accept(words);
+    }
+  }
+
+  /** Returns "1 key", "2 keys", and so on. */
+  static String counted(long keys) {
+    return keys + (keys == 1 ? " key" : " keys");
+  }
+}

@@ -1,0 +1,45 @@
+package synod.tools.console.transfer;
+
+import java.util.ArrayList;
+import java.util.List;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+
+/** Sends commands to a server, and returns the replies in the same order. Errors are replies. */
+@FunctionalInterface
+public interface Pipeline {
+  List<RespReply> call(List<List<String>> commands) throws Command.Failed;
+
+  /**
+   * Sends commands that belong together in groups of one size. The replies of a group are handed on
+   * as they arrive, so that no others are in memory. {@code replies} must not call this server.
+   */
+  default void callGroups(
+      int size, List<List<String>> commands, KeyReader.Sink<List<RespReply>> replies)
+      throws Command.Failed {
+    for (int i = 0; i < commands.size(); i += size) {
+      replies.accept(call(commands.subList(i, i + size)));
+    }
+  }
+
+  /** Sends one command. */
+  default RespReply callOne(String... words) throws Command.Failed {
+    return call(List.of(List.of(words))).get(0);
+  }
+
+  /** Sends one command, whose reply must not be an error. */
+  default RespReply callSure(String... words) throws Command.Failed {
+    RespReply reply = callOne(words);
+    if (reply instanceof RespReply.Failure failure) {
+      throw new Command.Failed(words[0] + ": " + failure.message());
+    }
+    return reply;
+  }
+
+  /** Sends the same command for each key. */
+  default List<RespReply> callEach(String command, List<String> keys) throws Command.Failed {
+    List<List<String>> commands = new ArrayList<>();
+    keys.forEach(key -> commands.add(List.of(command, key)));
+    return call(commands);
+  }
+}

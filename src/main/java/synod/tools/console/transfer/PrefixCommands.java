@@ -1,0 +1,115 @@
+package synod.tools.console.transfer;
+
+import java.util.ArrayList;
+import java.util.List;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Question;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+
+/** The commands on all keys that begin with the same letters. */
+public final class PrefixCommands {
+  static final String ALL = "--all";
+
+  private static final int SHOWN = 100;
+
+  private final ClusterClient client;
+  private final Screen screen;
+  private final Question question;
+
+  public PrefixCommands(ClusterClient client, Screen screen, Question question) {
+    this.client = client;
+    this.screen = screen;
+    this.question = question;
+  }
+
+  public List<Command> all() {
+    return List.of(
+        new Command(
+            "keys",
+            List.of("PREFIX", "[COUNT]"),
+            "the keys that begin like this, 100 unless given",
+            this::list),
+        new Command(
+            "delete",
+            List.of("KEY", "[" + ALL + "]", "[" + Question.YES + "]"),
+            "remove a key, or " + ALL + " that begin with KEY",
+            this::delete));
+  }
+
+  private void list(List<String> words) throws Command.Failed {
+    long most = SHOWN;
+    if (words.size() > 1) {
+      if (!words.get(1).matches("[0-9]{1,9}")) {
+        throw new Command.Failed("'" + RawText.decode(words.get(1)) + "' is no number of keys");
+      }
+      most = Long.parseLong(words.get(1));
+    }
+    List<String> shown = new ArrayList<>();
+    long[] count = {0};
+    long limit = most;
+    scan(
+        words.get(0),
+        names -> {
+          count[0] += names.size();
+          names.stream().limit(limit - shown.size()).forEach(shown::add);
+        });
+    shown.forEach(name -> screen.print(RawText.display(name)));
+    String rest = count[0] > shown.size() ? ", the first " + shown.size() + " are shown" : "";
+    screen.print("keys", count[0], KeyReader.counted(count[0]) + rest);
+  }
+
+  private void scan(String prefix, KeyReader.Sink<List<String>> pages) throws Command.Failed {
+    try (StoreWriter store = new StoreWriter(client)) {
+      new KeyReader(store).scan(prefix, pages);
+    }
+  }
+
+  private void delete(List<String> words) throws Command.Failed {
+    List<String> options = words.subList(1, words.size());
+    if (options.isEmpty()) {
+      boolean existed =
+          client.callOnce("DEL", words.get(0)) instanceof RespReply.Whole one && one.number() == 1;
+      screen.print(existed ? "deleted" : "(none)");
+      return;
+    }
+    if (!options.get(0).equals(ALL) || !List.of(ALL, Question.YES).containsAll(options)) {
+      throw new Command.Failed(
+          "usage: delete KEY, or delete PREFIX " + ALL + "; a word with blanks needs quotes");
+    }
+    deleteAll(words.get(0), options.contains(Question.YES));
+  }
+
+  private void deleteAll(String prefix, boolean isConfirmed) throws Command.Failed {
+    long[] count = {0};
+    scan(prefix, names -> count[0] += names.size());
+    String what =
+        "delete "
+            + KeyReader.counted(count[0])
+            + (count[0] == 1 ? " that begins with " : " that begin with ")
+            + RawText.display(prefix);
+    if (count[0] == 0) {
+      screen.print("(none)");
+    } else if (isConfirmed || question.ask(what)) {
+      long agreed = isConfirmed ? Long.MAX_VALUE : count[0];
+      long[] deleted = {0};
+      try (StoreWriter store = new StoreWriter(client)) {
+        new KeyReader(store)
+            .scan(
+                prefix,
+                names -> {
+                  StoreWriter.checkAgreed(agreed, deleted[0], names.size());
+                  List<String> command = new ArrayList<>(List.of("DEL"));
+                  command.addAll(names);
+                  store.callSure(command.toArray(String[]::new));
+                  deleted[0] += names.size();
+                });
+      }
+      screen.print("deleted", deleted[0], "deleted " + KeyReader.counted(deleted[0]));
+    } else {
+      screen.print("nothing was deleted");
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package synod.tools.console.transfer;
+
+import static synod.tools.console.transfer.KeyReader.items;
+import static synod.tools.console.transfer.KeyReader.number;
+import static synod.tools.console.transfer.KeyReader.raw;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Function;
+import synod.commands.stream.ConsumerGroup.Pending;
+import synod.commands.stream.ConsumerGroup.Position;
+import synod.commands.stream.EntryId;
+import synod.commands.stream.StreamEntry;
+import synod.commands.stream.StreamValue.Past;
+import synod.paxos.Bytes;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.transfer.StreamWrites.Cursor;
+
+/**
+ * Reads a stream in pieces, up to the id that is its last one at the start.
+ *
+ * <p>The positions of the groups are read first. So the copy delivers an entry again that a
+ * consumer gets meanwhile. In another order that entry could be neither pending nor undelivered.
+ */
+final class StreamPieces {
+  /** So many pending entries of all groups together are in memory. */
+  private static final int PENDING_AT_ONCE = 1000;
+
+  private final Pipeline server;
+  private final String key;
+  private final long clockShift;
+  private long entriesAsked = KeyReader.FIRST_PIECE;
+
+  /** {@code clockShift}: see {@link ExpiryTimes#clockShift}. */
+  StreamPieces(Pipeline server, String key, long clockShift) {
+    this.server = server;
+    this.key = key;
+    this.clockShift = clockShift;
+  }
+
+  /** Writes nothing if the stream has gone. */
+  void copyTo(StreamWrites copy) throws Command.Failed {
+    List<RespReply> groups = ask("XINFO", "GROUPS", key);
+    Optional<Past> past = past();
+    if (past.isEmpty()) {
+      return;
+    }
+    for (RespReply group : groups) {
+      addGroup(items(group), Math.max(1, PENDING_AT_ONCE / groups.size()), copy);
+    }
+    copy.finish(new Pages<>(from -> entries(from, past.get().last()), StreamEntry::id), past.get());
+  }
+
+  /** Redis 6 tells only the last id. */
+  private Optional<Past> past() throws Command.Failed {
+    List<RespReply> info = ask("XINFO", "STREAM", key);
+    if (info.isEmpty()) {
+      return Optional.empty();
+    }
+    RespReply deleted = field(info, "max-deleted-entry-id");
+    return Optional.of(
+        new Past(
+            id(field(info, "last-generated-id")),
+            deleted instanceof RespReply.Nil ? EntryId.ZERO : id(deleted),
+            number(field(info, "entries-added"))));
+  }
+
+  private void addGroup(List<RespReply> info, int page, StreamWrites copy) throws Command.Failed {
+    String name = raw(field(info, "name"));
+    long read =
+        field(info, "entries-read") instanceof RespReply.Whole count
+            ? count.number()
+            : Position.UNKNOWN;
+    List<String> consumers = new ArrayList<>();
+    for (RespReply consumer : ask("XINFO", "CONSUMERS", key, name)) {
+      consumers.add(raw(field(items(consumer), "name")));
+    }
+    copy.addGroup(
+        name,
+        new Position(id(field(info, "last-delivered-id")), read),
+        consumers,
+        new Pages<>(from -> pending(name, from, page), Pending::id));
+  }
+
+  private List<Pending> pending(String group, EntryId from, int count) throws Command.Failed {
+    List<RespReply> rows = ask("XPENDING", key, group, from.toString(), "+", String.valueOf(count));
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    long now = (long) ExpiryTimes.timeOfDay(server) + clockShift;
+    List<Pending> page = new ArrayList<>();
+    for (RespReply row : rows) {
+      List<RespReply> parts = items(row);
+      long idle = number(parts.get(2)); // -1 after XNACK: any consumer may claim it at once
+      long time = idle < 0 ? 0 : Math.max(0, now - idle);
+      page.add(new Pending(id(parts.get(0)), bytes(parts.get(1)), time, number(parts.get(3))));
+    }
+    return page;
+  }
+
+  /** A server refuses entries that are too long together, but gives one of them. */
+  private List<StreamEntry> entries(EntryId from, EntryId last) throws Command.Failed {
+    String start = from.toString();
+    String end = last.toString();
+    List<RespReply> rows =
+        server.callOne("XRANGE", key, start, end, "COUNT", String.valueOf(entriesAsked))
+                instanceof RespReply.Items found
+            ? found.items()
+            : ask("XRANGE", key, start, end, "COUNT", "1");
+    List<StreamEntry> page = new ArrayList<>();
+    for (RespReply row : rows) {
+      List<Bytes> fields = items(items(row).get(1)).stream().map(StreamPieces::bytes).toList();
+      page.add(new StreamEntry(id(items(row).get(0)), fields));
+    }
+    long bytes = page.stream().mapToLong(StreamEntry::replyBytes).sum();
+    entriesAsked = KeyReader.nextCount(entriesAsked, page.size(), bytes);
+    return page;
+  }
+
+  // ---------------------------------------------------------------- replies
+
+  /** Empty if the stream or the group has gone meanwhile. */
+  private List<RespReply> ask(String... words) throws Command.Failed {
+    RespReply reply = server.callOne(words);
+    if (!(reply instanceof RespReply.Failure failure)) {
+      return items(reply);
+    }
+    if (failure.is("NOGROUP") || failure.message().equals("ERR no such key")) {
+      return List.of();
+    }
+    throw new Command.Failed(words[0] + ": " + failure.message());
+  }
+
+  private static RespReply field(List<RespReply> pairs, String name) {
+    for (int i = 0; i + 1 < pairs.size(); i += 2) {
+      if (raw(pairs.get(i)).equals(name)) {
+        return pairs.get(i + 1);
+      }
+    }
+    return new RespReply.Nil();
+  }
+
+  private static EntryId id(RespReply reply) throws Command.Failed {
+    return EntryId.tryParse(bytes(reply))
+        .orElseThrow(() -> new Command.Failed("unexpected id of an entry: " + reply.display()));
+  }
+
+  private static Bytes bytes(RespReply reply) {
+    return Bytes.of(RawText.toBytes(raw(reply)));
+  }
+
+  private interface PageReader<T> {
+    List<T> read(EntryId from) throws Command.Failed;
+  }
+
+  /** Reads the next page when the last one is used up. */
+  private static final class Pages<T> implements Cursor<T> {
+    private final PageReader<T> reader;
+    private final Function<T, EntryId> id;
+    private final Queue<T> page = new ArrayDeque<>();
+    private Optional<EntryId> from = Optional.of(EntryId.ZERO);
+
+    private Pages(PageReader<T> reader, Function<T, EntryId> id) {
+      this.reader = reader;
+      this.id = id;
+    }
+
+    @Override
+    public Optional<T> next() throws Command.Failed {
+      if (page.isEmpty() && from.isPresent()) {
+        page.addAll(reader.read(from.get()));
+      }
+      Optional<T> next = Optional.ofNullable(page.poll());
+      from = next.map(id).flatMap(EntryId::next);
+      return next;
+    }
+  }
+}

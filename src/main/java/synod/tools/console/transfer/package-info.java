@@ -1,0 +1,10 @@
+/**
+ * The commands that work on many keys: import, export, backup, and those for all keys with a
+ * prefix.
+ *
+ * <p>Only {@link synod.tools.console} itself uses this package.
+ */
+@NullMarked
+package synod.tools.console.transfer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,290 @@
+package synod.tools.console.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.tools.console.Commands;
+import synod.tools.console.ConsoleFixture;
+import synod.tools.console.FakeReplica;
+import synod.tools.console.Prompt;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.shell.Command;
+
+final class MemberCommandsTest extends ConsoleFixture {
+  private static final String REFUSED = "-ELSEWHERE replica 1 does not remove itself\r\n";
+
+  private static String lines(String... lines) {
+    StringBuilder wire = new StringBuilder("*" + lines.length + "\r\n");
+    for (String line : lines) {
+      wire.append("$" + line.length() + "\r\n" + line + "\r\n");
+    }
+    return wire.toString();
+  }
+
+  private static String members(int epoch, Address... members) {
+    return lines(
+        Stream.concat(
+                Stream.of(
+                    "epoch", "" + epoch, "first_slot", "9", "applied", "90", "quorums", "2 1"),
+                Stream.of(members)
+                    .flatMap(
+                        at ->
+                            Stream.of(
+                                "member." + at.id(),
+                                "host="
+                                    + at.host()
+                                    + " artery=1 link=2 client="
+                                    + at.port()
+                                    + " priority=0 role=voter disk=0f reached=yes leads=no")))
+            .toArray(String[]::new));
+  }
+
+  /** The operator reads the cost before the wait, and the change is made once. */
+  @Test
+  void tellsTheCostAndThenChanges() throws IOException {
+    try (FakeReplica replica =
+        new FakeReplica(
+            words ->
+                words.get(1).equals("MEMBERS")
+                    ? members(0)
+                    : words.contains("DRYRUN") ? lines("one may fail") : lines("x", "OK"))) {
+      Commands commands = commands(replica.address(1));
+
+      assertTrue(commands.run("member remove 3"), this::output);
+      assertTrue(commands.run("quorums 3 1 dryrun"), this::output);
+
+      assertEquals(List.of("one may fail", "ok: this is in force", "one may fail"), outputLines());
+      assertEquals(
+          List.of(
+              "SYNOD MEMBER remove 3 DRYRUN", "SYNOD MEMBER remove 3", "SYNOD QUORUMS 3 1 DRYRUN"),
+          replica.requests().stream().map(words -> String.join(" ", words)).toList());
+    }
+  }
+
+  @Test
+  void asksAnotherReplicaThanTheOneThatLeaves() throws IOException {
+    try (FakeReplica one = new FakeReplica(words -> REFUSED);
+        FakeReplica two = new FakeReplica(words -> lines("none may fail", "OK"))) {
+      assertTrue(
+          commands(one.address(1), FakeReplica.closed(9), two.address(2)).run("member remove 1"),
+          this::output);
+
+      assertTrue(two.requests().contains(List.of("SYNOD", "MEMBER", "remove", "1")));
+    }
+  }
+
+  /** Refuses so many changes for this reason, and makes the next one. */
+  private static FakeReplica refusing(int times, String reason) throws IOException {
+    AtomicInteger asked = new AtomicInteger();
+    return new FakeReplica(
+        words ->
+            words.contains("replace")
+                    && !words.contains("DRYRUN")
+                    && asked.incrementAndGet() <= times
+                ? "-" + reason + "\r\n"
+                : lines());
+  }
+
+  @Test
+  void waitsForAReplicaThatIsStarting() throws IOException {
+    try (FakeReplica replica = refusing(3, "TRYAGAIN replica 2 does not answer: start it")) {
+      assertTrue(commands(replica.address(1)).run("member replace 2"), this::output);
+
+      assertEquals(
+          List.of(
+              "trying for up to 30 s: replica 2 does not answer: start it", "ok: this is in force"),
+          outputLines());
+    }
+  }
+
+  @Test
+  void givesUpAReplicaThatStaysSilent() throws IOException {
+    try (FakeReplica replica =
+        refusing(EpochChange.ATTEMPTS, "TRYAGAIN replica 2 does not answer: start it")) {
+      assertFalse(commands(replica.address(1)).run("member replace 2"));
+
+      assertEquals("error: TRYAGAIN replica 2 does not answer: start it", outputLines().get(1));
+    }
+  }
+
+  @Test
+  void neverRepeatsAChangeThatMayStillCome() throws IOException {
+    try (FakeReplica replica = refusing(1, "ERR no leader has taken the change in time")) {
+      assertFalse(commands(replica.address(1)).run("member replace 2"));
+    }
+  }
+
+  @Test
+  void saysThatTheOutcomeIsUnknown() throws IOException {
+    try (FakeReplica unsure = refusing(1, "UNKNOWN epoch=4 it may still come");
+        FakeReplica dying = new FakeReplica(words -> words.contains("FINISH") ? "" : lines())) {
+      assertFalse(commands(unsure.address(1)).run("member replace 2"));
+      assertFalse(commands(dying.address(1), unsure.address(2)).run("upgrade finish"));
+
+      assertEquals("error: the outcome is unknown: it may still come", outputLines().get(0));
+      assertTrue(outputLines().get(1).startsWith("error: the outcome is unknown: "), this::output);
+      assertFalse(unsure.requests().contains(List.of("SYNOD", "UPGRADE", "FINISH")));
+    }
+  }
+
+  /** Another operator's change between the two requests would make this one another change. */
+  @Test
+  void changesOnlyTheEpochForWhichItHasToldTheCost() throws IOException {
+    AtomicInteger epoch = new AtomicInteger();
+    try (FakeReplica replica =
+        new FakeReplica(
+            words -> {
+              if (words.get(1).equals("MEMBERS")) {
+                return lines("epoch", "" + epoch.get(), "newest_level", "8");
+              }
+              epoch.incrementAndGet();
+              return lines("one may fail");
+            })) {
+      assertTrue(commands(replica.address(1)).run("member remove 3"), this::output);
+
+      assertEquals(
+          List.of("SYNOD MEMBER remove 3 EPOCH 0 DRYRUN", "SYNOD MEMBER remove 3 EPOCH 0"),
+          replica.requests().stream().map(words -> String.join(" ", words)).toList());
+    }
+  }
+
+  /** The first replica of the file has left, and knows only the epoch that came next. */
+  @ParameterizedTest
+  @ValueSource(strings = {"upgrade finish", "get a", "elect"})
+  void followsTheEpochsToAPresentMember(String line) throws IOException {
+    List<Address> present = new CopyOnWriteArrayList<>();
+    try (FakeReplica three =
+            new FakeReplica(
+                words -> words.contains("MEMBERS") ? members(2, present.get(0)) : "+OK\r\n");
+        FakeReplica two = new FakeReplica(words -> members(2, three.address(3)));
+        FakeReplica one = new FakeReplica(words -> members(1, two.address(2)))) {
+      present.add(three.address(3));
+
+      assertTrue(commands(one.address(1)).run(line), this::output);
+
+      assertEquals(1, three.requests().size());
+      assertEquals(List.of(), one.requests());
+      assertEquals(List.of(), two.requests());
+    }
+  }
+
+  /** The old cluster had changed its members, and the recovered one has not. */
+  @ParameterizedTest
+  @ValueSource(strings = {"upgrade finish", "get a"})
+  void passesOverAMemberFromBeforeARecovery(String line) throws IOException {
+    String after =
+        lines("epoch", "0", "applied", "" + (1L << 35), "member.1", "-", "member.2", "-");
+    List<Address> old = new CopyOnWriteArrayList<>();
+    try (FakeReplica one = new FakeReplica(words -> members(3, old.toArray(Address[]::new)));
+        FakeReplica two = new FakeReplica(words -> words.contains("MEMBERS") ? after : "+OK\r\n")) {
+      old.addAll(List.of(one.address(1), two.address(2)));
+
+      assertTrue(commands(one.address(1), two.address(2)).run(line), this::output);
+
+      assertEquals(List.of(), one.requests());
+    }
+  }
+
+  /** The old replica would say OK to both, and neither raise the level nor try the address. */
+  @Test
+  void duringAnUpgradeAnOldReplicaDecidesNothing() throws IOException {
+    String leads = "reached=yes leads=yes";
+    String ofOld = lines("epoch", "0", "member.1", leads, "member.2", "-");
+    String ofNew = lines("epoch", "0", "member.1", leads, "member.2", "-", "newest_level", "8");
+    try (FakeReplica old =
+            new FakeReplica(words -> words.contains("MEMBERS") ? ofOld : lines("version", "7"));
+        FakeReplica next = new FakeReplica(words -> words.contains("MEMBERS") ? ofNew : lines())) {
+      Commands commands = commands(old.address(1), next.address(2));
+
+      assertFalse(commands.run("upgrade finish"));
+      assertTrue(commands.run("member add 4 h 1 2 3"), this::output);
+
+      assertEquals(
+          "error: replica 1 runs an older version: upgrade it first", outputLines().get(0));
+      assertEquals(List.of(), old.requests());
+    }
+  }
+
+  @Test
+  void printsTheReasonOfARefusal() throws IOException {
+    try (FakeReplica replica = new FakeReplica(words -> "-ERR replica 7 is no member\r\n")) {
+      assertFalse(commands(replica.address(1)).run("member remove 7"));
+      assertEquals(List.of("error: ERR replica 7 is no member"), outputLines());
+    }
+  }
+
+  @Test
+  void aRollingRestartNeedsALineForEachMember() throws IOException {
+    Address[] now = {new Address(1, "127.0.0.1", 1), new Address(4, "127.0.0.1", 1)};
+    try (FakeReplica one = new FakeReplica(words -> members(3, now))) {
+      var restart =
+          new RollingRestart(
+              new ClusterClient(List.of(one.address(1))),
+              screen,
+              new Launcher(Path.of("nowhere"), screen));
+
+      String reason = String.valueOf(assertThrows(Command.Failed.class, restart::run).getMessage());
+
+      assertTrue(reason.startsWith("nothing was restarted"), reason);
+      assertTrue(reason.contains("does not list replica 4 (127.0.0.1:1)"), reason);
+    }
+  }
+
+  /** The configuration has the members with which the cluster was born. */
+  @Test
+  void findsTheMembersOfNow() throws IOException {
+    try (FakeReplica four = new FakeReplica(words -> "+OK\r\n")) {
+      Address[] now = {four.address(4)};
+      try (FakeReplica one = new FakeReplica(words -> members(3, now))) {
+        Commands commands = commands(one.address(1), FakeReplica.closed(2));
+
+        assertTrue(commands.run("lead 4"), this::output);
+        assertFalse(commands.run("lead 2"));
+
+        assertEquals(
+            List.of("ok: replica 4 leads", "error: there is no replica '2'; there are 4"),
+            outputLines());
+      }
+    }
+  }
+
+  @Test
+  void showsTheMembersAsATable() throws IOException {
+    try (FakeReplica replica = new FakeReplica(words -> members(3, new Address(7, "h", 7007)))) {
+      assertTrue(commands(replica.address(1)).run("members"));
+
+      assertEquals(
+          List.of(
+              "id role reached host artery link client priority disk",
+              "7 voter yes h 1 2 7007 0 0f",
+              "epoch 3 from slot 9; quorums of 2 and 1"),
+          outputLines().stream().map(line -> line.strip().replaceAll(" +", " ")).toList());
+    }
+  }
+
+  @Test
+  void explainsAndCompletesChanges() throws IOException {
+    Commands commands = commands(FakeReplica.closed(1), FakeReplica.closed(2));
+
+    assertTrue(commands.run("member"));
+    assertTrue(outputLines().get(0).startsWith("member add ID HOST"), this::output);
+    assertEquals(MemberCommands.CHANGES, Prompt.completions(commands, List.of("member", ""), 1));
+    assertEquals(
+        List.of("1", "2"), Prompt.completions(commands, List.of("member", "remove", ""), 2));
+    assertEquals(
+        List.of("1", "2"), Prompt.completions(commands, List.of("member", "remove", "1", ""), 3));
+  }
+}

@@ -1,0 +1,84 @@
+package synod.tools.console.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class RawTextTest {
+
+  @Test
+  void splitsAtBlanksOutsideQuotes() throws Command.Failed {
+    assertEquals(List.of("put", "a", "1"), RawText.parseWords("  put\ta   1 "));
+    assertEquals(List.of("put", "a b", ""), RawText.parseWords("put 'a b' \"\""));
+    assertEquals(List.of("a bc d"), RawText.parseWords("a' 'b\"c d\""));
+  }
+
+  @Test
+  void parsesEscapesOutsideSingleQuotes() throws Command.Failed {
+    assertEquals(
+        List.of("a\n\r\t\u0000\u00ff\\\""), RawText.parseWords("\"a\\n\\r\\t\\0\\xff\\\\\\\"\""));
+    assertEquals(List.of("a b"), RawText.parseWords("a\\ b"));
+    assertEquals(List.of("a\\n"), RawText.parseWords("'a\\n'"));
+  }
+
+  @Test
+  void textIsUtf8() throws Command.Failed {
+    assertEquals(List.of(RawText.encode("Grüße")), RawText.parseWords("Grüße"));
+    assertEquals("Grüße", RawText.display(RawText.encode("Grüße")));
+  }
+
+  @Test
+  void blankLinesAndCommentsHaveNoWords() throws Command.Failed {
+    assertEquals(List.of(), RawText.parseWords("   "));
+    assertEquals(List.of(), RawText.parseWords("  # put a 1"));
+    assertEquals(List.of("a#b"), RawText.parseWords("a#b"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "put 'a   | the quote ' at column 5 is not closed",
+        "put \"a\\\" | the quote \" at column 5 is not closed",
+        "put a\\  | the line ends within an escape",
+        "a \\xg0  | after \\x come two hexadecimal digits",
+        "a \\x0   | after \\x come two hexadecimal digits",
+      })
+  void reportsInvalidLines(String line, String message) {
+    Command.Failed failed = assertThrows(Command.Failed.class, () -> RawText.parseWords(line));
+
+    assertTrue(failed.getMessage().contains(message), failed::getMessage);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", " ", "\"quoted\"", "'", "(none)", " a\\b", "a\nb", "\u0000\u00ff", "\u007f"})
+  void parsesWhatItQuotes(String raw) throws Command.Failed {
+    assertEquals(List.of(raw), RawText.parseWords(RawText.display(raw)));
+  }
+
+  @Test
+  void quotesAmbiguousValues() {
+    assertEquals("a b", RawText.display("a b"));
+    assertEquals("\"(none)\"", RawText.display("(none)"));
+    assertEquals("\"a\\nb\"", RawText.display("a\nb"));
+    assertEquals("\"\\xff\"", RawText.display("\u00ff"));
+    assertEquals("\"\"", RawText.display(""));
+    assertEquals("\" a\"", RawText.display(" a"));
+  }
+
+  @Test
+  void sendsNoControlSequenceToTheTerminal() throws Command.Failed {
+    String key = RawText.encode("ä\u009b31m");
+
+    assertEquals("\"ä\\xc2\\x9b31m\"", RawText.display(key));
+    assertEquals(List.of(key), RawText.parseWords(RawText.display(key)));
+  }
+}

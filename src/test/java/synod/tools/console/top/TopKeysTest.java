@@ -1,0 +1,54 @@
+package synod.tools.console.top;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import synod.tools.console.remote.Address;
+import synod.tools.top.Line;
+import synod.tools.top.View;
+
+class TopKeysTest {
+  private final View view = new View(List.of(1, 2), Line.Symbols.ASCII);
+
+  @TempDir Path directory = Path.of("");
+
+  private String message() {
+    return view.lines(new View.Moment(80, 24, "", 0)).get(21).toString();
+  }
+
+  private void await(String message) throws InterruptedException {
+    for (int i = 0; i < 1000 && !message().equals(message); i++) {
+      TimeUnit.MILLISECONDS.sleep(10);
+    }
+    assertEquals(message, message());
+  }
+
+  /** Who knows vi presses k to move up, and k again. */
+  @Test
+  void killsOnlyAfterAYes() throws Exception {
+    Path killed = directory.resolve("killed");
+    Path script = directory.resolve("launcher.sh");
+    Files.writeString(script, "#!/bin/sh\necho $* >> " + killed + "\n");
+    assertTrue(script.toFile().setExecutable(true));
+    TopKeys keys = new TopKeys(() -> List.of(new Address(1, "127.0.0.1", 1)), view, script);
+
+    keys.press('k');
+    assertEquals("kill -9 the process of replica 1? y or n", message());
+    keys.press('k');
+    assertEquals("replica 1 lives on", message());
+    assertFalse(Files.exists(killed));
+
+    keys.press('k');
+    keys.press('y');
+    await("replica 1 is killed");
+    assertEquals("kill 1\n", Files.readString(killed));
+    keys.close();
+  }
+}

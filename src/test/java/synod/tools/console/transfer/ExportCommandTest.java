@@ -1,0 +1,65 @@
+package synod.tools.console.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import synod.tools.console.ConsoleFixture;
+import synod.tools.console.FakeReplica;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.Screen;
+
+/** Where {@code export} writes. */
+final class ExportCommandTest extends ConsoleFixture {
+
+  @Test
+  void writesNoErrorIntoTheData() throws IOException {
+    assertFalse(commands(FakeReplica.closed(1)).run("export -"));
+    assertEquals("", output());
+  }
+
+  @Test
+  void writesNoValuesToATerminal() throws IOException {
+    PrintStream out =
+        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    Screen terminal = new Screen(out, 80, Screen.Style.PLAIN);
+    Command export =
+        new ExportCommand(
+                new ClusterClient(List.of(FakeReplica.closed(1))),
+                terminal,
+                new Launcher(Path.of("run-cluster.sh"), terminal))
+            .command();
+
+    Command.Failed refusal = assertThrows(Command.Failed.class, () -> export.run(List.of("-")));
+    assertTrue(refusal.getMessage().contains("for a pipe"), refusal::getMessage);
+  }
+
+  @Test
+  void leavesNoFileThatLacksKeys(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("exported");
+    Pipeline broken =
+        commands -> {
+          throw new Command.Failed("no answer");
+        };
+
+    assertThrows(Command.Failed.class, () -> ExportCommand.export(broken, file.toString(), screen));
+
+    try (Stream<Path> files = Files.list(directory)) {
+      assertEquals(List.of(), files.toList());
+    }
+    assertEquals("", output());
+  }
+}
