@@ -167,6 +167,11 @@ class ArchitectureTest {
         "shell");
   }
 
+  @Test
+  void thePackagesOfTheCommandsHaveAnOrder() {
+    inOrder("synod.commands", "table", "script", "dump", "stream", "types", ITSELF);
+  }
+
   /** Stands for the parent among its sub-packages. */
   private static final String ITSELF = "";
 

@@ -18,7 +18,7 @@ public enum Access {
   /** The command tells nothing of the value but that it exists, and how long it is. */
   public static final OfKeys TELLS_NO_VALUE = (place, words) -> EnumSet.noneOf(Access.class);
 
-  static final OfKeys READS = (place, words) -> EnumSet.of(READ);
+  public static final OfKeys READS = (place, words) -> EnumSet.of(READ);
 
   /** The command writes, and answers nothing of the old value. */
   static final OfKeys ONLY_WRITES = (place, words) -> EnumSet.of(WRITE);
@@ -26,10 +26,10 @@ public enum Access {
   static final OfKeys READS_AND_WRITES = (place, words) -> EnumSet.allOf(Access.class);
 
   /** The first key gets what the command finds at the others. */
-  static final OfKeys STORES_IN_FIRST =
+  public static final OfKeys STORES_IN_FIRST =
       (place, words) -> place == 0 ? EnumSet.of(WRITE) : EnumSet.of(READ);
 
   /** The value leaves the first key and comes to the second one. */
-  static final OfKeys MOVES =
+  public static final OfKeys MOVES =
       (place, words) -> place == 0 ? EnumSet.allOf(Access.class) : EnumSet.of(WRITE);
 }

@@ -24,7 +24,7 @@ public record Blocking(Timeout timeout, Optional<Undo> undo) {
     BLOCK_OPTION;
 
     /** How long the client waits at most, in ms; 0 for ever. Throws a {@link CommandError}. */
-    long ms(Words words) {
+    public long ms(Words words) {
       return switch (this) {
         case FIRST_ARGUMENT -> ofSeconds(words.get(1));
         case LAST_ARGUMENT -> ofSeconds(words.get(words.size() - 1));

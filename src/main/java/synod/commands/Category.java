@@ -53,12 +53,12 @@ public enum Category {
   }
 
   /** Puts commands into this group. */
-  List<RedisCommand> of(RedisCommand... commands) {
+  public List<RedisCommand> of(RedisCommand... commands) {
     return Arrays.stream(commands).map(command -> command.in(this)).toList();
   }
 
   /** The same for commands that the log knows from this level on. */
-  List<RedisCommand> since(int level, RedisCommand... commands) {
+  public List<RedisCommand> since(int level, RedisCommand... commands) {
     return of(commands).stream().map(command -> command.since(level)).toList();
   }
 

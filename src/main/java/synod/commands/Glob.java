@@ -29,12 +29,12 @@ public final class Glob {
   }
 
   /** For a command, which must call {@link #check} after the last match. */
-  static Glob of(Bytes pattern, Database database) {
+  public static Glob of(Bytes pattern, Database database) {
     return new Glob(pattern, database.rules().boundsPatterns() ? MOST : Long.MAX_VALUE);
   }
 
   /** Refuses a command whose pattern has compared too much, since it may have missed matches. */
-  void check() {
+  public void check() {
     if (left <= 0) {
       throw CommandError.of("the pattern takes too long to match");
     }

@@ -18,7 +18,7 @@ public record LockClaim(Bytes key, List<Bytes> owners) {
   }
 
   /** The word at this position is the key, and the next one the owner. */
-  static Optional<LockClaim> at(int position, Words words, boolean isTaken) {
+  public static Optional<LockClaim> at(int position, Words words, boolean isTaken) {
     return isTaken
         ? Optional.of(new LockClaim(words.get(position), List.of(words.get(position + 1))))
         : Optional.empty();

@@ -3,7 +3,7 @@ package synod.commands;
 import synod.paxos.Bytes;
 
 /** Limits what a command gathers in memory. The methods throw a {@link CommandError} past it. */
-final class MemoryLimit {
+public final class MemoryLimit {
   private final int overhead;
   private final String problem;
   private long left;
@@ -15,33 +15,33 @@ final class MemoryLimit {
   }
 
   /** A reply waits in memory as a whole, and every replica keeps that of a command in the log. */
-  static MemoryLimit ofReply() {
+  public static MemoryLimit ofReply() {
     return new MemoryLimit(
         8 << 20, 8, "the reply is larger than 8 MiB: ask for less at once, or use a SCAN command");
   }
 
   /** The same for the entries of a stream. */
-  static MemoryLimit ofEntries() {
+  public static MemoryLimit ofEntries() {
     return new MemoryLimit(8 << 20, 8, "the reply is larger than 8 MiB: give a smaller count");
   }
 
   /** For several values together, without what surrounds them. */
-  static MemoryLimit ofValues() {
+  public static MemoryLimit ofValues() {
     return new MemoryLimit(8 << 20, 0, "the values are larger than 8 MiB: ask for fewer at once");
   }
 
-  static MemoryLimit none() {
+  public static MemoryLimit none() {
     return new MemoryLimit(Integer.MAX_VALUE, 0, "");
   }
 
   /** For what a command needs until it ends. */
-  static MemoryLimit ofWork() {
+  public static MemoryLimit ofWork() {
     return new MemoryLimit(
         64 << 20, 64, "the command needs more than 64 MiB of memory: do it in parts");
   }
 
   /** Counts an item, and returns true. */
-  boolean add(int size) {
+  public boolean add(int size) {
     left -= overhead + size;
     if (left < 0) {
       throw CommandError.of(problem);
@@ -49,12 +49,12 @@ final class MemoryLimit {
     return true;
   }
 
-  boolean add(Bytes item) {
+  public boolean add(Bytes item) {
     return add(item.size());
   }
 
   /** An item of the reply. */
-  Reply bulk(Bytes item) {
+  public Reply bulk(Bytes item) {
     add(item);
     return new Reply.Bulk(item);
   }

@@ -57,7 +57,7 @@ public final class Reals {
   }
 
   /** The steps of a script for {@link #text}, which tries several numbers of digits. */
-  static int costOf(double number) {
+  public static int costOf(double number) {
     return 3 * Lua.costOfText(number);
   }
 
@@ -104,7 +104,7 @@ public final class Reals {
   }
 
   /** Returns empty for what has no end and for what is no number. */
-  static Optional<BigDecimal> finite(Bytes text) {
+  public static Optional<BigDecimal> finite(Bytes text) {
     return decimal(lowerCase(text));
   }
 
@@ -113,7 +113,7 @@ public final class Reals {
    *
    * @param infinite the error if it has no end
    */
-  static BigDecimal finite(Bytes amount, String infinite) {
+  public static BigDecimal finite(Bytes amount, String infinite) {
     return finite(amount)
         .orElseThrow(
             () ->
@@ -122,7 +122,7 @@ public final class Reals {
   }
 
   /** Adds and writes as Redis does: with at most 17 digits behind the point, and no exponent. */
-  static Bytes sum(BigDecimal number, BigDecimal amount) {
+  public static Bytes sum(BigDecimal number, BigDecimal amount) {
     BigDecimal sum = number.add(amount, LONG_DOUBLE).setScale(DIGITS, RoundingMode.HALF_EVEN);
     return Bytes.utf8(sum.signum() == 0 ? "0" : sum.stripTrailingZeros().toPlainString());
   }

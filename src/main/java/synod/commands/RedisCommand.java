@@ -15,6 +15,8 @@ import synod.paxos.Level;
  * @param level the first {@link Level} of the log that knows the command
  */
 public record RedisCommand(Usage usage, Complexity complexity, int level, Function function) {
+  /** The version of Redis that Synod is compatible with. Clients choose their features by it. */
+  public static final String REDIS_VERSION = "7.2.0";
 
   /** What a command does. */
   public interface Function {
@@ -22,79 +24,79 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
     Reply run(Words words, Database database);
   }
 
-  static RedisCommand reads(
+  public static RedisCommand reads(
       String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
     return new RedisCommand(
         new Usage(name, arity, Kind.READ, keys, summary), complexity, Level.FIRST, function);
   }
 
-  static RedisCommand adds(
+  public static RedisCommand adds(
       String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
     return new RedisCommand(
         new Usage(name, arity, Kind.ADD, keys, summary), complexity, Level.FIRST, function);
   }
 
-  static RedisCommand removes(
+  public static RedisCommand removes(
       String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
     return new RedisCommand(
         new Usage(name, arity, Kind.REMOVE, keys, summary), complexity, Level.FIRST, function);
   }
 
-  RedisCommand in(Category... categories) {
+  public RedisCommand in(Category... categories) {
     return with(usage.in(categories));
   }
 
   /** It sends to this channel. */
-  RedisCommand publishes() {
+  public RedisCommand publishes() {
     return with(usage.on(Usage.Channels.FIRST));
   }
 
   /** Its time does not grow with the size of a value. */
-  RedisCommand fast() {
+  public RedisCommand fast() {
     return in(Category.FAST);
   }
 
   /** {@link Access#TELLS_NO_VALUE}. */
-  RedisCommand tellsNoValue() {
+  public RedisCommand tellsNoValue() {
     return accesses(Access.TELLS_NO_VALUE);
   }
 
   /** {@link Access#ONLY_WRITES}. */
-  RedisCommand onlyWrites() {
+  public RedisCommand onlyWrites() {
     return accesses(Access.ONLY_WRITES);
   }
 
-  RedisCommand accesses(Access.OfKeys access) {
+  public RedisCommand accesses(Access.OfKeys access) {
     return with(usage.accesses(access));
   }
 
   /** A few words can make it do much. */
-  RedisCommand mayTakeLong() {
+  public RedisCommand mayTakeLong() {
     return with(usage.with(Trait.MAY_TAKE_LONG));
   }
 
   /** {@link Trait#RUNS_SCRIPT}. */
-  RedisCommand runsScript() {
+  public RedisCommand runsScript() {
     return with(usage.with(Trait.RUNS_SCRIPT));
   }
 
   /** Clients take or renew locks with it. */
-  RedisCommand claims(LockClaim.Finder lock) {
+  public RedisCommand claims(LockClaim.Finder lock) {
     return with(usage.claiming(lock));
   }
 
   /** Its client may wait. The store keeps a copy of each element that the client gets. */
-  RedisCommand waits(Blocking.Timeout timeout) {
+  public RedisCommand waits(Blocking.Timeout timeout) {
     return with(usage.waiting(new Blocking(timeout, Optional.empty())));
   }
 
   /** Its client may wait, and gets the only copy of the elements. */
-  RedisCommand waits(Blocking.Timeout timeout, Blocking.Undo undo) {
+  public RedisCommand waits(Blocking.Timeout timeout, Blocking.Undo undo) {
     return with(usage.waiting(new Blocking(timeout, Optional.of(undo))));
   }
 
   /** A log below this level does not know it. */
-  RedisCommand since(int first) {
+  public RedisCommand since(int first) {
     return new RedisCommand(usage, complexity, first, function);
   }
 
@@ -103,7 +105,7 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
   }
 
   /** Its changes have this name in keyspace notifications, instead of its own. */
-  RedisCommand notifies(String event) {
+  public RedisCommand notifies(String event) {
     return with(usage.withEvent(event));
   }
 }

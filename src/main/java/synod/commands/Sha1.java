@@ -7,11 +7,11 @@ import java.util.HexFormat;
 import synod.paxos.Bytes;
 
 /** The hash by which clients call a script. */
-final class Sha1 {
+public final class Sha1 {
   private Sha1() {}
 
   /** Returns 40 hexadecimal digits in lower case. */
-  static Bytes hex(Bytes text) {
+  public static Bytes hex(Bytes text) {
     try {
       byte[] hash = MessageDigest.getInstance("SHA-1").digest(text.array());
       return Bytes.of(HexFormat.of().formatHex(hash).getBytes(StandardCharsets.US_ASCII));

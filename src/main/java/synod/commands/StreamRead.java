@@ -13,19 +13,19 @@ import synod.paxos.Bytes;
  * @param blockMs empty if the client does not wait, 0 if it waits for ever
  * @param ids one for each key, as the client wrote it
  */
-record StreamRead(
+public record StreamRead(
     Optional<Reader> reader, long count, OptionalLong blockMs, List<Bytes> keys, List<Bytes> ids) {
 
   /** In place of an id: the entries that no consumer of the group has got. */
-  static final Bytes UNDELIVERED = Bytes.utf8(">");
+  public static final Bytes UNDELIVERED = Bytes.utf8(">");
 
   /** In place of an id: the entries that come from now on. */
-  static final Bytes FROM_NOW = Bytes.utf8("$");
+  public static final Bytes FROM_NOW = Bytes.utf8("$");
 
   /** A consumer of a group. Its entries are pending only if it acknowledges them. */
-  record Reader(Bytes group, Bytes consumer, boolean acknowledges) {}
+  public record Reader(Bytes group, Bytes consumer, boolean acknowledges) {}
 
-  static StreamRead parse(Words words) {
+  public static StreamRead parse(Words words) {
     boolean isOfGroup = words.is(0, "XREADGROUP");
     int group = 0;
     boolean acknowledges = true;
@@ -114,7 +114,7 @@ record StreamRead(
   }
 
   /** A consumer that asks for its pending entries gets an answer at once. */
-  boolean waits() {
+  public boolean waits() {
     return blockMs.isPresent() && (reader.isEmpty() || ids.stream().allMatch(UNDELIVERED::equals));
   }
 }

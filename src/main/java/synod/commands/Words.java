@@ -39,7 +39,7 @@ public final class Words {
     return Bytes.of(lower);
   }
 
-  static byte lowerCase(byte letter) {
+  public static byte lowerCase(byte letter) {
     return letter >= 'A' && letter <= 'Z' ? (byte) (letter + 'a' - 'A') : letter;
   }
 
@@ -66,7 +66,7 @@ public final class Words {
   }
 
   /** Whether there is this keyword, and a word behind it. */
-  boolean isOption(int index, String keyword) {
+  public boolean isOption(int index, String keyword) {
     return index + 1 < size() && is(index, keyword);
   }
 
@@ -84,12 +84,12 @@ public final class Words {
   }
 
   /** {@code problem} is the error for a word that is no integer. */
-  long integer(int index, String problem) {
+  public long integer(int index, String problem) {
     return Decimal.parse(get(index)).orElseThrow(() -> CommandError.of(problem));
   }
 
   /** {@code problem} is the error for a smaller integer. */
-  long atLeast(int index, long least, String problem) {
+  public long atLeast(int index, long least, String problem) {
     long number = integer(index);
     if (number < least) {
       throw CommandError.of(problem);
@@ -97,12 +97,12 @@ public final class Words {
     return number;
   }
 
-  double real(int index) {
+  public double real(int index) {
     return Reals.parse(get(index)).orElseThrow(() -> CommandError.of("value is not a valid float"));
   }
 
   /** Converts all words from this index on. */
-  <T> List<T> map(int index, Function<Bytes, T> conversion) {
+  public <T> List<T> map(int index, Function<Bytes, T> conversion) {
     return from(index).stream().map(conversion).toList();
   }
 
@@ -113,12 +113,12 @@ public final class Words {
     }
   }
 
-  CommandError wrongArity() {
+  public CommandError wrongArity() {
     return CommandError.of("wrong number of arguments for '" + name() + "' command");
   }
 
   /** The error of Redis for wrong options of a subcommand. */
-  CommandError wrongSubcommand() {
+  public CommandError wrongSubcommand() {
     return CommandError.of(
         "unknown subcommand or wrong number of arguments for '"
             + quoted(get(1))

@@ -5,7 +5,11 @@
  * database: no clock, no random numbers of its own, no state. All replicas get the same result. A
  * function that returns an error has changed nothing.
  *
- * <p>{@link synod.commands.RedisCommands} lists all commands, and how to add one.
+ * <p>This package has the terms in which commands are written, and uses none of its sub-packages.
+ * Each of those uses only the ones after it: {@code table}, {@code script}, {@code dump}, {@code
+ * stream}, {@code types}.
+ *
+ * <p>{@link synod.commands.table.RedisCommands} lists all commands, and how to add one.
  */
 @NullMarked
 package synod.commands;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import synod.commands.Reply;
-import synod.commands.Wait;
+import synod.commands.table.Wait;
 import synod.paxos.Bytes;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;

@@ -3,7 +3,7 @@ package synod.waiting;
 import java.util.List;
 import java.util.Optional;
 import synod.commands.Reply;
-import synod.commands.Wait;
+import synod.commands.table.Wait;
 import synod.paxos.Bytes;
 import synod.store.StoreReader;
 

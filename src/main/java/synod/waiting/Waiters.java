@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import synod.commands.CommandError;
 import synod.commands.Reply;
-import synod.commands.Wait;
+import synod.commands.table.Wait;
 import synod.gateway.Gateway;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Outcome;

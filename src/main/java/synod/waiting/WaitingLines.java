@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
-import synod.commands.Wait.Source;
+import synod.commands.table.Wait.Source;
 import synod.paxos.Bytes;
 import synod.waiting.WaitingClient.Presence;
 

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.commands.CommandError;
-import synod.commands.RedisCommands;
 import synod.commands.Usage;
 import synod.commands.Words;
+import synod.commands.table.RedisCommands;
 import synod.paxos.Bytes;
 
 /** The rules of users. {@code SameUsersAsRedisTest} compares them with a real Redis. */

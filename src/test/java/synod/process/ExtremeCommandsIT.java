@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import synod.commands.RedisCommand;
-import synod.commands.RedisCommands;
+import synod.commands.table.RedisCommands;
 import synod.diagnostics.Status;
 import synod.paxos.Ballot;
 

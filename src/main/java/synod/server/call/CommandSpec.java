@@ -9,7 +9,7 @@ import synod.commands.Trait;
 import synod.commands.Usage;
 import synod.commands.Usage.Channels;
 import synod.commands.Usage.Kind;
-import synod.commands.Wait;
+import synod.commands.table.Wait;
 import synod.paxos.Bytes;
 
 /**

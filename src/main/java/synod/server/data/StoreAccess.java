@@ -9,12 +9,12 @@ import synod.commands.Category;
 import synod.commands.CommandError;
 import synod.commands.Keys;
 import synod.commands.RedisCommand;
-import synod.commands.RedisCommands;
 import synod.commands.Reply;
 import synod.commands.Usage;
-import synod.commands.Wait;
-import synod.commands.WaitingCommands;
 import synod.commands.Words;
+import synod.commands.table.RedisCommands;
+import synod.commands.table.Wait;
+import synod.commands.table.WaitingCommands;
 import synod.replica.Replica;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
@@ -57,7 +57,10 @@ public final class StoreAccess {
 
   // ---------------------------------------------------------------- commands
 
-  /** All commands of {@link synod.commands.RedisCommands} but the subcommands of {@code SYNOD}. */
+  /**
+   * All commands of {@link synod.commands.table.RedisCommands} but the subcommands of {@code
+   * SYNOD}.
+   */
   public List<CommandSpec> specs() {
     List<CommandSpec> all = new ArrayList<>();
     for (RedisCommand command : RedisCommands.all()) {

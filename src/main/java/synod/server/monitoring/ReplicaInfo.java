@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import synod.commands.RedisCommands;
+import synod.commands.RedisCommand;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.Version;
@@ -16,7 +16,7 @@ import synod.server.admin.StatusFields;
 
 /** The sections of INFO about the process, the replica and its data. */
 public final class ReplicaInfo {
-  public static final String REDIS_VERSION = RedisCommands.VERSION;
+  public static final String REDIS_VERSION = RedisCommand.REDIS_VERSION;
 
   public static final String SYNOD_VERSION = Version.read();
 

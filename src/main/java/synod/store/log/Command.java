@@ -3,7 +3,7 @@ package synod.store.log;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import synod.commands.RedisCommands;
+import synod.commands.table.RedisCommands;
 import synod.paxos.Bytes;
 import synod.paxos.Level;
 import synod.paxos.ReplicaId;

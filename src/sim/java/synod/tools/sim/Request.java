@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.commands.Reply;
-import synod.commands.WaitingCommands;
+import synod.commands.table.WaitingCommands;
 import synod.paxos.Bytes;
 import synod.store.StoreReader;
 import synod.store.log.Answer;

@@ -1,0 +1,202 @@
+package synod.commands.dump;
+
+import static synod.commands.Complexity.O_N;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Database.DataType;
+import synod.commands.Database.Elements;
+import synod.commands.Database.Items;
+import synod.commands.Database.Items.End;
+import synod.commands.Database.SortedSet;
+import synod.commands.Keys;
+import synod.commands.Lifetime;
+import synod.commands.MemoryLimit;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/** {@code DUMP} and {@code RESTORE}: values in the format of Redis. */
+public final class DumpCommands {
+  /** What an element costs that is unpacked and stored, in steps of a script. */
+  private static final int WORK_PER_ELEMENT = 150;
+
+  public static final List<RedisCommand> ALL =
+      Category.KEYSPACE.of(
+          reads("dump", 2, Keys.FIRST, O_N, "A value in the format of RESTORE", DumpCommands::dump)
+              .since(Level.LISTS),
+          adds(
+                  "restore",
+                  -4,
+                  Keys.FIRST,
+                  O_N,
+                  "ttl value [REPLACE] [ABSTTL] [IDLETIME s] [FREQ n]: stores what DUMP has given",
+                  DumpCommands::restore)
+              .since(Level.LISTS)
+              .in(Category.DANGEROUS)
+              .onlyWrites()
+              .mayTakeLong());
+
+  private DumpCommands() {}
+
+  // ---------------------------------------------------------------- DUMP
+
+  private static Reply dump(Words words, Database database) {
+    Database.Key key = database.key(words.get(1));
+    return key.type()
+        .<Reply>map(type -> new Reply.Bulk(Payload.write(value(key, type, database))))
+        .orElse(Reply.NIL);
+  }
+
+  private static Dumped value(Database.Key key, DataType type, Database database) {
+    return switch (type) {
+      case STRING -> new Dumped.Text(key.string().orElseThrow());
+      case HASH -> fields(key.elements(type));
+      case SET -> members(key.elements(type));
+      case SORTED_SET -> scores(key.sortedSet());
+      case LIST -> items(key.items());
+      case STREAM -> new StreamDump(database, key.name()).read();
+    };
+  }
+
+  private static Dumped fields(Elements hash) {
+    MemoryLimit limit = MemoryLimit.ofReply();
+    Map<Bytes, Bytes> values = new LinkedHashMap<>();
+    hash.scan(
+        Bytes.EMPTY,
+        (name, value) -> {
+          values.put(name, value);
+          return limit.add(name) && limit.add(value);
+        });
+    return new Dumped.Fields(values);
+  }
+
+  private static Dumped members(Elements set) {
+    MemoryLimit limit = MemoryLimit.ofReply();
+    Set<Bytes> names = new LinkedHashSet<>();
+    set.scan(Bytes.EMPTY, (name, value) -> names.add(name) && limit.add(name));
+    return new Dumped.Members(names);
+  }
+
+  private static Dumped scores(SortedSet set) {
+    MemoryLimit limit = MemoryLimit.ofReply();
+    Map<Bytes, Double> scores = new LinkedHashMap<>();
+    set.scanUp(
+        Double.NEGATIVE_INFINITY,
+        (member, score) -> {
+          scores.put(member, score);
+          return limit.add(member) && limit.add(Double.BYTES);
+        });
+    return new Dumped.Scores(scores);
+  }
+
+  private static Dumped items(Items list) {
+    MemoryLimit limit = MemoryLimit.ofReply();
+    List<Bytes> items = new ArrayList<>();
+    list.scan(End.FIRST, 0, (place, item) -> items.add(item) && limit.add(item));
+    return new Dumped.Items(items);
+  }
+
+  // ---------------------------------------------------------------- RESTORE
+
+  private static Reply restore(Words words, Database database) {
+    Options options = Options.read(words);
+    Database.Key key = database.key(words.get(1));
+    if (!options.replaces() && key.type().isPresent()) {
+      throw new CommandError("BUSYKEY Target key name already exists.");
+    }
+    Lifetime lifetime = lifetime(words, options);
+    lifetime.checkTimeOfDay(database.timeOfDay());
+    Dumped value = Payload.read(words.get(3), database.maxValueBytes(), database::addWork);
+    key.delete();
+    store(value, key, database);
+    if (!(lifetime instanceof Lifetime.Unlimited)) {
+      key.expire(lifetime);
+    }
+    return Reply.OK;
+  }
+
+  private static Lifetime lifetime(Words words, Options options) {
+    long ttl = words.integer(2);
+    if (ttl < 0) {
+      throw CommandError.of("Invalid TTL value, must be >= 0");
+    }
+    Lifetime.Option unit = options.isAbsolute() ? Lifetime.Option.PXAT : Lifetime.Option.PX;
+    return ttl == 0 ? new Lifetime.Unlimited() : unit.read(words.get(2), "restore");
+  }
+
+  /**
+   * The options. How long a key was idle and how often it was read is accepted, and means nothing
+   * here.
+   */
+  private record Options(boolean replaces, boolean isAbsolute) {
+    static Options read(Words words) {
+      boolean replaces = false;
+      boolean isAbsolute = false;
+      boolean isIdle = false;
+      boolean isCounted = false;
+      for (int i = 4; i < words.size(); i++) {
+        boolean hasNumber = i + 1 < words.size();
+        if (words.is(i, "REPLACE")) {
+          replaces = true;
+        } else if (words.is(i, "ABSTTL")) {
+          isAbsolute = true;
+        } else if (words.is(i, "IDLETIME") && hasNumber && !isCounted) {
+          isIdle = true;
+          check(words.integer(++i) >= 0, "Invalid IDLETIME value, must be >= 0");
+        } else if (words.is(i, "FREQ") && hasNumber && !isIdle) {
+          isCounted = true;
+          long count = words.integer(++i);
+          check(count >= 0 && count <= 255, "Invalid FREQ value, must be >= 0 and <= 255");
+        } else {
+          throw CommandError.syntax();
+        }
+      }
+      return new Options(replaces, isAbsolute);
+    }
+
+    private static void check(boolean isValid, String problem) {
+      if (!isValid) {
+        throw CommandError.of(problem);
+      }
+    }
+  }
+
+  private static void store(Dumped value, Database.Key key, Database database) {
+    if (value instanceof Dumped.Text text) {
+      key.set(text.value());
+    } else if (value instanceof Dumped.Fields hash) {
+      pay(hash.values().size(), database);
+      hash.values().forEach(key.elements(DataType.HASH)::put);
+    } else if (value instanceof Dumped.Members set) {
+      pay(set.names().size(), database);
+      Elements elements = key.elements(DataType.SET);
+      set.names().forEach(name -> elements.put(name, Bytes.EMPTY));
+    } else if (value instanceof Dumped.Scores sorted) {
+      pay(sorted.scores().size(), database);
+      sorted.scores().forEach(key.sortedSet()::put);
+    } else if (value instanceof Dumped.Items list) {
+      pay(list.items().size(), database);
+      Items items = key.items();
+      list.items().forEach(item -> items.add(End.LAST, item));
+    } else if (value instanceof DumpedStream stream) {
+      pay(stream.entries().size(), database);
+      new StreamDump(database, key.name()).store(stream);
+    }
+  }
+
+  private static void pay(int elements, Database database) {
+    database.addWork((long) WORK_PER_ELEMENT * elements);
+  }
+}

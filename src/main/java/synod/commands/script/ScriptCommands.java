@@ -1,0 +1,184 @@
+package synod.commands.script;
+
+import static synod.commands.Complexity.OF_SCRIPT;
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.CompiledScripts;
+import synod.commands.Database;
+import synod.commands.Keys;
+import synod.commands.LockClaim;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/**
+ * Scripts in Lua. A script is one command of the log, and all replicas run it with the same result:
+ * {@link ScriptRun} has the limits.
+ *
+ * <p>{@code EVAL} also keeps the script, so that {@code EVALSHA} finds it at every replica. It is
+ * allowed while memory is short, since scripts release locks; what it calls may be refused.
+ */
+public final class ScriptCommands {
+  private static final Reply NOTHING_RUNS =
+      new Reply.Failure("NOTBUSY No scripts in execution right now.");
+
+  public static final List<RedisCommand> ALL =
+      Category.SCRIPTING.of(
+          removes(
+                  "eval",
+                  -3,
+                  Keys.COUNTED,
+                  OF_SCRIPT,
+                  "script numkeys [key...] [argument...]: runs a script",
+                  ScriptCommands::eval)
+              .runsScript()
+              .claims(ScriptCommands::claim)
+              .mayTakeLong(),
+          removes(
+                  "evalsha",
+                  -3,
+                  Keys.COUNTED,
+                  OF_SCRIPT,
+                  "hash numkeys [key...] [argument...]: runs a script that was run or loaded before",
+                  (words, database) -> runKnown(words, database, false))
+              .runsScript()
+              .claims(ScriptCommands::claim)
+              .mayTakeLong(),
+          reads(
+                  "eval_ro",
+                  -3,
+                  Keys.COUNTED,
+                  OF_SCRIPT,
+                  "script numkeys [key...] [argument...]: runs a script that only reads",
+                  (words, database) -> run(words.get(1), words, database, new Mode(true, database)))
+              .runsScript(),
+          reads(
+                  "evalsha_ro",
+                  -3,
+                  Keys.COUNTED,
+                  OF_SCRIPT,
+                  "hash numkeys [key...] [argument...]: runs a known script that only reads",
+                  (words, database) -> runKnown(words, database, true))
+              .runsScript(),
+          adds(
+              "script load",
+              3,
+              Keys.NONE,
+              OF_SCRIPT,
+              "script: keeps it, and answers its hash",
+              ScriptCommands::load),
+          reads(
+              "script exists",
+              -3,
+              Keys.NONE,
+              O_M,
+              "hash...: 1 for each known script",
+              ScriptCommands::exist),
+          removes("script flush", -2, Keys.NONE, O_M, "Forgets all scripts", ScriptCommands::flush),
+          reads(
+              "script kill",
+              2,
+              Keys.NONE,
+              O_1,
+              "Fails: a script ends by itself, at its limits",
+              (words, database) -> NOTHING_RUNS));
+
+  private ScriptCommands() {}
+
+  /** The lock of a script is its first key, and any of its arguments may be the owner. */
+  private static Optional<LockClaim> claim(Words words, Reply reply) {
+    List<Bytes> keys = Keys.COUNTED.of(words);
+    return keys.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new LockClaim(keys.get(0), words.from(3 + keys.size())));
+  }
+
+  /**
+   * Whether a script may not call this command. It includes unknown names that begin in the same
+   * way: the error is a part of the state, so it cannot change without a new level of the log.
+   */
+  static boolean isAboutScripts(Words words) {
+    return words.name().startsWith("eval") || words.name().startsWith("script");
+  }
+
+  /** How a script runs. What it takes to find and compile it counts as its own work. */
+  private record Mode(boolean isReadOnly, long workBefore) {
+    Mode(boolean isReadOnly, Database database) {
+      this(isReadOnly, database.work());
+    }
+  }
+
+  private static Reply eval(Words words, Database database) {
+    Mode mode = new Mode(false, database);
+    Bytes text = words.get(1);
+    Bytes hash = database.scripts().compile(text).hash();
+    if (database.scripts().find(hash).isEmpty()) {
+      database.scripts().add(hash, text, false);
+    }
+    return run(text, words, database, mode);
+  }
+
+  private static Reply runKnown(Words words, Database database, boolean isReadOnly) {
+    Mode mode = new Mode(isReadOnly, database);
+    return run(known(words, database), words, database, mode);
+  }
+
+  private static Bytes known(Words words, Database database) {
+    return database
+        .scripts()
+        .find(lowerCase(words.get(1)))
+        .orElseThrow(() -> new CommandError("NOSCRIPT No matching script. Please use EVAL."));
+  }
+
+  private static Bytes lowerCase(Bytes hash) {
+    return Bytes.utf8(
+        new String(hash.array(), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT));
+  }
+
+  private static Reply run(Bytes text, Words words, Database database, Mode mode) {
+    long keys = words.integer(2);
+    if (keys > words.size() - 3) {
+      throw CommandError.of("Number of keys can't be greater than number of args");
+    }
+    if (keys < 0) {
+      throw CommandError.of("Number of keys can't be negative");
+    }
+    int arguments = 3 + (int) keys;
+    CompiledScripts.Script script = database.scripts().compile(text);
+    long steps = Database.MAX_WORK - (database.work() - mode.workBefore());
+    return database.atomically(
+        () ->
+            new ScriptRun(script, database, mode.isReadOnly(), steps)
+                .run(words.from(3).subList(0, (int) keys), words.from(arguments)));
+  }
+
+  private static Reply load(Words words, Database database) {
+    Bytes hash = database.scripts().compile(words.get(2)).hash();
+    database.scripts().add(hash, words.get(2), true);
+    return new Reply.Bulk(hash);
+  }
+
+  private static Reply exist(Words words, Database database) {
+    return new Reply.Array(
+        words.map(2, hash -> Reply.of(database.scripts().find(lowerCase(hash)).isPresent())));
+  }
+
+  private static Reply flush(Words words, Database database) {
+    if (words.size() > 3 || (words.size() == 3 && !words.is(2, "ASYNC") && !words.is(2, "SYNC"))) {
+      throw CommandError.of("SCRIPT FLUSH only support SYNC|ASYNC option");
+    }
+    database.scripts().clear();
+    return Reply.OK;
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * {@code EVAL} and {@code SCRIPT}: run a script with {@link synod.lua}, and convert between its
+ * values and replies.
+ *
+ * <p>Only {@link synod.commands.table} uses this package.
+ */
+@NullMarked
+package synod.commands.script;
+
+import org.jspecify.annotations.NullMarked;

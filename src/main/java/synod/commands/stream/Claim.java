@@ -1,0 +1,121 @@
+package synod.commands.stream;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.commands.stream.ConsumerGroup.Pending;
+import synod.commands.stream.ConsumerGroup.Position;
+import synod.paxos.Bytes;
+
+/** A consumer takes over pending entries: one {@code XCLAIM} or {@code XAUTOCLAIM}. */
+final class Claim {
+  /** No entry has been idle for longer, in ms. Sums with it do not overflow. */
+  private static final long MOST_IDLE = Long.MAX_VALUE / 4;
+
+  /** Enough for a full {@link Portion}. An entry costs its size also if the reply lacks it. */
+  private static final long MOST_WORK = 2 * Database.MAX_WORK;
+
+  private final Database database;
+  private final long mostWork;
+  private final Bytes consumer;
+  private final long leastIdle;
+
+  private long idle;
+  private long deliveries = -1;
+  private boolean isForced;
+  private boolean isOnlyIds;
+  private EntryId delivered = EntryId.ZERO;
+
+  private final Portion portion = Portion.ofGroup();
+  private final List<Reply> taken = new ArrayList<>();
+  private final List<Reply> gone = new ArrayList<>();
+
+  Claim(Words words, Database database) {
+    this.database = database;
+    this.mostWork = database.work() + MOST_WORK;
+    this.consumer = words.get(3);
+    this.leastIdle = words.integer(4, "Invalid min-idle-time argument for " + words.keyword(0));
+  }
+
+  /** The options of {@code XCLAIM}. */
+  void readOptions(Words words, int from) {
+    for (int at = from; at < words.size(); at++) {
+      if (words.is(at, "FORCE")) {
+        isForced = true;
+      } else if (words.is(at, "JUSTID")) {
+        onlyIds();
+      } else if (words.isOption(at, "IDLE")) {
+        idle = argument(words, ++at, "IDLE");
+      } else if (words.isOption(at, "TIME")) {
+        long time = argument(words, ++at, "TIME");
+        idle = time < 0 ? 0 : database.timeOfDay().orElseThrow(CommandError::noTimeOfDay) - time;
+      } else if (words.isOption(at, "RETRYCOUNT")) {
+        deliveries = argument(words, ++at, "RETRYCOUNT");
+      } else if (words.isOption(at, "LASTID")) {
+        delivered = EntryId.parse(words.get(++at));
+      } else {
+        throw CommandError.of("Unrecognized XCLAIM option '" + Words.quoted(words.get(at)) + "'");
+      }
+    }
+    idle = idle < 0 || idle > MOST_IDLE ? 0 : idle;
+  }
+
+  private static long argument(Words words, int at, String option) {
+    return words.integer(at, "Invalid " + option + " option argument for XCLAIM");
+  }
+
+  /** The consumer gets no fields, so this counts as no delivery. */
+  void onlyIds() {
+    isOnlyIds = true;
+  }
+
+  void begin(ConsumerGroup group) {
+    group.see(consumer, database.now());
+    if (delivered.isAfter(group.position().delivered())) {
+      group.moveTo(new Position(delivered, Position.UNKNOWN));
+    }
+  }
+
+  /** Takes an entry if it has been idle for long enough. A deleted one is no longer pending. */
+  void take(ConsumerGroup group, EntryId id) {
+    if (database.work() > mostWork) {
+      throw CommandError.of("too much to claim at once: give fewer ids");
+    }
+    Optional<StreamEntry> entry = group.stream().get(id);
+    if (entry.isEmpty()) {
+      if (group.acknowledge(id)) {
+        gone.add(id.reply());
+      }
+      return;
+    }
+    Optional<Pending> old = group.pending(id);
+    if (old.isPresent() ? old.get().idle(database.now()) >= leastIdle : isForced) {
+      long counted = old.map(Pending::deliveries).orElse(1L) + (isOnlyIds ? 0 : 1);
+      group.assign(
+          new Pending(id, consumer, database.now() - idle, deliveries < 0 ? counted : deliveries));
+      if (taken.isEmpty()) {
+        group.setActive(consumer, database.now());
+      }
+      portion.add(isOnlyIds ? 0 : entry.get().replyBytes());
+      taken.add(isOnlyIds ? id.reply() : entry.get().reply());
+    }
+  }
+
+  /** Also false if the reply is large enough, or the command has worked long enough. */
+  boolean hasFewerThan(long count) {
+    return taken.size() + gone.size() < count && portion.hasRoom() && database.work() <= mostWork;
+  }
+
+  Reply taken() {
+    return new Reply.Array(taken);
+  }
+
+  /** The ids that were pending, and that the stream has no longer. */
+  Reply gone() {
+    return new Reply.Array(gone);
+  }
+}

@@ -1,0 +1,180 @@
+package synod.commands.stream;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.List;
+import java.util.Optional;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Keys;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.commands.stream.ConsumerGroup.Consumer;
+import synod.commands.stream.ConsumerGroup.Position;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/** {@code XGROUP}: creates and deletes the groups of a stream, and their consumers. */
+public final class GroupCommands {
+  public static final List<RedisCommand> ALL =
+      Category.STREAM.since(
+          Level.STREAMS,
+          adds(
+                  "xgroup create",
+                  -5,
+                  Keys.SECOND,
+                  O_1,
+                  "key group id|$ [MKSTREAM] [ENTRIESREAD n]: creates a group",
+                  GroupCommands::create)
+              .onlyWrites()
+              .notifies("xgroup-create"),
+          removes(
+                  "xgroup setid",
+                  -5,
+                  Keys.SECOND,
+                  O_1,
+                  "key group id|$ [ENTRIESREAD n]: the group reads on behind this id",
+                  GroupCommands::setId)
+              .onlyWrites()
+              .notifies("xgroup-setid"),
+          removes(
+                  "xgroup destroy",
+                  4,
+                  Keys.SECOND,
+                  O_1,
+                  "key group: deletes a group",
+                  GroupCommands::destroy)
+              .onlyWrites()
+              .notifies("xgroup-destroy"),
+          adds(
+                  "xgroup createconsumer",
+                  5,
+                  Keys.SECOND,
+                  O_1,
+                  "key group consumer: creates a consumer",
+                  GroupCommands::createConsumer)
+              .onlyWrites()
+              .notifies("xgroup-createconsumer"),
+          removes(
+                  "xgroup delconsumer",
+                  5,
+                  Keys.SECOND,
+                  O_M,
+                  "key group consumer: deletes a consumer and forgets its pending entries",
+                  GroupCommands::deleteConsumer)
+              .onlyWrites()
+              .mayTakeLong()
+              .notifies("xgroup-delconsumer"));
+
+  /** To forget more at once would hold up all other commands. */
+  private static final int MOST_FORGOTTEN = 50_000;
+
+  private GroupCommands() {}
+
+  /** Libraries recognise the code {@code NOGROUP}, and create the group. */
+  static CommandError noKeyOrGroup(Bytes key, Bytes group, String where) {
+    return new CommandError(
+        "NOGROUP No such key '"
+            + Words.quoted(key)
+            + "' or consumer group '"
+            + Words.quoted(group)
+            + "'"
+            + where);
+  }
+
+  /** The group that a subcommand names behind its key. */
+  static ConsumerGroup group(StreamValue stream, Words words) {
+    return stream.group(words.get(3)).orElseThrow(() -> noGroup(words.get(2), words.get(3)));
+  }
+
+  private static CommandError noGroup(Bytes key, Bytes group) {
+    return new CommandError(
+        "NOGROUP No such consumer group '"
+            + Words.quoted(group)
+            + "' for key name '"
+            + Words.quoted(key)
+            + "'");
+  }
+
+  private static StreamValue existing(Words words, Database database) {
+    StreamValue stream = new StreamValue(database, words.get(2));
+    if (!stream.exists()) {
+      throw CommandError.of(
+          "The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to"
+              + " use the MKSTREAM option to create an empty stream automatically.");
+    }
+    return stream;
+  }
+
+  private record Options(boolean createsStream, long entriesRead) {
+    static Options read(Words words) {
+      boolean createsStream = false;
+      long entriesRead = Position.UNKNOWN;
+      for (int at = 5; at < words.size(); at++) {
+        if (words.is(at, "MKSTREAM") && words.is(1, "CREATE")) {
+          createsStream = true;
+        } else if (words.isOption(at, "ENTRIESREAD")) {
+          entriesRead = words.atLeast(++at, -1, "value for ENTRIESREAD must be positive or -1");
+        } else {
+          throw words.wrongSubcommand();
+        }
+      }
+      return new Options(createsStream, entriesRead);
+    }
+  }
+
+  private static Reply create(Words words, Database database) {
+    Options options = Options.read(words);
+    StreamValue stream =
+        options.createsStream()
+            ? new StreamValue(database, words.get(2))
+            : existing(words, database);
+    EntryId id = words.is(4, "$") ? stream.past().last() : EntryId.parse(words.get(4));
+    if (stream.group(words.get(3)).isPresent()) {
+      throw new CommandError("BUSYGROUP Consumer Group name already exists");
+    }
+    stream.createGroup(words.get(3), new Position(id, options.entriesRead()));
+    return Reply.OK;
+  }
+
+  private static Reply setId(Words words, Database database) {
+    Options options = Options.read(words);
+    ConsumerGroup group = group(existing(words, database), words);
+    EntryId id = words.is(4, "$") ? group.stream().past().last() : EntryId.parseLimit(words.get(4));
+    group.moveTo(new Position(id, options.entriesRead()));
+    return Reply.OK;
+  }
+
+  private static Reply destroy(Words words, Database database) {
+    StreamValue stream = existing(words, database);
+    Optional<ConsumerGroup> group = stream.group(words.get(3));
+    group.ifPresent(stream::destroy);
+    return Reply.of(group.isPresent());
+  }
+
+  private static Reply createConsumer(Words words, Database database) {
+    ConsumerGroup group = group(existing(words, database), words);
+    boolean isNew = group.consumer(words.get(4)).isEmpty();
+    if (isNew) {
+      group.see(words.get(4), database.now());
+    }
+    return Reply.of(isNew);
+  }
+
+  private static Reply deleteConsumer(Words words, Database database) {
+    ConsumerGroup group = group(existing(words, database), words);
+    Optional<Consumer> consumer = group.consumer(words.get(4));
+    long pending = consumer.map(Consumer::pending).orElse(0L);
+    if (pending > MOST_FORGOTTEN) {
+      throw CommandError.of(
+          "the consumer has more than 50,000 pending entries: XACK or XAUTOCLAIM them first");
+    }
+    consumer.ifPresent(group::delete);
+    return new Reply.Int(pending);
+  }
+}

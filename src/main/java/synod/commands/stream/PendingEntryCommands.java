@@ -1,0 +1,207 @@
+package synod.commands.stream;
+
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Decimal;
+import synod.commands.Keys;
+import synod.commands.MemoryLimit;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.commands.stream.ConsumerGroup.Pending;
+import synod.paxos.Level;
+
+/** The commands for entries that a consumer has got and not acknowledged. */
+public final class PendingEntryCommands {
+  public static final List<RedisCommand> ALL =
+      Category.STREAM.since(
+          Level.STREAMS,
+          removes(
+                  "xack",
+                  -4,
+                  Keys.FIRST,
+                  O_M,
+                  "group id ...: these entries are done",
+                  PendingEntryCommands::acknowledge)
+              .fast()
+              .onlyWrites(),
+          reads(
+              "xpending",
+              -3,
+              Keys.FIRST,
+              O_M,
+              "group [[IDLE ms] start end count [consumer]]: the pending entries",
+              PendingEntryCommands::pending),
+          removes(
+                  "xclaim",
+                  -6,
+                  Keys.FIRST,
+                  O_M,
+                  "group consumer idle-ms id ... [options]: takes over pending entries",
+                  PendingEntryCommands::claim)
+              .fast()
+              .onlyWrites()
+              .mayTakeLong(),
+          removes(
+                  "xautoclaim",
+                  -6,
+                  Keys.FIRST,
+                  O_M,
+                  "group consumer idle-ms start [COUNT n] [JUSTID]: takes over idle entries",
+                  PendingEntryCommands::claimIdle)
+              .fast()
+              .onlyWrites()
+              .mayTakeLong());
+
+  /** {@code XAUTOCLAIM} looks at so many entries for each that it may claim, as in Redis. */
+  private static final int EXAMINED_PER_CLAIM = 10;
+
+  private static final int DEFAULT_CLAIMS = 100;
+
+  /** In a reply, besides the name of its consumer. */
+  static final int PENDING_BYTES = 64;
+
+  private PendingEntryCommands() {}
+
+  private static ConsumerGroup group(Words words, Database database) {
+    return new StreamValue(database, words.get(1))
+        .group(words.get(2))
+        .orElseThrow(() -> GroupCommands.noKeyOrGroup(words.get(1), words.get(2), ""));
+  }
+
+  private static Reply acknowledge(Words words, Database database) {
+    Optional<ConsumerGroup> group = new StreamValue(database, words.get(1)).group(words.get(2));
+    long done = 0;
+    if (group.isPresent()) {
+      for (EntryId id : words.map(3, EntryId::parse)) {
+        done += group.get().acknowledge(id) ? 1 : 0;
+      }
+    }
+    return new Reply.Int(done);
+  }
+
+  // ---------------------------------------------------------------- XPENDING
+
+  private static Reply pending(Words words, Database database) {
+    if (words.size() == 3) {
+      return summary(group(words, database));
+    }
+    int at = words.is(3, "IDLE") ? 5 : 3;
+    if (words.size() < at + 3 || words.size() > at + 4) {
+      throw CommandError.syntax();
+    }
+    long leastIdle = at == 5 ? words.integer(4) : 0;
+    long count = words.integer(at + 2);
+    EntryId start = EntryId.parseStart(words.get(at));
+    EntryId end = EntryId.parseEnd(words.get(at + 1));
+    ConsumerGroup group = group(words, database);
+    MemoryLimit limit = MemoryLimit.ofEntries();
+    long mostWork = database.work() + Database.MAX_WORK;
+    List<Reply> found = new ArrayList<>();
+    Predicate<Pending> gather =
+        pending -> {
+          if (database.work() > mostWork) {
+            throw CommandError.of(
+                "too many pending entries to search at once: give a smaller range");
+          }
+          boolean isWanted = found.size() < count && !pending.id().isAfter(end);
+          if (isWanted && pending.idle(database.now()) >= leastIdle) {
+            limit.add(PENDING_BYTES + pending.consumer().size());
+            found.add(describe(pending, database.now()));
+          }
+          return isWanted;
+        };
+    if (words.size() > at + 3) {
+      group.consumer(words.get(at + 3)).ifPresent(owner -> group.scanPending(owner, start, gather));
+    } else {
+      group.scanPending(start, gather);
+    }
+    return new Reply.Array(found);
+  }
+
+  private static Reply describe(Pending pending, long now) {
+    return Reply.array(
+        pending.id().reply(),
+        new Reply.Bulk(pending.consumer()),
+        new Reply.Int(pending.idle(now)),
+        new Reply.Int(pending.deliveries()));
+  }
+
+  private static Reply summary(ConsumerGroup group) {
+    Reply count = new Reply.Int(group.pendingCount());
+    if (group.pendingCount() == 0) {
+      return Reply.array(count, Reply.NIL, Reply.NIL, Reply.NO_ARRAY);
+    }
+    MemoryLimit limit = MemoryLimit.ofEntries();
+    List<Reply> owners = new ArrayList<>();
+    group.scanConsumers(
+        each ->
+            each.pending() == 0
+                || owners.add(
+                    Reply.array(
+                        limit.bulk(each.name()), limit.bulk(Decimal.write(each.pending())))));
+    List<EntryId> ends = group.pendingEnds();
+    return Reply.array(count, ends.get(0).reply(), ends.get(1).reply(), new Reply.Array(owners));
+  }
+
+  // ---------------------------------------------------------------- claims
+
+  private static Reply claim(Words words, Database database) {
+    ConsumerGroup group = group(words, database);
+    Claim claim = new Claim(words, database);
+    List<EntryId> ids =
+        words.from(5).stream()
+            .map(EntryId::tryParse)
+            .takeWhile(Optional::isPresent)
+            .map(Optional::orElseThrow)
+            .toList();
+    claim.readOptions(words, 5 + ids.size());
+    claim.begin(group);
+    ids.forEach(id -> claim.take(group, id));
+    return claim.taken();
+  }
+
+  private static Reply claimIdle(Words words, Database database) {
+    Claim claim = new Claim(words, database);
+    EntryId start = EntryId.parseStart(words.get(5));
+    long count = readIdleOptions(words, claim);
+    ConsumerGroup group = group(words, database);
+    claim.begin(group);
+    long most = EXAMINED_PER_CLAIM * count;
+    List<EntryId> ids = new ArrayList<>();
+    group.scanPending(start, pending -> ids.add(pending.id()) && ids.size() <= most);
+    int next = 0;
+    while (next < Math.min(most, ids.size()) && claim.hasFewerThan(count)) {
+      claim.take(group, ids.get(next++));
+    }
+    EntryId cursor = next < ids.size() ? ids.get(next) : EntryId.ZERO;
+    return Reply.array(cursor.reply(), claim.taken(), claim.gone());
+  }
+
+  /** Returns how many entries {@code XAUTOCLAIM} may claim. */
+  private static long readIdleOptions(Words words, Claim claim) {
+    long count = DEFAULT_CLAIMS;
+    for (int at = 6; at < words.size(); at++) {
+      if (words.isOption(at, "COUNT")) {
+        count = Decimal.parse(words.get(++at)).orElse(0);
+        if (count <= 0) {
+          throw CommandError.of("COUNT must be > 0");
+        }
+      } else if (words.is(at, "JUSTID")) {
+        claim.onlyIds();
+      } else {
+        throw CommandError.syntax();
+      }
+    }
+    return Math.min(count, Portion.MOST_OF_GROUP);
+  }
+}

@@ -1,0 +1,41 @@
+package synod.commands.stream;
+
+import synod.commands.MemoryLimit;
+
+/** Tells when a reply has enough entries of streams. Its client asks again for the rest. */
+public final class Portion {
+  /** Each entry that a consumer gets changes several records, while other commands wait. */
+  public static final int MOST_OF_GROUP = 10_000;
+
+  private static final int BYTES = 4 << 20;
+
+  /** Each stream of a request gives one entry, also to a full portion. */
+  private final MemoryLimit limit = MemoryLimit.ofWork();
+
+  private long entriesLeft;
+  private long bytesLeft = BYTES;
+
+  private Portion(long entries) {
+    this.entriesLeft = entries;
+  }
+
+  static Portion ofRead() {
+    return new Portion(Long.MAX_VALUE);
+  }
+
+  static Portion ofGroup() {
+    return new Portion(MOST_OF_GROUP);
+  }
+
+  /** Counts an entry, and returns whether another one may follow. */
+  boolean add(int bytes) {
+    limit.add(bytes);
+    entriesLeft--;
+    bytesLeft -= bytes;
+    return hasRoom();
+  }
+
+  boolean hasRoom() {
+    return entriesLeft > 0 && bytesLeft > 0;
+  }
+}

@@ -1,0 +1,246 @@
+package synod.commands.stream;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Keys;
+import synod.commands.MemoryLimit;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.commands.stream.StreamValue.Past;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/** The commands for the entries of a stream. */
+public final class StreamCommands {
+  public static final List<RedisCommand> ALL =
+      Category.STREAM.since(
+          Level.STREAMS,
+          adds(
+                  "xadd",
+                  -5,
+                  Keys.FIRST,
+                  O_M,
+                  "[NOMKSTREAM] [MAXLEN|MINID [~] n] *|id field value ...: adds an entry",
+                  StreamCommands::add)
+              .fast()
+              .onlyWrites(),
+          reads("xlen", 2, Keys.FIRST, O_1, "The number of entries", StreamCommands::length)
+              .fast()
+              .tellsNoValue(),
+          reads(
+              "xrange",
+              -4,
+              Keys.FIRST,
+              O_M,
+              "start end [COUNT n]: entries, the oldest first",
+              (words, database) -> range(words, false, database)),
+          reads(
+              "xrevrange",
+              -4,
+              Keys.FIRST,
+              O_M,
+              "end start [COUNT n]: entries, the newest first",
+              (words, database) -> range(words, true, database)),
+          removes("xdel", -3, Keys.FIRST, O_M, "Removes entries", StreamCommands::delete)
+              .fast()
+              .onlyWrites(),
+          removes(
+                  "xtrim",
+                  -4,
+                  Keys.FIRST,
+                  O_M,
+                  "MAXLEN|MINID [~] n [LIMIT n]: removes the oldest entries",
+                  StreamCommands::trim)
+              .onlyWrites()
+              .mayTakeLong(),
+          removes(
+                  "xsetid",
+                  -3,
+                  Keys.FIRST,
+                  O_1,
+                  "id [ENTRIESADDED n] [MAXDELETEDID id]: sets the last id",
+                  StreamCommands::setId)
+              .fast()
+              .onlyWrites());
+
+  private StreamCommands() {}
+
+  static StreamValue existing(Bytes key, Database database) {
+    StreamValue stream = new StreamValue(database, key);
+    if (!stream.exists()) {
+      throw CommandError.of("no such key");
+    }
+    return stream;
+  }
+
+  // ---------------------------------------------------------------- XADD
+
+  /** The id that a client asks for: {@code *}, {@code ms-*}, or an exact one. */
+  private interface NewId {
+    /** The result is too small if the client's wish cannot be met. */
+    EntryId after(EntryId last);
+  }
+
+  private static Reply add(Words words, Database database) {
+    StreamTrim trim = new StreamTrim();
+    boolean creates = true;
+    int at = trim.readOptions(words, 2);
+    while (at < words.size() && words.is(at, "NOMKSTREAM")) {
+      creates = false;
+      at = trim.readOptions(words, at + 1);
+    }
+    NewId wanted = newId(at < words.size() ? words.get(at) : Bytes.utf8("*"), database);
+    trim.check();
+    if (at + 1 >= words.size()) {
+      throw words.wrongArity();
+    }
+    words.checkPairs(at + 1);
+    if (wanted.after(EntryId.ZERO).equals(EntryId.ZERO)) {
+      throw CommandError.of("The ID specified in XADD must be greater than 0-0");
+    }
+    StreamValue stream = new StreamValue(database, words.get(1));
+    if (!creates && !stream.exists()) {
+      return Reply.NIL;
+    }
+    StreamEntry entry = new StreamEntry(choose(wanted, stream.past().last()), words.from(at + 1));
+    entry.checkSize();
+    stream.add(entry);
+    trim.apply(stream, database);
+    return entry.id().reply();
+  }
+
+  /** While the replicas' clocks disagree, {@code *} counts on from the last id. */
+  private static NewId newId(Bytes word, Database database) {
+    if (word.equals(Bytes.utf8("*"))) {
+      EntryId now = new EntryId(Math.max(0, database.timeOfDay().orElse(0)), 0);
+      return last -> last.next().orElse(last).atLeast(now);
+    }
+    OptionalLong onlyMs = EntryId.parseOnlyMs(word);
+    if (onlyMs.isPresent()) {
+      long ms = onlyMs.getAsLong();
+      return last -> new EntryId(ms, ms == last.ms() ? last.sequence() + 1 : 0);
+    }
+    EntryId exact = EntryId.parse(word);
+    return last -> exact;
+  }
+
+  private static EntryId choose(NewId wanted, EntryId last) {
+    if (last.equals(EntryId.MAX)) {
+      throw CommandError.of(
+          "The stream has exhausted the last possible ID, unable to add more items");
+    }
+    EntryId id = wanted.after(last);
+    if (!id.isAfter(last)) {
+      throw CommandError.of(
+          "The ID specified in XADD is equal or smaller than the target stream top item");
+    }
+    return id;
+  }
+
+  // ---------------------------------------------------------------- reads
+
+  private static Reply length(Words words, Database database) {
+    return new Reply.Int(new StreamValue(database, words.get(1)).length());
+  }
+
+  private static Reply range(Words words, boolean isReverse, Database database) {
+    EntryId start = EntryId.parseStart(words.get(isReverse ? 3 : 2));
+    EntryId end = EntryId.parseEnd(words.get(isReverse ? 2 : 3));
+    long count = count(words);
+    StreamValue stream = new StreamValue(database, words.get(1));
+    if (count <= 0 && stream.exists()) {
+      return Reply.NO_ARRAY;
+    }
+    MemoryLimit limit = MemoryLimit.ofEntries();
+    List<Reply> found = new ArrayList<>();
+    Predicate<StreamEntry> gather =
+        entry -> limit.add(entry.replyBytes()) && found.add(entry.reply()) && found.size() < count;
+    if (isReverse) {
+      stream.scanDown(end, entry -> !start.isAfter(entry.id()) && gather.test(entry));
+    } else {
+      stream.scan(start, entry -> !entry.id().isAfter(end) && gather.test(entry));
+    }
+    return new Reply.Array(found);
+  }
+
+  private static long count(Words words) {
+    long count = Long.MAX_VALUE;
+    for (int at = 4; at < words.size(); at += 2) {
+      if (!words.isOption(at, "COUNT")) {
+        throw CommandError.syntax();
+      }
+      count = words.integer(at + 1);
+    }
+    return count;
+  }
+
+  // ---------------------------------------------------------------- other changes
+
+  private static Reply delete(Words words, Database database) {
+    StreamValue stream = new StreamValue(database, words.get(1));
+    long deleted = 0;
+    if (stream.exists()) {
+      for (EntryId id : words.map(2, EntryId::parse)) {
+        deleted += stream.delete(id) ? 1 : 0;
+      }
+    }
+    return new Reply.Int(deleted);
+  }
+
+  private static Reply trim(Words words, Database database) {
+    StreamTrim trim = new StreamTrim();
+    if (trim.readOptions(words, 2) < words.size()) {
+      throw CommandError.syntax();
+    }
+    trim.check();
+    return new Reply.Int(trim.apply(new StreamValue(database, words.get(1)), database));
+  }
+
+  private static Reply setId(Words words, Database database) {
+    EntryId last = EntryId.parse(words.get(2));
+    EntryId deleted = EntryId.ZERO;
+    OptionalLong added = OptionalLong.empty();
+    for (int at = 3; at < words.size(); at += 2) {
+      if (words.isOption(at, "ENTRIESADDED")) {
+        added = OptionalLong.of(words.atLeast(at + 1, 0, "entries_added must be positive"));
+      } else if (words.isOption(at, "MAXDELETEDID")) {
+        deleted = EntryId.parse(words.get(at + 1));
+        checkAtLeast(last, deleted, "the provided max_deleted_entry_id");
+      } else {
+        throw CommandError.syntax();
+      }
+    }
+    StreamValue stream = existing(words.get(1), database);
+    Past old = stream.past();
+    checkAtLeast(last, old.lastDeleted(), "current max_deleted_entry_id");
+    checkAtLeast(last, stream.newest(), "the target stream top item");
+    if (added.orElse(Long.MAX_VALUE) < stream.length()) {
+      throw CommandError.of(
+          "The entries_added specified in XSETID is smaller than the target stream length");
+    }
+    stream.setPast(
+        new Past(
+            last,
+            deleted.equals(EntryId.ZERO) ? old.lastDeleted() : deleted,
+            added.orElse(old.added())));
+    return Reply.OK;
+  }
+
+  private static void checkAtLeast(EntryId id, EntryId least, String name) {
+    if (least.isAfter(id)) {
+      throw CommandError.of("The ID specified in XSETID is smaller than " + name);
+    }
+  }
+}

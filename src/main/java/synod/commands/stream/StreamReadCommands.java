@@ -1,0 +1,170 @@
+package synod.commands.stream;
+
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import synod.commands.Access;
+import synod.commands.Blocking;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Keys;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.StreamRead;
+import synod.commands.Words;
+import synod.commands.stream.ConsumerGroup.Consumer;
+import synod.commands.stream.ConsumerGroup.Pending;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/**
+ * {@code XREAD} and {@code XREADGROUP}. The functions answer at once; {@code Wait} describes what
+ * their clients wait for.
+ *
+ * <p>A reader that is far behind gets a part of its entries and no error, so it catches up.
+ */
+public final class StreamReadCommands {
+  public static final List<RedisCommand> ALL =
+      Category.STREAM.since(
+          Level.STREAMS,
+          reads(
+                  "xread",
+                  -4,
+                  Keys.STREAMS,
+                  O_M,
+                  "[COUNT n] [BLOCK ms] STREAMS key ... id ...: the entries behind these ids",
+                  StreamReadCommands::read)
+              .waits(Blocking.Timeout.BLOCK_OPTION),
+          // It adds pending entries, but a full store shrinks only if its consumers may go on.
+          removes(
+                  "xreadgroup",
+                  -7,
+                  Keys.STREAMS,
+                  O_M,
+                  "GROUP group consumer [COUNT n] [BLOCK ms] [NOACK] STREAMS key ... >|id ...",
+                  StreamReadCommands::read)
+              .waits(Blocking.Timeout.BLOCK_OPTION)
+              .accesses(Access.READS)
+              .mayTakeLong());
+
+  private final StreamRead request;
+  private final Database database;
+  private final Portion portion;
+
+  private StreamReadCommands(StreamRead request, Database database) {
+    this.request = request;
+    this.database = database;
+    this.portion = request.reader().isPresent() ? Portion.ofGroup() : Portion.ofRead();
+  }
+
+  private static Reply read(Words words, Database database) {
+    return new StreamReadCommands(StreamRead.parse(words), database).readAll();
+  }
+
+  private Reply readAll() {
+    List<Reply> found = new ArrayList<>();
+    for (int i = 0; i < request.keys().size(); i++) {
+      Bytes key = request.keys().get(i);
+      Bytes id = request.ids().get(i);
+      StreamValue stream = new StreamValue(database, key);
+      List<Reply> entries =
+          request.reader().isPresent()
+              ? readAs(request.reader().get(), group(stream, key), id)
+              : replies(entriesAfter(stream, start(stream, id), request.count()));
+      boolean isOfPending = request.reader().isPresent() && !id.equals(StreamRead.UNDELIVERED);
+      if (isOfPending || !entries.isEmpty()) {
+        found.add(new Reply.Bulk(key));
+        found.add(new Reply.Array(entries));
+      }
+    }
+    return found.isEmpty() ? Reply.NO_ARRAY : new Reply.ByKey(found);
+  }
+
+  /** The id behind which an {@code XREAD} begins. */
+  public static EntryId start(StreamValue stream, Bytes id) {
+    if (id.equals(StreamRead.UNDELIVERED)) {
+      throw CommandError.of(
+          "The > ID can be specified only when calling XREADGROUP using the GROUP <group>"
+              + " <consumer> option.");
+    }
+    return id.equals(StreamRead.FROM_NOW) ? stream.past().last() : EntryId.parse(id);
+  }
+
+  private List<StreamEntry> entriesAfter(StreamValue stream, EntryId id, long count) {
+    List<StreamEntry> found = new ArrayList<>();
+    Predicate<StreamEntry> gather =
+        entry -> found.add(entry) && portion.add(entry.replyBytes()) && found.size() < count;
+    id.next().ifPresent(from -> stream.scan(from, gather));
+    return found;
+  }
+
+  private static List<Reply> replies(List<StreamEntry> entries) {
+    return entries.stream().map(StreamEntry::reply).toList();
+  }
+
+  // ---------------------------------------------------------------- groups
+
+  private ConsumerGroup group(StreamValue stream, Bytes key) {
+    Bytes name = request.reader().orElseThrow().group();
+    return stream
+        .group(name)
+        .orElseThrow(
+            () -> GroupCommands.noKeyOrGroup(key, name, " in XREADGROUP with GROUP option"));
+  }
+
+  private List<Reply> readAs(StreamRead.Reader reader, ConsumerGroup group, Bytes id) {
+    if (id.equals(StreamRead.FROM_NOW)) {
+      throw CommandError.of(
+          "The $ ID is meaningless in the context of XREADGROUP: > gives new entries, and an id the"
+              + " pending ones of this consumer");
+    }
+    Consumer consumer = group.see(reader.consumer(), database.now());
+    return id.equals(StreamRead.UNDELIVERED)
+        ? deliver(reader, group, group.roomOf(consumer))
+        : deliverAgain(consumer, group, EntryId.parse(id));
+  }
+
+  /** Without room it still finds one entry, which the group then refuses with an error. */
+  private List<Reply> deliver(StreamRead.Reader reader, ConsumerGroup group, long room) {
+    long count = reader.acknowledges() ? Math.min(request.count(), room) : request.count();
+    List<StreamEntry> entries = entriesAfter(group.stream(), group.position().delivered(), count);
+    if (!entries.isEmpty()) {
+      group.advance(entries.get(entries.size() - 1).id(), entries.size());
+      group.setActive(reader.consumer(), database.now());
+    }
+    if (reader.acknowledges()) {
+      entries.forEach(
+          entry -> group.assign(new Pending(entry.id(), reader.consumer(), database.now(), 1)));
+    }
+    return replies(entries);
+  }
+
+  /** An entry that the stream has no longer comes without its fields. */
+  private List<Reply> deliverAgain(Consumer consumer, ConsumerGroup group, EntryId after) {
+    List<Reply> found = new ArrayList<>();
+    List<Pending> delivered = new ArrayList<>();
+    Predicate<Pending> gather =
+        pending -> {
+          Optional<StreamEntry> entry = group.stream().get(pending.id());
+          if (entry.isPresent()) {
+            delivered.add(pending);
+            found.add(entry.get().reply());
+          } else {
+            found.add(Reply.array(pending.id().reply(), Reply.NO_ARRAY));
+          }
+          return portion.add(entry.map(StreamEntry::replyBytes).orElse(0))
+              && found.size() < request.count();
+        };
+    after.next().ifPresent(from -> group.scanPending(consumer, from, gather));
+    for (Pending old : delivered) {
+      group.assign(new Pending(old.id(), old.consumer(), database.now(), old.deliveries() + 1));
+    }
+    return found;
+  }
+}

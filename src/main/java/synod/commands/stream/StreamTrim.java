@@ -1,0 +1,111 @@
+package synod.commands.stream;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Words;
+import synod.paxos.Level;
+
+/**
+ * The options of {@code XADD} and {@code XTRIM} that remove the oldest entries of a stream. With
+ * {@code ~} a command removes up to its {@code LIMIT}, and leaves the rest to the next one.
+ */
+final class StreamTrim {
+  /** To remove more one by one would hold up all other commands. */
+  private static final int MOST_REMOVED = 50_000;
+
+  /** The work of a scan through about 64 MiB of entries. */
+  private static final long MOST_WORK = Database.MAX_WORK / 4;
+
+  /** As in Redis with its default settings. */
+  private static final int DEFAULT_LIMIT = 10_000;
+
+  private boolean isAskedFor;
+  private boolean isApproximate;
+  private long maxLength = Long.MAX_VALUE;
+  private EntryId minId = EntryId.ZERO;
+  private OptionalLong limit = OptionalLong.empty();
+
+  /** Reads options from this index on, and returns the index of the first other word. */
+  int readOptions(Words words, int from) {
+    int at = from;
+    while (true) {
+      if (words.isOption(at, "MAXLEN") || words.isOption(at, "MINID")) {
+        at = readThreshold(words, at);
+      } else if (words.isOption(at, "LIMIT")) {
+        limit = OptionalLong.of(words.atLeast(at + 1, 0, "The LIMIT argument must be >= 0."));
+        at += 2;
+      } else {
+        return at;
+      }
+    }
+  }
+
+  private int readThreshold(Words words, int at) {
+    if (isAskedFor) {
+      throw CommandError.of(
+          "syntax error, MAXLEN and MINID options at the same time are not compatible");
+    }
+    isAskedFor = true;
+    isApproximate = words.isOption(at + 1, "~");
+    int value = isApproximate || words.isOption(at + 1, "=") ? at + 2 : at + 1;
+    if (words.is(at, "MAXLEN")) {
+      maxLength = words.atLeast(value, 0, "The MAXLEN argument must be >= 0.");
+    } else {
+      minId = EntryId.parse(words.get(value));
+    }
+    return value + 1;
+  }
+
+  /** Checks that the options fit together. */
+  void check() {
+    if (limit.isPresent() && !isApproximate) {
+      throw CommandError.of(
+          "syntax error, LIMIT cannot be used without "
+              + (isAskedFor ? "the special ~ option" : "specifying a trimming strategy"));
+    }
+  }
+
+  /** Returns how many entries it has removed. */
+  long apply(StreamValue stream, Database database) {
+    if (!isDue(stream.first(), stream.length())) {
+      return 0;
+    }
+    long wanted = isApproximate ? limit.orElse(DEFAULT_LIMIT) : 0;
+    if (!database.rules().usesRanks()) {
+      return removeEach(stream, wanted, database);
+    }
+    long due = Math.max(stream.length() - maxLength, stream.countBefore(minId));
+    long count = wanted == 0 ? due : Math.min(due, wanted);
+    if (count > 0) {
+      stream.trim(count);
+    }
+    return count;
+  }
+
+  /** Before {@link Level#RANKS}. {@code wanted} is 0 for all that are due. */
+  private int removeEach(StreamValue stream, long wanted, Database database) {
+    long most = wanted == 0 ? MOST_REMOVED : Math.min(wanted, MOST_REMOVED);
+    long mostWork = database.work() + MOST_WORK;
+    List<EntryId> oldest = new ArrayList<>();
+    stream.scanIds(
+        id -> {
+          boolean isDue = isDue(id, stream.length() - oldest.size());
+          boolean hasRoom = oldest.size() < most && database.work() < mostWork;
+          if (isDue && !hasRoom && !isApproximate) {
+            throw CommandError.of(
+                "at most 50,000 entries or 64 MiB are trimmed at once: repeat XTRIM with ~ until it"
+                    + " answers 0");
+          }
+          return isDue && hasRoom && oldest.add(id);
+        });
+    stream.trim(oldest);
+    return oldest.size();
+  }
+
+  private boolean isDue(EntryId first, long length) {
+    return length > maxLength || minId.isAfter(first);
+  }
+}

@@ -1,0 +1,85 @@
+package synod.commands.table;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.List;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Keys;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/**
+ * Commands that need no key. A server answers most of them by itself; these functions are for
+ * transactions and scripts.
+ */
+final class ServerCommands {
+  static final List<RedisCommand> ALL =
+      List.of(
+          reads("ping", -1, Keys.NONE, O_1, "Answers PONG, or its argument", ServerCommands::ping)
+              .in(Category.CONNECTION)
+              .fast(),
+          reads("echo", 2, Keys.NONE, O_1, "Answers its argument", ServerCommands::echo)
+              .in(Category.CONNECTION)
+              .fast(),
+          reads("select", 2, Keys.NONE, O_1, "There is one database: 0", ServerCommands::select)
+              .since(Level.WORDS)
+              .in(Category.CONNECTION)
+              .fast(),
+          reads("unwatch", 1, Keys.NONE, O_1, "Does nothing here", (words, database) -> Reply.OK)
+              .in(Category.TRANSACTION)
+              .fast(),
+          reads(
+                  "time",
+                  1,
+                  Keys.NONE,
+                  O_1,
+                  "Seconds since 1970, and microseconds",
+                  ServerCommands::time)
+              .fast(),
+          removes(
+                  "publish",
+                  3,
+                  Keys.NONE,
+                  O_1,
+                  "channel message: sends it to all subscribers. Answers how many this replica has",
+                  ServerCommands::publish)
+              .publishes()
+              .fast());
+
+  private ServerCommands() {}
+
+  private static Reply ping(Words words, Database database) {
+    return words.size() == 1 ? new Reply.Simple("PONG") : echo(words, database);
+  }
+
+  private static Reply echo(Words words, Database database) {
+    return new Reply.Bulk(words.get(1));
+  }
+
+  /** The time in the log: all replicas run a script at the same time. */
+  private static Reply time(Words words, Database database) {
+    long micros = database.nextTime().orElseThrow(CommandError::noTimeOfDay);
+    return Reply.texts(
+        List.of(Long.toString(micros / 1_000_000), Long.toString(micros % 1_000_000)));
+  }
+
+  private static Reply select(Words words, Database database) {
+    return words.integer(1) == 0 ? Reply.OK : Reply.error("DB index is out of range");
+  }
+
+  /**
+   * The subscribers of one replica must not decide about the reply: it has to be the same at all.
+   */
+  private static Reply publish(Words words, Database database) {
+    Bytes channel = words.get(1);
+    database.publish(channel, words.get(2));
+    return new Reply.Int(0);
+  }
+}

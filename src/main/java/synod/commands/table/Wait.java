@@ -1,0 +1,194 @@
+package synod.commands.table;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import synod.commands.Blocking;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Database.DataType;
+import synod.commands.Keys;
+import synod.commands.Reply;
+import synod.commands.StreamRead;
+import synod.commands.Usage;
+import synod.commands.Words;
+import synod.commands.stream.ConsumerGroup;
+import synod.commands.stream.EntryId;
+import synod.commands.stream.Portion;
+import synod.commands.stream.StreamReadCommands;
+import synod.commands.stream.StreamValue;
+import synod.paxos.Bytes;
+
+/**
+ * What the client of a command in {@link Category#BLOCKING} waits for, and for how long. The server
+ * needs to know nothing else about these commands.
+ */
+public final class Wait {
+  private final Words words;
+  private final Keys keys;
+  private final DataType type;
+  private final Optional<StreamRead> streams;
+  private final Blocking blocking;
+  private final long timeoutMs;
+
+  private Wait(Usage usage, Words words, Optional<StreamRead> streams) {
+    this.words = words;
+    this.keys = usage.keys();
+    this.type = usage.isIn(Category.LIST) ? DataType.LIST : DataType.SORTED_SET;
+    this.streams = streams;
+    this.blocking = usage.blocking().orElseThrow();
+    this.timeoutMs = blocking.timeout().ms(words);
+  }
+
+  /** Empty if the request gets its answer at once, which may be an error. */
+  public static Optional<Wait> of(Usage usage, List<Bytes> request) {
+    if (usage.blocking().isEmpty() || !usage.accepts(request.size())) {
+      return Optional.empty();
+    }
+    Words words = new Words(request);
+    try {
+      Optional<StreamRead> streams =
+          usage.keys() == Keys.STREAMS ? Optional.of(StreamRead.parse(words)) : Optional.empty();
+      return streams.map(StreamRead::waits).orElse(true)
+          ? Optional.of(new Wait(usage, words, streams))
+          : Optional.empty();
+    } catch (CommandError malformed) {
+      return Optional.empty();
+    }
+  }
+
+  /** 0 for ever. */
+  public long timeoutMs() {
+    return timeoutMs;
+  }
+
+  /** Whether the client leaves its elements to others, so that it needs no slot at all. */
+  public boolean onlyReads() {
+    return streams.isPresent() && streams.get().reader().isEmpty();
+  }
+
+  /** Whether the store keeps no copy of an element that the client gets. */
+  public boolean removes() {
+    return blocking.undo().isPresent();
+  }
+
+  /** The command that puts back what this reply has removed. Empty if it has removed nothing. */
+  public Optional<List<Bytes>> undo(Reply reply) {
+    return reply instanceof Reply.Array removed
+        ? blocking.undo().map(undo -> undo.command(words, removed.items()))
+        : Optional.empty();
+  }
+
+  /** How many elements of a source the client is expected to take from others. */
+  public long demand() {
+    if (onlyReads()) {
+      return 0;
+    }
+    return streams.map(read -> Math.min(read.count(), Portion.MOST_OF_GROUP)).orElse(1L);
+  }
+
+  /** The keys that the client waits for. */
+  List<Bytes> keys() {
+    return keys == Keys.FIRST_TWO ? List.of(words.get(1)) : keys.of(words);
+  }
+
+  /**
+   * One source for each key. If the client {@link #onlyReads}, they depend on the state, and a
+   * wrong id or type throws a {@link CommandError}.
+   */
+  public List<Source> sources(Database database) {
+    List<Source> sources = new ArrayList<>();
+    for (Bytes key : keys()) {
+      if (streams.isEmpty()) {
+        sources.add(new Elements(key, type));
+      } else if (onlyReads()) {
+        Bytes id = streams.get().ids().get(sources.size());
+        sources.add(new Later(key, StreamReadCommands.start(new StreamValue(database, key), id)));
+      } else {
+        sources.add(new Undelivered(key, streams.get().reader().orElseThrow().group()));
+      }
+    }
+    return sources;
+  }
+
+  /** The command for these sources: {@code $} means the last id when the wait began. */
+  public List<Bytes> command(List<Source> sources) {
+    List<Bytes> command = new ArrayList<>(words.all());
+    for (int i = 0; i < sources.size(); i++) {
+      if (sources.get(i) instanceof Later later) {
+        command.set(command.size() - sources.size() + i, Bytes.utf8(later.id().toString()));
+      }
+    }
+    return command;
+  }
+
+  /** Whether the command changes the store even if it finds nothing: it creates a consumer. */
+  public boolean isOfNewConsumer(Database database) {
+    Optional<StreamRead.Reader> reader = streams.flatMap(StreamRead::reader);
+    return reader.isPresent()
+        && keys().stream()
+            .flatMap(key -> new Undelivered(key, reader.get().group()).find(database).stream())
+            .anyMatch(group -> group.consumer(reader.get().consumer()).isEmpty());
+  }
+
+  // ---------------------------------------------------------------- sources
+
+  /** Clients with equal sources wait for the same elements. */
+  public sealed interface Source {
+    Bytes key();
+
+    /** About how many elements there are. It is 0 exactly if the command has to go on waiting. */
+    long supply(Database database);
+  }
+
+  /** The items of a list, or the members of a sorted set. */
+  private record Elements(Bytes key, DataType type) implements Source {
+    @Override
+    public long supply(Database database) {
+      Database.Key found = database.key(key);
+      if (!found.type().equals(Optional.of(type))) {
+        return 0;
+      }
+      return type == DataType.LIST ? found.items().size() : found.sortedSet().size();
+    }
+  }
+
+  /** The entries of a stream behind an id. */
+  private record Later(Bytes key, EntryId id) implements Source {
+    @Override
+    public long supply(Database database) {
+      return stream(key, database).filter(stream -> hasAfter(stream, id)).isPresent() ? 1 : 0;
+    }
+  }
+
+  /** The entries that no consumer of a group has got. If it is gone, all of them get an error. */
+  private record Undelivered(Bytes key, Bytes group) implements Source {
+    @Override
+    public long supply(Database database) {
+      return find(database).map(Undelivered::count).orElse(Long.MAX_VALUE);
+    }
+
+    private Optional<ConsumerGroup> find(Database database) {
+      return stream(key, database).flatMap(stream -> stream.group(group));
+    }
+
+    private static long count(ConsumerGroup group) {
+      return hasAfter(group.stream(), group.position().delivered())
+          ? Math.max(1, group.lag().orElse(group.stream().length()))
+          : 0;
+    }
+  }
+
+  private static Optional<StreamValue> stream(Bytes key, Database database) {
+    return database
+        .key(key)
+        .type()
+        .filter(DataType.STREAM::equals)
+        .map(type -> new StreamValue(database, key));
+  }
+
+  private static boolean hasAfter(StreamValue stream, EntryId id) {
+    return stream.past().last().isAfter(id) && stream.newest().isAfter(id);
+  }
+}

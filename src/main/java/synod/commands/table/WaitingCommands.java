@@ -1,0 +1,232 @@
+package synod.commands.table;
+
+import static synod.commands.Blocking.Timeout.FIRST_ARGUMENT;
+import static synod.commands.Blocking.Timeout.LAST_ARGUMENT;
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import synod.commands.Access;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Database.Items;
+import synod.commands.Database.Items.End;
+import synod.commands.Database.SortedSet;
+import synod.commands.Decimal;
+import synod.commands.Keys;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.commands.types.ListCommands;
+import synod.commands.types.SortedSetCommands;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/**
+ * The commands that wait until a key has something to remove.
+ *
+ * <p>The log never waits. A function here answers at once, with nothing if there is nothing, and so
+ * do these commands in a transaction. The replica of a client that waits sends its command to the
+ * log when a key has got something: {@code SYNOD TAKE}.
+ */
+public final class WaitingCommands {
+  private static final List<RedisCommand> OF_LISTS =
+      Category.LIST.of(
+          removes(
+                  "blpop",
+                  -3,
+                  Keys.ALL_BUT_LAST,
+                  O_M,
+                  "key ... timeout: removes the first item of the first list that has any",
+                  (words, database) -> popItem(words, End.FIRST, database))
+              .waits(LAST_ARGUMENT, PutBack.item(End.FIRST))
+              .notifies("lpop"),
+          removes(
+                  "brpop",
+                  -3,
+                  Keys.ALL_BUT_LAST,
+                  O_M,
+                  "key ... timeout: removes the last item of the first list that has any",
+                  (words, database) -> popItem(words, End.LAST, database))
+              .waits(LAST_ARGUMENT, PutBack.item(End.LAST))
+              .notifies("rpop"),
+          removes(
+                  "blmpop",
+                  -5,
+                  Keys.COUNTED,
+                  O_M,
+                  "timeout numkeys key ... LEFT|RIGHT [COUNT n]: removes items",
+                  WaitingCommands::popItems)
+              .waits(FIRST_ARGUMENT, PutBack.items())
+              .notifies("lmpop"),
+          removes(
+                  "blmove",
+                  6,
+                  Keys.FIRST_TWO,
+                  O_1,
+                  "from to LEFT|RIGHT LEFT|RIGHT timeout: moves an item",
+                  WaitingCommands::move)
+              .accesses(Access.MOVES)
+              .waits(LAST_ARGUMENT)
+              .notifies("lmove"),
+          removes(
+                  "brpoplpush",
+                  4,
+                  Keys.FIRST_TWO,
+                  O_1,
+                  "from to timeout: moves the last item to the front of another list",
+                  WaitingCommands::moveLast)
+              .accesses(Access.MOVES)
+              .waits(LAST_ARGUMENT)
+              .notifies("rpoplpush"));
+
+  private static final List<RedisCommand> OF_SORTED_SETS =
+      Category.SORTEDSET.of(
+          removes(
+                  "bzpopmin",
+                  -3,
+                  Keys.ALL_BUT_LAST,
+                  O_LOG_N,
+                  "key ... timeout: removes the member with the lowest score",
+                  (words, database) -> popMember(words, false, database))
+              .fast()
+              .waits(LAST_ARGUMENT, PutBack.member())
+              .notifies("zpopmin"),
+          removes(
+                  "bzpopmax",
+                  -3,
+                  Keys.ALL_BUT_LAST,
+                  O_LOG_N,
+                  "key ... timeout: removes the member with the highest score",
+                  (words, database) -> popMember(words, true, database))
+              .fast()
+              .waits(LAST_ARGUMENT, PutBack.member())
+              .notifies("zpopmax"),
+          removes(
+                  "bzmpop",
+                  -5,
+                  Keys.COUNTED,
+                  O_M,
+                  "timeout numkeys key ... MIN|MAX [COUNT n]: removes members",
+                  WaitingCommands::popMembers)
+              .waits(FIRST_ARGUMENT, PutBack.members())
+              .notifies("zmpop"));
+
+  private static final List<RedisCommand> WAITING =
+      Stream.concat(OF_LISTS.stream(), OF_SORTED_SETS.stream())
+          .map(command -> command.since(Level.LISTS))
+          .toList();
+
+  /** Only replicas send it. */
+  public static final RedisCommand TAKE =
+      removes(
+              "synod take",
+              -6,
+              Keys.NONE,
+              O_M,
+              "until replica command...: for a client that waits",
+              WaitingCommands::takeInTime)
+          .since(Level.LISTS);
+
+  static final List<RedisCommand> ALL = Stream.concat(WAITING.stream(), Stream.of(TAKE)).toList();
+
+  private WaitingCommands() {}
+
+  /** A wrong timeout is an error also where the command does not wait. */
+  private static void checkTimeout(Words words) {
+    RedisCommands.find(words).orElseThrow().usage().blocking().orElseThrow().timeout().ms(words);
+  }
+
+  /** Whether a command has found nothing to remove. */
+  public static boolean isNothing(Reply reply) {
+    return reply.equals(Reply.NIL) || reply.equals(Reply.NO_ARRAY);
+  }
+
+  // ---------------------------------------------------------------- lists
+
+  private static Reply popItem(Words words, End end, Database database) {
+    checkTimeout(words);
+    for (Bytes key : Keys.ALL_BUT_LAST.of(words)) {
+      Items list = database.key(key).items();
+      if (list.size() > 0) {
+        return new Reply.Array(List.of(new Reply.Bulk(key), new Reply.Bulk(list.remove(end))));
+      }
+    }
+    return Reply.NO_ARRAY;
+  }
+
+  private static Reply popItems(Words words, Database database) {
+    checkTimeout(words);
+    return ListCommands.popOfSeveral(words, 2, database);
+  }
+
+  private static Reply move(Words words, Database database) {
+    End from = ListCommands.end(words, 3);
+    End to = ListCommands.end(words, 4);
+    checkTimeout(words);
+    return ListCommands.move(words, from, to, database);
+  }
+
+  private static Reply moveLast(Words words, Database database) {
+    checkTimeout(words);
+    return ListCommands.move(words, End.LAST, End.FIRST, database);
+  }
+
+  // ---------------------------------------------------------------- sorted sets
+
+  private static Reply popMember(Words words, boolean highest, Database database) {
+    checkTimeout(words);
+    for (Bytes key : Keys.ALL_BUT_LAST.of(words)) {
+      SortedSet set = database.key(key).sortedSet();
+      if (set.size() > 0) {
+        List<Reply> reply = new ArrayList<>(List.of(new Reply.Bulk(key)));
+        SortedSetCommands.pop(set, 1, highest, database).get(0).addTo(reply);
+        return new Reply.Array(reply);
+      }
+    }
+    return Reply.NO_ARRAY;
+  }
+
+  private static Reply popMembers(Words words, Database database) {
+    checkTimeout(words);
+    return SortedSetCommands.popOfSeveral(words, 2, database);
+  }
+
+  // ---------------------------------------------------------------- for a client that waits
+
+  /**
+   * Wraps the command of a client. The result checks the rights that its user has by then.
+   *
+   * @param until after this time of the log it does nothing
+   */
+  public static List<Bytes> take(List<Bytes> command, long until, int replica) {
+    List<Bytes> words = new ArrayList<>(List.of(Bytes.utf8("synod"), Bytes.utf8("take")));
+    words.add(Decimal.write(until));
+    words.add(Decimal.write(replica));
+    words.addAll(command);
+    return words;
+  }
+
+  /** A replica that finds nothing lets the others know, so that they leave it the next one. */
+  private static Reply takeInTime(Words words, Database database) {
+    List<Bytes> command = words.from(4);
+    Wait wait =
+        RedisCommands.find(new Words(command))
+            .flatMap(known -> Wait.of(known.usage(), command))
+            .orElseThrow(
+                () -> CommandError.of("'" + Words.quoted(command.get(0)) + "' does not wait"));
+    if (database.now() > words.integer(2)) {
+      return Reply.NIL;
+    }
+    Reply reply = database.call(command, false);
+    if (isNothing(reply)) {
+      wait.keys().forEach(key -> database.missed(words.integer(3), key));
+    }
+    return reply;
+  }
+}

@@ -1,0 +1,163 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Keys;
+import synod.commands.Lifetime;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/** The commands on the time that a key has left. */
+public final class ExpiryCommands {
+  public static final List<RedisCommand> ALL =
+      Category.KEYSPACE.of(
+          expire("expire", "[NX|XX|GT|LT]: removes a key after seconds", Lifetime.Option.EX),
+          expire("pexpire", "[NX|XX|GT|LT]: removes a key after ms", Lifetime.Option.PX),
+          expire(
+              "expireat",
+              "[NX|XX|GT|LT]: removes a key at a time in seconds",
+              Lifetime.Option.EXAT),
+          expire("pexpireat", "[NX|XX|GT|LT]: removes a key at a time in ms", Lifetime.Option.PXAT),
+          removes(
+                  "persist",
+                  2,
+                  Keys.FIRST,
+                  O_1,
+                  "Removes the expiry of a key",
+                  ExpiryCommands::persist)
+              .fast()
+              .onlyWrites()
+              .notifies("expire"),
+          reads(
+                  "ttl",
+                  2,
+                  Keys.FIRST,
+                  O_1,
+                  "The remaining seconds of a key",
+                  left(ms -> (ms + 500) / 1000))
+              .fast(),
+          reads("pttl", 2, Keys.FIRST, O_1, "The remaining ms of a key", left(ms -> ms)).fast(),
+          reads("expiretime", 2, Keys.FIRST, O_1, "The second when a key expires", expiry(1000))
+              .fast(),
+          reads("pexpiretime", 2, Keys.FIRST, O_1, "The ms when a key expires", expiry(1)).fast());
+
+  private ExpiryCommands() {}
+
+  /** The condition of {@code EXPIRE}. A key without expiry counts as the latest of all. */
+  private enum Condition {
+    ALWAYS,
+    HAS_NO_EXPIRY,
+    HAS_EXPIRY,
+    LATER,
+    EARLIER,
+    HAS_EXPIRY_AND_EARLIER;
+
+    boolean holds(long current, long next) {
+      boolean expires = current != Lifetime.NEVER;
+      return switch (this) {
+        case ALWAYS -> true;
+        case HAS_NO_EXPIRY -> !expires;
+        case HAS_EXPIRY -> expires;
+        case LATER -> next > current;
+        case EARLIER -> next < current;
+        case HAS_EXPIRY_AND_EARLIER -> expires && next < current;
+      };
+    }
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  private static RedisCommand expire(String name, String summary, Lifetime.Option unit) {
+    return removes(
+            name,
+            -3,
+            Keys.FIRST,
+            O_1,
+            summary,
+            (words, database) -> {
+              Condition condition = condition(words);
+              return expire(words, unit.read(words.get(2), name), condition, database);
+            })
+        .fast()
+        .onlyWrites()
+        .notifies("expire");
+  }
+
+  private static Reply persist(Words words, Database database) {
+    return expire(words, new Lifetime.Unlimited(), Condition.HAS_EXPIRY, database);
+  }
+
+  private static Reply expire(
+      Words words, Lifetime lifetime, Condition condition, Database database) {
+    lifetime.checkTimeOfDay(database.timeOfDay());
+    Database.Key key = database.key(words.get(1));
+    boolean holds =
+        key.type().isPresent() && condition.holds(key.expiresAt(), key.expiryAfter(lifetime));
+    if (holds) {
+      key.expire(lifetime);
+    }
+    return Reply.of(holds);
+  }
+
+  private static Condition condition(Words words) {
+    Set<String> given = new TreeSet<>();
+    for (int i = 3; i < words.size(); i++) {
+      given.add(words.keyword(i));
+    }
+    return switch (String.join(" ", given)) {
+      case "" -> Condition.ALWAYS;
+      case "NX" -> Condition.HAS_NO_EXPIRY;
+      case "XX" -> Condition.HAS_EXPIRY;
+      case "GT", "GT XX" -> Condition.LATER;
+      case "LT" -> Condition.EARLIER;
+      case "LT XX" -> Condition.HAS_EXPIRY_AND_EARLIER;
+      default -> throw invalid(words.from(3), given);
+    };
+  }
+
+  private static CommandError invalid(List<Bytes> options, Set<String> given) {
+    for (Bytes option : options) {
+      String text = Words.quoted(option);
+      if (!List.of("NX", "XX", "GT", "LT").contains(text.toUpperCase(Locale.ROOT))) {
+        return CommandError.of("Unsupported option " + text);
+      }
+    }
+    return CommandError.of(
+        given.contains("NX")
+            ? "NX and XX, GT or LT options at the same time are not compatible"
+            : "GT and LT options at the same time are not compatible");
+  }
+
+  // ---------------------------------------------------------------- reads
+
+  /** Negative numbers are codes and stay. */
+  private static RedisCommand.Function left(LongUnaryOperator unit) {
+    return (words, database) -> {
+      long ms = database.key(words.get(1)).timeToLive();
+      return new Reply.Int(ms < 0 ? ms : unit.applyAsLong(ms));
+    };
+  }
+
+  private static RedisCommand.Function expiry(int unitMs) {
+    return (words, database) -> {
+      long left = database.key(words.get(1)).timeToLive();
+      if (left < 0) {
+        return new Reply.Int(left);
+      }
+      long now = database.timeOfDay().orElseThrow(CommandError::noTimeOfDay);
+      return new Reply.Int((now + left) / unitMs);
+    };
+  }
+}

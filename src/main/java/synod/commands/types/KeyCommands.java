@@ -1,0 +1,190 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.Complexity.O_N;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import synod.commands.Access;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Glob;
+import synod.commands.Keys;
+import synod.commands.MemoryLimit;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/** The commands on keys of any type. */
+public final class KeyCommands {
+  public static final List<RedisCommand> ALL =
+      Category.KEYSPACE.of(
+          reads("dbsize", 1, Keys.NONE, O_1, "The number of keys", KeyCommands::count).fast(),
+          reads("exists", -2, Keys.ALL, O_M, "The number of keys that exist", KeyCommands::exist)
+              .fast()
+              .tellsNoValue(),
+          reads("touch", -2, Keys.ALL, O_M, "The number of keys that exist", KeyCommands::exist)
+              .fast()
+              .tellsNoValue(),
+          removes("del", -2, Keys.ALL, O_M, "Removes keys, atomically", KeyCommands::delete)
+              .onlyWrites(),
+          removes("unlink", -2, Keys.ALL, O_M, "Removes keys, atomically", KeyCommands::delete)
+              .fast()
+              .onlyWrites(),
+          reads("type", 2, Keys.FIRST, O_1, "The type of a value", KeyCommands::type)
+              .fast()
+              .tellsNoValue(),
+          reads("keys", 2, Keys.NONE, O_N, "All keys that match a pattern", KeyCommands::keys)
+              .in(Category.DANGEROUS),
+          reads(
+              "scan",
+              -2,
+              Keys.NONE,
+              O_M,
+              "cursor [MATCH pattern] [COUNT n] [TYPE type]: some of the keys",
+              KeyCommands::scan),
+          reads("randomkey", 1, Keys.NONE, O_LOG_N, "Any key", KeyCommands::randomKey),
+          adds("rename", 3, Keys.FIRST_TWO, O_1, "Renames a key", KeyCommands::rename)
+              .accesses(Access.MOVES),
+          adds(
+                  "renamenx",
+                  3,
+                  Keys.FIRST_TWO,
+                  O_1,
+                  "Renames a key if the new name is free",
+                  KeyCommands::renameIfFree)
+              .fast()
+              .accesses(Access.MOVES),
+          removes("flushdb", -1, Keys.NONE, O_1, "Removes all keys", KeyCommands::clear)
+              .in(Category.DANGEROUS),
+          removes("flushall", -1, Keys.NONE, O_1, "Removes all keys", KeyCommands::clear)
+              .in(Category.DANGEROUS));
+
+  private KeyCommands() {}
+
+  /** With keys that have expired and are still to be removed, as in Redis. */
+  private static Reply count(Words words, Database database) {
+    return new Reply.Int(database.count());
+  }
+
+  /** A key that is named twice counts twice. */
+  private static Reply exist(Words words, Database database) {
+    return new Reply.Int(
+        words.from(1).stream().filter(key -> database.key(key).type().isPresent()).count());
+  }
+
+  private static Reply delete(Words words, Database database) {
+    return new Reply.Int(words.from(1).stream().filter(key -> database.key(key).delete()).count());
+  }
+
+  private static Reply type(Words words, Database database) {
+    return new Reply.Simple(
+        database.key(words.get(1)).type().map(Database.DataType::text).orElse("none"));
+  }
+
+  private static Reply clear(Words words, Database database) {
+    if (words.size() > 2 || (words.size() == 2 && !words.is(1, "ASYNC") && !words.is(1, "SYNC"))) {
+      throw CommandError.syntax();
+    }
+    database.clear();
+    return Reply.OK;
+  }
+
+  private static Reply keys(Words words, Database database) {
+    Glob pattern = Glob.of(words.get(1), database);
+    MemoryLimit limit = MemoryLimit.ofReply();
+    List<Reply> found = new ArrayList<>();
+    database.scan(
+        Bytes.EMPTY,
+        key ->
+            !pattern.matches(key.name())
+                || !database.mayRead(key.name())
+                || found.add(limit.bulk(key.name())));
+    pattern.check();
+    return new Reply.Array(found);
+  }
+
+  private static Reply scan(Words words, Database database) {
+    Scan scan = new Scan(words, 1, true, database);
+    Optional<String> type = scan.type().map(Bytes::utf8);
+    return scan.run(
+        database.names(),
+        (name, items) -> {
+          boolean isOfType = type.isEmpty() || hasType(database.key(name), type.get());
+          if (isOfType && database.mayRead(name)) {
+            items.accept(name);
+          }
+        });
+  }
+
+  private static boolean hasType(Database.Key key, String type) {
+    return key.type().filter(found -> found.text().equalsIgnoreCase(type)).isPresent();
+  }
+
+  private static Reply randomKey(Words words, Database database) {
+    Bytes place =
+        database.rules().spreadsRandomKeys() ? database.randomPlace() : oldRandomPlace(database);
+    Optional<Reply> found = firstFrom(place, database);
+    return found.or(() -> firstFrom(Bytes.EMPTY, database)).orElse(Reply.NIL);
+  }
+
+  /** Before {@link Level#WORDS}. Keys that begin alike are all behind the same places. */
+  private static Bytes oldRandomPlace(Database database) {
+    byte[] place = new byte[4];
+    for (int i = 0; i < place.length; i++) {
+      place[i] = (byte) database.random(1 << Byte.SIZE);
+    }
+    return Bytes.of(place);
+  }
+
+  private static Optional<Reply> firstFrom(Bytes place, Database database) {
+    List<Reply> found = new ArrayList<>();
+    database.scan(
+        place,
+        key -> {
+          if (database.mayRead(key.name())) {
+            found.add(new Reply.Bulk(key.name()));
+          }
+          return found.isEmpty();
+        });
+    return found.stream().findFirst();
+  }
+
+  private static Reply rename(Words words, Database database) {
+    move(existing(words, database), database.key(words.get(2)));
+    return Reply.OK;
+  }
+
+  private static Reply renameIfFree(Words words, Database database) {
+    Database.Key from = existing(words, database);
+    Database.Key to = database.key(words.get(2));
+    boolean free = to.type().isEmpty();
+    if (free) {
+      move(from, to);
+    }
+    return Reply.of(free);
+  }
+
+  private static Database.Key existing(Words words, Database database) {
+    Database.Key key = database.key(words.get(1));
+    if (key.type().isEmpty()) {
+      throw CommandError.of("no such key");
+    }
+    return key;
+  }
+
+  private static void move(Database.Key from, Database.Key to) {
+    if (!from.name().equals(to.name())) {
+      from.renameTo(to);
+    }
+  }
+}

@@ -1,0 +1,265 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import synod.commands.Access;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Database.Items;
+import synod.commands.Database.Items.End;
+import synod.commands.Decimal;
+import synod.commands.Keys;
+import synod.commands.MemoryLimit;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+import synod.paxos.Rules;
+
+/** The commands on lists, without those that search. */
+public final class ListCommands {
+  public static final List<RedisCommand> ALL =
+      Category.LIST.since(
+          Level.LISTS,
+          reads("llen", 2, Keys.FIRST, O_1, "The number of items", ListCommands::length)
+              .fast()
+              .tellsNoValue(),
+          reads(
+              "lrange", 4, Keys.FIRST, O_M, "Items from one index to another", ListCommands::range),
+          reads("lindex", 3, Keys.FIRST, O_LOG_N, "The item with an index", ListCommands::at),
+          adds("lpush", -3, Keys.FIRST, O_M, "Adds items in front", push(End.FIRST, false))
+              .fast()
+              .onlyWrites(),
+          adds("rpush", -3, Keys.FIRST, O_M, "Adds items at the end", push(End.LAST, false))
+              .fast()
+              .onlyWrites(),
+          adds("lpushx", -3, Keys.FIRST, O_M, "Adds to a list that exists", push(End.FIRST, true))
+              .fast()
+              .onlyWrites(),
+          adds("rpushx", -3, Keys.FIRST, O_M, "Adds to a list that exists", push(End.LAST, true))
+              .fast()
+              .onlyWrites(),
+          removes("lpop", -2, Keys.FIRST, O_M, "[count]: removes the first items", pop(End.FIRST))
+              .fast(),
+          removes("rpop", -2, Keys.FIRST, O_M, "[count]: removes the last items", pop(End.LAST))
+              .fast(),
+          removes(
+              "lmpop",
+              -4,
+              Keys.COUNTED_FIRST,
+              O_M,
+              "numkeys key ... LEFT|RIGHT [COUNT n]: removes items of the first list that has any",
+              (words, database) -> popOfSeveral(words, 1, database)),
+          adds("lset", 4, Keys.FIRST, O_LOG_N, "Replaces the item with an index", ListCommands::set)
+              .onlyWrites(),
+          removes("ltrim", 4, Keys.FIRST, O_M, "Keeps a range of items", ListCommands::trim)
+              .onlyWrites(),
+          removes(
+                  "lmove",
+                  5,
+                  Keys.FIRST_TWO,
+                  O_1,
+                  "from to LEFT|RIGHT LEFT|RIGHT: moves an item",
+                  (words, database) -> move(words, end(words, 3), end(words, 4), database))
+              .accesses(Access.MOVES),
+          removes(
+                  "rpoplpush",
+                  3,
+                  Keys.FIRST_TWO,
+                  O_1,
+                  "Moves the last item to the front of another list",
+                  (words, database) -> move(words, End.LAST, End.FIRST, database))
+              .accesses(Access.MOVES));
+
+  /** Before {@link Level#RANKS}, more would have held up all other commands. */
+  private static final long MOST_TRIMMED = 50_000;
+
+  private ListCommands() {}
+
+  static Items list(Words words, Database database) {
+    return database.key(words.get(1)).items();
+  }
+
+  public static End end(Words words, int index) {
+    if (words.is(index, "LEFT")) {
+      return End.FIRST;
+    }
+    if (words.is(index, "RIGHT")) {
+      return End.LAST;
+    }
+    throw CommandError.syntax();
+  }
+
+  // ---------------------------------------------------------------- reads
+
+  private static Reply length(Words words, Database database) {
+    return new Reply.Int(list(words, database).size());
+  }
+
+  /** Both ends belong to the range. Negative indexes count from the end of the list. */
+  private record Range(long from, long count) {
+    static Range of(Words words, long size, Rules rules) {
+      long from = words.integer(2);
+      long to = words.integer(3);
+      long first = Math.max(0, from < 0 ? size + from : from);
+      long last = Math.min(size - 1, to < 0 ? size + to : to);
+      // For extreme indexes the difference overflows. Older levels keep that result.
+      boolean isEmpty = last < first && rules.handlesExtremeIndexes();
+      return new Range(first, isEmpty ? 0 : Math.max(0, last - first + 1));
+    }
+  }
+
+  private static Reply range(Words words, Database database) {
+    words.integer(2);
+    words.integer(3);
+    Items list = list(words, database);
+    Range range = Range.of(words, list.size(), database.rules());
+    MemoryLimit limit = MemoryLimit.ofReply();
+    List<Reply> found = new ArrayList<>();
+    if (range.count() > 0) {
+      list.scan(
+          End.FIRST,
+          range.from(),
+          (place, item) -> found.add(limit.bulk(item)) && found.size() < range.count());
+    }
+    return new Reply.Array(found);
+  }
+
+  private static Reply at(Words words, Database database) {
+    Items list = list(words, database);
+    List<Reply> found = new ArrayList<>();
+    scanFrom(words.integer(2), list, (place, item) -> !found.add(new Reply.Bulk(item)));
+    return found.isEmpty() ? Reply.NIL : found.get(0);
+  }
+
+  /** Visits nothing if there is no item with this index. */
+  private static void scanFrom(long index, Items list, Items.ItemVisitor visitor) {
+    if (index >= 0) {
+      list.scan(End.FIRST, index, visitor);
+    } else if (index >= -list.size()) {
+      list.scan(End.LAST, -1 - index, visitor);
+    }
+  }
+
+  // ---------------------------------------------------------------- ends
+
+  private static RedisCommand.Function push(End end, boolean onlyIfThere) {
+    return (words, database) -> {
+      Items list = list(words, database);
+      if (!onlyIfThere || list.size() > 0) {
+        words.from(2).forEach(item -> list.add(end, item));
+      }
+      return new Reply.Int(list.size());
+    };
+  }
+
+  private static RedisCommand.Function pop(End end) {
+    return (words, database) -> {
+      if (words.size() > 3) {
+        throw CommandError.of("wrong number of arguments for '" + words.name() + "' command");
+      }
+      Optional<Long> count =
+          words.size() > 2 ? Optional.of(notNegative(words.get(2))) : Optional.empty();
+      Items list = list(words, database);
+      if (count.isEmpty()) {
+        return list.size() == 0 ? Reply.NIL : new Reply.Bulk(list.remove(end));
+      }
+      return list.size() == 0 ? Reply.NO_ARRAY : pop(list, end, count.get());
+    };
+  }
+
+  private static long notNegative(Bytes word) {
+    long count = Decimal.parse(word).orElse(-1);
+    if (count < 0) {
+      throw CommandError.of("value is out of range, must be positive");
+    }
+    return count;
+  }
+
+  private static Reply pop(Items list, End end, long count) {
+    MemoryLimit limit = MemoryLimit.ofReply();
+    List<Reply> popped = new ArrayList<>();
+    if (count > 0) {
+      list.scan(end, 0, (place, item) -> popped.add(limit.bulk(item)) && popped.size() < count);
+    }
+    list.remove(end, popped.size());
+    return new Reply.Array(popped);
+  }
+
+  /** {@code index} is that of the number of keys. */
+  public static Reply popOfSeveral(Words words, int index, Database database) {
+    Several several = Several.of(words, index);
+    End end = end(words, several.end());
+    long count = several.count(words);
+    for (Bytes key : several.keys(words)) {
+      Items list = database.key(key).items();
+      if (list.size() > 0) {
+        return new Reply.Array(List.of(new Reply.Bulk(key), pop(list, end, count)));
+      }
+    }
+    return Reply.NO_ARRAY;
+  }
+
+  public static Reply move(Words words, End from, End to, Database database) {
+    Items source = list(words, database);
+    if (source.size() == 0) {
+      return Reply.NIL;
+    }
+    boolean isSame = words.get(1).equals(words.get(2));
+    Items target = isSame ? source : database.key(words.get(2)).items();
+    List<Bytes> item = new ArrayList<>();
+    source.scan(from, 0, (place, first) -> !item.add(first));
+    // In this order, a list of one item that is turned keeps its lifetime.
+    target.add(to, item.get(0));
+    source.remove(from);
+    return new Reply.Bulk(item.get(0));
+  }
+
+  // ---------------------------------------------------------------- indexes
+
+  private static Reply set(Words words, Database database) {
+    Items list = list(words, database);
+    if (list.size() == 0) {
+      throw CommandError.of("no such key");
+    }
+    List<Long> places = new ArrayList<>();
+    scanFrom(words.integer(2), list, (place, item) -> !places.add(place));
+    if (places.isEmpty()) {
+      throw CommandError.of("index out of range");
+    }
+    list.set(places.get(0), words.get(3));
+    return Reply.OK;
+  }
+
+  private static Reply trim(Words words, Database database) {
+    words.integer(2);
+    words.integer(3);
+    Items list = list(words, database);
+    Range range = Range.of(words, list.size(), database.rules());
+    if (range.count() == 0) {
+      database.key(words.get(1)).delete();
+    } else if (range.count() < list.size()) {
+      long handled = Math.min(range.count(), list.size() - range.count());
+      if (!database.rules().usesRanks() && handled > MOST_TRIMMED) {
+        throw CommandError.of(
+            String.format(
+                Locale.ROOT,
+                "LTRIM keeps or removes %d items at once: do it in parts",
+                MOST_TRIMMED));
+      }
+      list.keep(range.from(), range.count());
+    }
+    return Reply.OK;
+  }
+}

@@ -1,0 +1,182 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_N;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Database.Items;
+import synod.commands.Database.Items.End;
+import synod.commands.Decimal;
+import synod.commands.Keys;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/** The commands on lists that search for an item. */
+public final class ListSearchCommands {
+  /** A search among more would hold up all other commands. */
+  private static final long MOST_SEARCHED = 1_000_000;
+
+  public static final List<RedisCommand> ALL =
+      Category.LIST.since(
+          Level.LISTS,
+          reads(
+              "lpos",
+              -3,
+              Keys.FIRST,
+              O_N,
+              "key item [RANK n] [COUNT n] [MAXLEN n]: the indexes of equal items",
+              ListSearchCommands::positions),
+          adds(
+                  "linsert",
+                  5,
+                  Keys.FIRST,
+                  O_N,
+                  "key BEFORE|AFTER item new: adds an item beside another",
+                  ListSearchCommands::insert)
+              .onlyWrites()
+              .mayTakeLong(),
+          removes(
+                  "lrem",
+                  4,
+                  Keys.FIRST,
+                  O_N,
+                  "key count item: removes equal items, from the end if count is negative",
+                  ListSearchCommands::remove)
+              .onlyWrites()
+              .mayTakeLong());
+
+  private ListSearchCommands() {}
+
+  /** A search for equal items. */
+  private static final class Search {
+    private final Bytes wanted;
+    private final long most;
+    private final long mostSearched;
+    private final List<Long> places = new ArrayList<>();
+    private final List<Long> indexes = new ArrayList<>();
+    private long skipped;
+    private long searched;
+
+    /**
+     * @param most 0 for all
+     * @param mostSearched the search ends after as many items; 0 for none
+     */
+    Search(Bytes wanted, long most, long skipped, long mostSearched) {
+      this.wanted = wanted;
+      this.most = most;
+      this.skipped = skipped;
+      this.mostSearched = mostSearched;
+    }
+
+    Search run(Items list, End from) {
+      list.scan(from, 0, (place, item) -> visit(place, item));
+      return this;
+    }
+
+    private boolean visit(long place, Bytes item) {
+      if (searched == MOST_SEARCHED) {
+        throw CommandError.of(
+            String.format(
+                Locale.ROOT,
+                "the first %d items are searched, and the list is longer",
+                MOST_SEARCHED));
+      }
+      if (item.equals(wanted) && skipped-- <= 0) {
+        places.add(place);
+        indexes.add(searched);
+      }
+      searched++;
+      return searched != mostSearched && (most == 0 || places.size() < most);
+    }
+  }
+
+  private static Reply positions(Words words, Database database) {
+    long rank = 1;
+    long count = -1;
+    long length = 0;
+    for (int i = 3; i < words.size(); i += 2) {
+      if (i + 1 == words.size()) {
+        throw CommandError.syntax();
+      }
+      if (words.is(i, "RANK")) {
+        rank = rank(words.integer(i + 1));
+      } else if (words.is(i, "COUNT")) {
+        count = notNegative("COUNT", words.get(i + 1));
+      } else if (words.is(i, "MAXLEN")) {
+        length = notNegative("MAXLEN", words.get(i + 1));
+      } else {
+        throw CommandError.syntax();
+      }
+    }
+    Items list = ListCommands.list(words, database);
+    Search search = new Search(words.get(2), count < 0 ? 1 : count, Math.abs(rank) - 1, length);
+    List<Long> found = search.run(list, rank > 0 ? End.FIRST : End.LAST).indexes;
+    boolean isUp = rank > 0;
+    List<Reply> indexes =
+        found.stream()
+            .map(index -> (Reply) new Reply.Int(isUp ? index : list.size() - 1 - index))
+            .toList();
+    if (count >= 0) {
+      return new Reply.Array(indexes);
+    }
+    return indexes.isEmpty() ? Reply.NIL : indexes.get(0);
+  }
+
+  private static long rank(long rank) {
+    if (rank == 0) {
+      throw CommandError.of(
+          "RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use"
+              + " negative to start from the end of the list");
+    }
+    if (rank == Long.MIN_VALUE) {
+      throw CommandError.of("value is out of range");
+    }
+    return rank;
+  }
+
+  private static long notNegative(String option, Bytes word) {
+    long value = Decimal.parse(word).orElse(-1);
+    if (value < 0) {
+      throw CommandError.of(option + " can't be negative");
+    }
+    return value;
+  }
+
+  private static Reply insert(Words words, Database database) {
+    boolean isBefore = words.is(2, "BEFORE");
+    if (!isBefore && !words.is(2, "AFTER")) {
+      throw CommandError.syntax();
+    }
+    Items list = ListCommands.list(words, database);
+    if (list.size() == 0) {
+      return new Reply.Int(0);
+    }
+    List<Long> places = new Search(words.get(3), 1, 0, 0).run(list, End.FIRST).places;
+    if (places.isEmpty()) {
+      return new Reply.Int(-1);
+    }
+    list.insert(places.get(0), isBefore ? End.FIRST : End.LAST, words.get(4));
+    return new Reply.Int(list.size());
+  }
+
+  private static Reply remove(Words words, Database database) {
+    long count = words.integer(2);
+    Items list = ListCommands.list(words, database);
+    // The absolute value of the lowest number is negative.
+    long most = count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
+    List<Long> places =
+        new Search(words.get(3), most, 0, 0).run(list, count < 0 ? End.LAST : End.FIRST).places;
+    list.removeAll(places);
+    return new Reply.Int(places.size());
+  }
+}

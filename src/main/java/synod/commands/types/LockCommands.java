@@ -1,0 +1,124 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.List;
+import java.util.Optional;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Keys;
+import synod.commands.Lifetime;
+import synod.commands.LockClaim;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/**
+ * Locks with fencing tokens. A lock is a key whose value names the owner, so {@code SET key owner
+ * NX PX ms} takes the same lock.
+ *
+ * <p>A lock alone cannot protect a resource: its owner may be paused until after its time, and then
+ * go on. So every owner gets a greater token than all before, and the resource refuses a token that
+ * is lower than one it has seen (Kleppmann, How to do distributed locking, 2016).
+ */
+public final class LockCommands {
+  public static final List<RedisCommand> ALL =
+      Category.STRING.of(
+          adds(
+                  "synod lock",
+                  6,
+                  Keys.SECOND,
+                  O_1,
+                  "key owner PX ms: takes a lock. Answers its fencing token, or else the present owner"
+                      + " and the ms that are left",
+                  LockCommands::lock)
+              .claims(LockCommands::claim),
+          removes(
+                  "synod renew",
+                  6,
+                  Keys.SECOND,
+                  O_1,
+                  "key owner PX ms: prolongs a lock. Answers its fencing token, or nil if it is lost",
+                  LockCommands::renew)
+              .claims(LockCommands::claim),
+          removes(
+              "synod unlock",
+              4,
+              Keys.SECOND,
+              O_1,
+              "key owner: releases a lock. Answers 0 if another owner has it, or none",
+              LockCommands::unlock),
+          reads(
+              "synod token",
+              3,
+              Keys.SECOND,
+              O_1,
+              "key: the fencing token of a lock, its owner and the ms that are left",
+              LockCommands::token));
+
+  private LockCommands() {}
+
+  private static Optional<LockClaim> claim(Words words, Reply reply) {
+    return LockClaim.at(2, words, reply instanceof Reply.Int);
+  }
+
+  /** An owner that asks again gets the same token, so it can repeat a request without an answer. */
+  private static Reply lock(Words words, Database database) {
+    Lifetime lifetime = lifetime(words);
+    Database.Key key = database.key(words.get(2));
+    Optional<Bytes> owner = key.string();
+    if (owner.isEmpty()) {
+      key.set(words.get(3), lifetime);
+    } else if (owner.get().equals(words.get(3))) {
+      key.expire(lifetime);
+    } else {
+      return new Reply.Array(List.of(Reply.of(owner), new Reply.Int(key.timeToLive())));
+    }
+    return new Reply.Int(key.token());
+  }
+
+  private static Reply renew(Words words, Database database) {
+    Lifetime lifetime = lifetime(words);
+    Database.Key key = database.key(words.get(2));
+    if (!isOwner(words, key)) {
+      return Reply.NIL;
+    }
+    key.expire(lifetime);
+    return new Reply.Int(key.token());
+  }
+
+  /** A lock cannot end at a time of day: that may have passed already. */
+  private static Lifetime lifetime(Words words) {
+    return Lifetime.Option.find(words.get(4))
+        .filter(List.of(Lifetime.Option.EX, Lifetime.Option.PX)::contains)
+        .orElseThrow(CommandError::syntax)
+        .readPositive(words.get(5), words.name());
+  }
+
+  private static Reply unlock(Words words, Database database) {
+    Database.Key key = database.key(words.get(2));
+    return Reply.of(isOwner(words, key) && key.delete());
+  }
+
+  private static boolean isOwner(Words words, Database.Key key) {
+    return key.string().filter(words.get(3)::equals).isPresent();
+  }
+
+  private static Reply token(Words words, Database database) {
+    Database.Key key = database.key(words.get(2));
+    if (key.type().isEmpty()) {
+      return Reply.NIL;
+    }
+    boolean isString = key.type().equals(Optional.of(Database.DataType.STRING));
+    return new Reply.Array(
+        List.of(
+            new Reply.Int(key.token()),
+            isString ? Reply.of(key.string()) : Reply.NIL,
+            new Reply.Int(key.timeToLive())));
+  }
+}

@@ -1,0 +1,94 @@
+package synod.commands.types;
+
+import java.util.Arrays;
+import synod.commands.CommandError;
+import synod.commands.Reals;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/** The limits of a range in a sorted set, as a client has given them. */
+sealed interface MemberRange {
+  /** What the limits of a range are. */
+  enum By {
+    RANK,
+    SCORE,
+    MEMBER
+  }
+
+  /** Ranks in the direction of the command. Negative ones count from the other end. */
+  record OfRanks(long start, long stop) implements MemberRange {
+    long first(long size) {
+      return Math.max(0, start < 0 ? start + size : start);
+    }
+
+    long last(long size) {
+      return Math.min(size - 1, stop < 0 ? stop + size : stop);
+    }
+  }
+
+  record OfScores(ScoreLimit min, ScoreLimit max) implements MemberRange {}
+
+  /** It has a meaning only while the order of the set is also that of the members' bytes. */
+  record OfMembers(MemberLimit min, MemberLimit max) implements MemberRange {}
+
+  /** Reads the words 2 and 3. */
+  static MemberRange parse(Words words, By by, boolean descending) {
+    Bytes min = words.get(descending ? 3 : 2);
+    Bytes max = words.get(descending ? 2 : 3);
+    return switch (by) {
+      case RANK -> new OfRanks(words.integer(2), words.integer(3));
+      case SCORE -> new OfScores(ScoreLimit.parse(min), ScoreLimit.parse(max));
+      case MEMBER -> new OfMembers(MemberLimit.parse(min), MemberLimit.parse(max));
+    };
+  }
+
+  /** A limit of a range of scores: {@code 1.5}, {@code (1.5} without the limit, {@code -inf}. */
+  record ScoreLimit(double score, boolean exclusive) {
+    static ScoreLimit parse(Bytes word) {
+      boolean exclusive = word.size() > 0 && word.array()[0] == '(';
+      Bytes number = exclusive ? Bytes.of(Arrays.copyOfRange(word.array(), 1, word.size())) : word;
+      return new ScoreLimit(
+          Reals.parse(number).orElseThrow(() -> CommandError.of("min or max is not a float")),
+          exclusive);
+    }
+
+    boolean isBelow(double other) {
+      return exclusive ? score < other : score <= other;
+    }
+
+    boolean isAbove(double other) {
+      return exclusive ? score > other : score >= other;
+    }
+  }
+
+  /**
+   * A limit of a range of members: {@code [a}, {@code (a} without the limit, {@code -}, {@code +}.
+   */
+  record MemberLimit(char kind, Bytes member) {
+    static MemberLimit parse(Bytes word) {
+      char kind = word.size() == 0 ? ' ' : (char) word.array()[0];
+      boolean isOpenEnd = (kind == '-' || kind == '+') && word.size() == 1;
+      if (!isOpenEnd && kind != '[' && kind != '(') {
+        throw CommandError.of("min or max not valid string range item");
+      }
+      return new MemberLimit(kind, Bytes.of(Arrays.copyOfRange(word.array(), 1, word.size())));
+    }
+
+    /** Less than 0 if the limit is below the member; 0 if they are equal and the limit counts. */
+    private int compare(Bytes other) {
+      return switch (kind) {
+        case '-' -> -1;
+        case '+' -> 1;
+        default -> member.compareTo(other);
+      };
+    }
+
+    boolean isBelow(Bytes other) {
+      return kind == '(' ? compare(other) < 0 : compare(other) <= 0;
+    }
+
+    boolean isAbove(Bytes other) {
+      return kind == '(' ? compare(other) > 0 : compare(other) >= 0;
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.RedisCommand.reads;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import synod.commands.Category;
+import synod.commands.Database;
+import synod.commands.Decimal;
+import synod.commands.Keys;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+
+/** What a value is like: the commands {@code OBJECT} and {@code MEMORY}. */
+public final class ObjectCommands {
+  private static final Reply NO_FREQUENCY =
+      Reply.error(
+          "An LFU maxmemory policy is not selected, access frequency not tracked. Please note that"
+              + " when switching between policies at runtime LRU and LFU data will take some time"
+              + " to adjust.");
+
+  public static final List<RedisCommand> ALL =
+      List.of(
+          reads(
+                  "memory usage",
+                  -3,
+                  Keys.SECOND,
+                  O_1,
+                  "key: the memory that it takes, in bytes",
+                  ofKey(key -> new Reply.Int(key.memory())))
+              .in(Category.READ)
+              .tellsNoValue(),
+          reads(
+                  "object encoding",
+                  3,
+                  Keys.SECOND,
+                  O_1,
+                  "key: the encoding that Redis would choose for a large value of its type",
+                  ofKey(key -> Reply.text(encoding(key))))
+              .in(Category.KEYSPACE)
+              .tellsNoValue(),
+          reads(
+                  "object refcount",
+                  3,
+                  Keys.SECOND,
+                  O_1,
+                  "key: always 1",
+                  ofKey(key -> new Reply.Int(1)))
+              .in(Category.KEYSPACE)
+              .tellsNoValue(),
+          reads(
+                  "object idletime",
+                  3,
+                  Keys.SECOND,
+                  O_1,
+                  "key: always 0, since reads leave no trace",
+                  ofKey(key -> new Reply.Int(0)))
+              .in(Category.KEYSPACE)
+              .tellsNoValue(),
+          reads(
+                  "object freq",
+                  3,
+                  Keys.SECOND,
+                  O_1,
+                  "Fails, as in Redis without an LFU policy",
+                  ofKey(key -> NO_FREQUENCY))
+              .in(Category.KEYSPACE)
+              .tellsNoValue());
+
+  private ObjectCommands() {}
+
+  /** Answers nil for a key that does not exist. */
+  private static RedisCommand.Function ofKey(Function<Database.Key, Reply> reply) {
+    return (words, database) -> {
+      Database.Key key = database.key(words.get(2));
+      return key.type().isEmpty() ? Reply.NIL : reply.apply(key);
+    };
+  }
+
+  private static String encoding(Database.Key key) {
+    return switch (key.type().orElseThrow()) {
+      case STRING ->
+          key.string().map(Decimal::parse).filter(OptionalLong::isPresent).isPresent()
+              ? "int"
+              : "raw";
+      case SORTED_SET -> "skiplist";
+      case HASH, SET -> "hashtable";
+      case LIST -> "quicklist";
+      case STREAM -> "stream";
+    };
+  }
+}

@@ -1,0 +1,210 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import synod.commands.Access;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Keys;
+import synod.commands.Lifetime;
+import synod.commands.LockClaim;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/**
+ * {@code SET} and its older forms, {@code SYNOD VERSION} and {@code SYNOD CAS}. Each change of a
+ * key gives it a new version, which no other change of the key has. {@code CAS} sets a value if the
+ * version is still the same.
+ */
+public final class PutCommands {
+  public static final List<RedisCommand> ALL =
+      Category.STRING.of(
+          adds(
+                  "set",
+                  -3,
+                  Keys.FIRST,
+                  O_1,
+                  "[NX|XX|IFEQ value|IFNE value] [GET] [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]: sets a"
+                      + " key to a value",
+                  PutCommands::set)
+              .accesses(PutCommands::accessOfSet)
+              .claims(PutCommands::claimOfSet),
+          adds("setnx", 3, Keys.FIRST, O_1, "Sets a key that does not exist", PutCommands::setNew)
+              .claims((words, reply) -> LockClaim.at(1, words, reply.equals(new Reply.Int(1))))
+              .fast()
+              .onlyWrites()
+              .notifies("set"),
+          adds(
+                  "getset",
+                  3,
+                  Keys.FIRST,
+                  O_1,
+                  "Sets a key, answers its old value",
+                  PutCommands::getAndSet)
+              .fast()
+              .notifies("set"),
+          setFor("setex", "Sets a key for seconds", Lifetime.Option.EX),
+          setFor("psetex", "Sets a key for ms", Lifetime.Option.PX),
+          adds("mset", -3, Keys.PAIRS, O_M, "Sets keys to values, atomically", PutCommands::setAll)
+              .onlyWrites()
+              .notifies("set"),
+          adds(
+                  "msetnx",
+                  -3,
+                  Keys.PAIRS,
+                  O_M,
+                  "Sets keys if none of them exists",
+                  PutCommands::setAllNew)
+              .onlyWrites()
+              .notifies("set"),
+          reads(
+              "synod version",
+              3,
+              Keys.SECOND,
+              O_1,
+              "key: its version and its value",
+              (words, database) -> versionAndValue(database.key(words.get(2)))),
+          adds(
+                  "synod cas",
+                  -5,
+                  Keys.SECOND,
+                  O_1,
+                  "key version value [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]: sets the key if it still"
+                      + " has that version (0: does not exist). Answers the new version, or else"
+                      + " the current version and value",
+                  PutCommands::setIfUnchanged)
+              .notifies("set"));
+
+  private PutCommands() {}
+
+  // ---------------------------------------------------------------- one key
+
+  private static Reply set(Words words, Database database) {
+    Database.Key key = database.key(words.get(1));
+    if (words.size() == 3) {
+      key.set(words.get(2));
+      return Reply.OK;
+    }
+    PutOptions options = new PutOptions("set", words, 3);
+    Lifetime lifetime = options.lifetime();
+    lifetime.checkTimeOfDay(database.timeOfDay());
+    Optional<Bytes> before = options.returnsOld() ? key.string() : Optional.empty();
+    boolean holds = options.allow(key);
+    if (holds) {
+      key.set(words.get(2), lifetime);
+    }
+    if (options.returnsOld()) {
+      return Reply.of(before);
+    }
+    return holds ? Reply.OK : Reply.NIL;
+  }
+
+  /** Options that compare or return the old value read it. */
+  private static Set<Access> accessOfSet(int place, Words words) {
+    boolean reads =
+        words.size() > 3
+            && words.from(3).stream()
+                .map(word -> word.size() < 5 ? word.utf8().toUpperCase(Locale.ROOT) : "")
+                .anyMatch(List.of("GET", "IFEQ", "IFNE")::contains);
+    return reads ? EnumSet.allOf(Access.class) : EnumSet.of(Access.WRITE);
+  }
+
+  private static Optional<LockClaim> claimOfSet(Words words, Reply reply) {
+    boolean isIfNew = false;
+    for (int i = 3; i < words.size(); i++) {
+      isIfNew |= words.is(i, "NX");
+    }
+    return LockClaim.at(1, words, isIfNew && !reply.equals(Reply.NIL));
+  }
+
+  private static Reply setNew(Words words, Database database) {
+    Database.Key key = database.key(words.get(1));
+    boolean isNew = key.type().isEmpty();
+    if (isNew) {
+      key.set(words.get(2));
+    }
+    return Reply.of(isNew);
+  }
+
+  private static Reply getAndSet(Words words, Database database) {
+    Database.Key key = database.key(words.get(1));
+    Optional<Bytes> before = key.string();
+    key.set(words.get(2));
+    return Reply.of(before);
+  }
+
+  private static RedisCommand setFor(String name, String summary, Lifetime.Option unit) {
+    return adds(
+            name,
+            4,
+            Keys.FIRST,
+            O_1,
+            summary,
+            (words, database) -> {
+              Lifetime lifetime = unit.readPositive(words.get(2), name);
+              database.key(words.get(1)).set(words.get(3), lifetime);
+              return Reply.OK;
+            })
+        .onlyWrites()
+        .notifies("set");
+  }
+
+  // ---------------------------------------------------------------- versions
+
+  private static Reply setIfUnchanged(Words words, Database database) {
+    long expected = words.integer(3);
+    if (expected < 0) {
+      throw CommandError.of("a version is never negative");
+    }
+    PutOptions options = new PutOptions("synod|cas", words, 5);
+    if (options.returnsOld() || options.hasCondition()) {
+      throw CommandError.syntax();
+    }
+    Lifetime lifetime = options.lifetime();
+    lifetime.checkTimeOfDay(database.timeOfDay());
+    Database.Key key = database.key(words.get(2));
+    Reply present = versionAndValue(key);
+    if (key.version() != expected) {
+      return present;
+    }
+    key.set(words.get(4), lifetime);
+    return new Reply.Int(database.nextVersion());
+  }
+
+  private static Reply versionAndValue(Database.Key key) {
+    Optional<Bytes> value = key.string();
+    return new Reply.Array(List.of(new Reply.Int(key.version()), Reply.of(value)));
+  }
+
+  // ---------------------------------------------------------------- several keys
+
+  private static Reply setAll(Words words, Database database) {
+    words.checkPairs(1);
+    for (int i = 1; i < words.size(); i += 2) {
+      database.key(words.get(i)).set(words.get(i + 1));
+    }
+    return Reply.OK;
+  }
+
+  private static Reply setAllNew(Words words, Database database) {
+    words.checkPairs(1);
+    for (int i = 1; i < words.size(); i += 2) {
+      if (database.key(words.get(i)).type().isPresent()) {
+        return Reply.of(false);
+      }
+    }
+    setAll(words, database);
+    return Reply.of(true);
+  }
+}

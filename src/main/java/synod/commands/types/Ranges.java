@@ -1,0 +1,20 @@
+package synod.commands.types;
+
+import synod.commands.Database.SortedSet.MemberVisitor;
+import synod.commands.types.SortedSetCommands.Scored;
+
+/** Finds ranges and ranks in one sorted set. The level of the log decides how, and at what cost. */
+sealed interface Ranges permits RankedRanges, ScannedRanges {
+  /**
+   * Visits the members of a range but the first {@code skipped}, until the visitor returns false.
+   */
+  void scan(MemberRange range, boolean descending, long skipped, MemberVisitor visitor);
+
+  long count(MemberRange range);
+
+  /** Returns how many members it has removed. */
+  long remove(MemberRange range);
+
+  /** The member must be in the set. */
+  long rank(Scored member, boolean descending);
+}

@@ -1,0 +1,100 @@
+package synod.commands.types;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Decimal;
+import synod.commands.Glob;
+import synod.commands.MemoryLimit;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/**
+ * One call of {@code SCAN}, {@code HSCAN}, {@code SSCAN} or {@code ZSCAN}. Names are visited in
+ * order, and the {@link Cursor} stands for the next one.
+ *
+ * <p>If the next name is gone by then, the scan begins anew. Redis allows a scan to return names
+ * twice, and never to leave out one that existed throughout.
+ */
+final class Scan {
+  private static final int DEFAULT_COUNT = 10;
+  private static final Bytes ANY = Bytes.utf8("*");
+
+  private final List<Reply> items = new ArrayList<>();
+  private final Database database;
+  private long cursor;
+  private long left = DEFAULT_COUNT;
+  private Glob pattern;
+  private Optional<Bytes> type = Optional.empty();
+  private Optional<Bytes> next = Optional.empty();
+
+  /** Reads the cursor at this index, and the options behind it. */
+  Scan(Words words, int index, boolean mayHaveType, Database database) {
+    this.database = database;
+    pattern = Glob.of(ANY, database);
+    OptionalLong start = Decimal.parse(words.get(index));
+    if (start.isEmpty() || start.getAsLong() < 0) {
+      throw CommandError.of("invalid cursor");
+    }
+    cursor = start.getAsLong();
+    for (int i = index + 1; i < words.size(); i += 2) {
+      if (i + 1 == words.size()) {
+        throw CommandError.syntax();
+      }
+      option(words, i, mayHaveType);
+    }
+  }
+
+  private void option(Words words, int index, boolean mayHaveType) {
+    if (words.is(index, "MATCH")) {
+      pattern = Glob.of(words.get(index + 1), database);
+    } else if (words.is(index, "COUNT")) {
+      left = words.integer(index + 1);
+    } else if (words.is(index, "TYPE") && mayHaveType) {
+      type = Optional.of(words.get(index + 1));
+    } else {
+      throw CommandError.syntax();
+    }
+    if (left < 1) {
+      throw CommandError.syntax();
+    }
+  }
+
+  /** The type that keys must have, if there is one. */
+  Optional<Bytes> type() {
+    return type;
+  }
+
+  /**
+   * Runs the scan.
+   *
+   * @param output adds a name that matches to the items of the reply
+   */
+  Reply run(Database.Names names, BiConsumer<Bytes, Consumer<Bytes>> output) {
+    MemoryLimit limit = MemoryLimit.ofReply();
+    Cursor cursors = new Cursor(names, database);
+    names.scanNames(
+        cursors.nameOf(cursor),
+        name -> {
+          if (left == 0) {
+            next = Optional.of(name);
+            return false;
+          }
+          left--;
+          if (pattern.matches(name)) {
+            output.accept(name, item -> items.add(limit.bulk(item)));
+          }
+          return true;
+        });
+    pattern.check();
+    long following = next.map(cursors::of).orElse(0L);
+    return new Reply.Array(
+        List.of(new Reply.Bulk(Decimal.write(following)), new Reply.Array(items)));
+  }
+}

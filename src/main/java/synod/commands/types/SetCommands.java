@@ -1,0 +1,297 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.Complexity.O_N;
+import static synod.commands.Complexity.O_SMALLEST;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import synod.commands.Access;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Database.DataType;
+import synod.commands.Database.Elements;
+import synod.commands.Keys;
+import synod.commands.MemoryLimit;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/** The commands on sets. */
+public final class SetCommands {
+  public static final List<RedisCommand> ALL =
+      Category.SET.of(
+          reads("scard", 2, Keys.FIRST, O_1, "The number of members", SetCommands::size)
+              .fast()
+              .tellsNoValue(),
+          reads("smembers", 2, Keys.FIRST, O_N, "All members", SetCommands::members),
+          reads("sismember", 3, Keys.FIRST, O_1, "Whether a member exists", SetCommands::contains)
+              .fast()
+              .tellsNoValue(),
+          reads("smismember", -3, Keys.FIRST, O_M, "Which members exist", SetCommands::containsEach)
+              .fast(),
+          reads("srandmember", -2, Keys.FIRST, O_M, "[count]: some members", SetCommands::some),
+          reads(
+              "sscan",
+              -3,
+              Keys.FIRST,
+              O_M,
+              "key cursor [MATCH pattern] [COUNT n]: some members",
+              SetCommands::scan),
+          reads(
+              "sunion", -2, Keys.ALL, O_N, "The members of any set", combined(SetOperation.UNION)),
+          reads(
+              "sinter",
+              -2,
+              Keys.ALL,
+              O_SMALLEST,
+              "The members of all sets",
+              combined(SetOperation.INTERSECTION)),
+          reads(
+              "sdiff",
+              -2,
+              Keys.ALL,
+              O_N,
+              "The members of only the first",
+              combined(SetOperation.DIFFERENCE)),
+          adds("sadd", -3, Keys.FIRST, O_M, "Adds members", SetCommands::add).fast().onlyWrites(),
+          adds("sunionstore", -3, Keys.ALL, O_N, "Keeps a union", stored(SetOperation.UNION))
+              .accesses(Access.STORES_IN_FIRST)
+              .mayTakeLong(),
+          adds(
+                  "sinterstore",
+                  -3,
+                  Keys.ALL,
+                  O_SMALLEST,
+                  "Keeps an intersection",
+                  stored(SetOperation.INTERSECTION))
+              .accesses(Access.STORES_IN_FIRST)
+              .mayTakeLong(),
+          adds(
+                  "sdiffstore",
+                  -3,
+                  Keys.ALL,
+                  O_N,
+                  "Keeps a difference",
+                  stored(SetOperation.DIFFERENCE))
+              .accesses(Access.STORES_IN_FIRST)
+              .mayTakeLong(),
+          adds("smove", 4, Keys.FIRST_TWO, O_1, "Moves a member", SetCommands::move)
+              .fast()
+              .accesses(Access.MOVES),
+          removes("srem", -3, Keys.FIRST, O_M, "Removes members", SetCommands::remove)
+              .fast()
+              .onlyWrites(),
+          removes("spop", -2, Keys.FIRST, O_M, "[count]: removes some members", SetCommands::pop)
+              .fast());
+
+  /** Even of empty members, no more fit into a reply. */
+  private static final int MAX_CHOSEN = 1 << 20;
+
+  /** A scan finds one in so many members at less cost than a search for each. */
+  private static final int DENSE = 8;
+
+  /** What it costs to draw a place and to sort it in, in steps of a script. */
+  private static final int WORK_PER_PLACE = 6;
+
+  private SetCommands() {}
+
+  private static Elements set(Bytes key, Database database) {
+    return database.key(key).elements(DataType.SET);
+  }
+
+  private static Elements set(Words words, Database database) {
+    return set(words.get(1), database);
+  }
+
+  private static List<Reply> replies(Collection<Bytes> members) {
+    MemoryLimit limit = MemoryLimit.ofReply();
+    List<Reply> replies = new ArrayList<>(members.size());
+    members.forEach(member -> replies.add(limit.bulk(member)));
+    return replies;
+  }
+
+  /** Returns whether the member is new. A known one is no change. */
+  private static boolean add(Bytes member, Elements set) {
+    boolean isNew = set.get(member).isEmpty();
+    if (isNew) {
+      set.put(member, Bytes.EMPTY);
+    }
+    return isNew;
+  }
+
+  // ---------------------------------------------------------------- one set
+
+  private static Reply size(Words words, Database database) {
+    return new Reply.Int(set(words, database).size());
+  }
+
+  private static Reply members(Words words, Database database) {
+    return new Reply.Members(
+        replies(SetOperation.list(set(words, database), MemoryLimit.ofReply())));
+  }
+
+  private static Reply contains(Words words, Database database) {
+    return Reply.of(set(words, database).get(words.get(2)).isPresent());
+  }
+
+  private static Reply containsEach(Words words, Database database) {
+    Elements set = set(words, database);
+    return new Reply.Array(words.map(2, member -> Reply.of(set.get(member).isPresent())));
+  }
+
+  private static Reply scan(Words words, Database database) {
+    Elements set = set(words, database);
+    return new Scan(words, 2, false, database).run(set, (member, items) -> items.accept(member));
+  }
+
+  private static Reply add(Words words, Database database) {
+    Elements set = set(words, database);
+    return new Reply.Int(words.from(2).stream().filter(member -> add(member, set)).count());
+  }
+
+  private static Reply remove(Words words, Database database) {
+    Elements set = set(words, database);
+    return new Reply.Int(
+        words.from(2).stream().filter(member -> set.remove(member).isPresent()).count());
+  }
+
+  private static Reply move(Words words, Database database) {
+    Elements from = set(words, database);
+    if (from.size() == 0) {
+      return Reply.of(false);
+    }
+    Elements to = set(words.get(2), database);
+    boolean found = from.get(words.get(3)).isPresent();
+    if (found && !words.get(1).equals(words.get(2))) {
+      from.remove(words.get(3));
+      add(words.get(3), to);
+    }
+    return Reply.of(found);
+  }
+
+  // ---------------------------------------------------------------- random members
+
+  /** A negative count allows repeated members. */
+  private static Reply some(Words words, Database database) {
+    checkOneOption(words);
+    long count = words.size() > 2 ? words.integer(2) : 1;
+    Elements set = set(words, database);
+    int[] places =
+        count < 0 ? anyPlaces(-count, set, database) : distinctPlaces(count, set, database);
+    List<Bytes> chosen = at(places, set, database);
+    if (words.size() > 2) {
+      return new Reply.Array(replies(chosen));
+    }
+    return Reply.of(chosen.stream().findFirst());
+  }
+
+  private static Reply pop(Words words, Database database) {
+    checkOneOption(words);
+    long count = words.size() > 2 ? words.integer(2) : 1;
+    if (count < 0) {
+      throw CommandError.of("value is out of range, must be positive");
+    }
+    Elements set = set(words, database);
+    List<Bytes> chosen = at(distinctPlaces(count, set, database), set, database);
+    if (database.rules().usesRanks()) {
+      set.removeAll(chosen);
+    } else {
+      chosen.forEach(set::remove);
+    }
+    return words.size() > 2
+        ? new Reply.Members(replies(chosen))
+        : Reply.of(chosen.stream().findFirst());
+  }
+
+  private static void checkOneOption(Words words) {
+    if (words.size() > 3) {
+      throw CommandError.syntax();
+    }
+  }
+
+  private static int[] anyPlaces(long count, Elements set, Database database) {
+    int[] places = newPlaces(set.size() == 0 ? 0 : count, database);
+    for (int i = 0; i < places.length; i++) {
+      places[i] = database.random((int) set.size());
+    }
+    return places;
+  }
+
+  /** The first steps of a Fisher-Yates shuffle, which remembers only the places that it moves. */
+  private static int[] distinctPlaces(long count, Elements set, Database database) {
+    int size = (int) set.size();
+    int[] places = newPlaces(Math.min(count, size), database);
+    Map<Integer, Integer> moved = new LinkedHashMap<>();
+    for (int i = 0; i < places.length; i++) {
+      int chosen = i + database.random(size - i);
+      places[i] = moved.getOrDefault(chosen, chosen);
+      moved.put(chosen, moved.getOrDefault(i, i));
+    }
+    return places;
+  }
+
+  /** Charges for the places first: a reply that turns out too large costs a script nothing. */
+  private static int[] newPlaces(long count, Database database) {
+    if (count > MAX_CHOSEN) {
+      throw CommandError.of("value is out of range: at most " + MAX_CHOSEN + " members at once");
+    }
+    if (database.rules().chargesForActualWork()) {
+      database.addWork(WORK_PER_PLACE * count);
+    }
+    return new int[(int) count];
+  }
+
+  /** The members at these places of the set, in the order of the places. */
+  private static List<Bytes> at(int[] places, Elements set, Database database) {
+    if (places.length == 0) {
+      return List.of();
+    }
+    int[] sorted = Arrays.stream(places).sorted().distinct().toArray();
+    boolean isSparse = database.rules().usesRanks() && sorted.length < set.size() / DENSE;
+    MemoryLimit limit =
+        database.rules().chargesForActualWork() ? MemoryLimit.ofReply() : MemoryLimit.none();
+    List<Bytes> found = new ArrayList<>(sorted.length);
+    if (isSparse) {
+      Arrays.stream(sorted).mapToObj(set::nameAt).filter(limit::add).forEachOrdered(found::add);
+    } else {
+      int[] place = {0};
+      set.scanNames(
+          Bytes.EMPTY,
+          member -> {
+            if (place[0]++ == sorted[found.size()] && limit.add(member)) {
+              found.add(member);
+            }
+            return found.size() < sorted.length;
+          });
+    }
+    return Arrays.stream(places).mapToObj(i -> found.get(Arrays.binarySearch(sorted, i))).toList();
+  }
+
+  // ---------------------------------------------------------------- several sets
+
+  private static RedisCommand.Function combined(SetOperation operation) {
+    return (words, database) ->
+        new Reply.Members(replies(operation.apply(words.from(1), database)));
+  }
+
+  private static RedisCommand.Function stored(SetOperation operation) {
+    return (words, database) -> {
+      List<Bytes> result = operation.apply(words.from(2), database);
+      database.key(words.get(1)).delete();
+      Elements to = set(words, database);
+      result.forEach(member -> add(member, to));
+      return new Reply.Int(result.size());
+    };
+  }
+}

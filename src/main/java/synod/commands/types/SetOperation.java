@@ -1,0 +1,139 @@
+package synod.commands.types;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import synod.commands.Database;
+import synod.commands.Database.DataType;
+import synod.commands.Database.Elements;
+import synod.commands.MemoryLimit;
+import synod.paxos.Bytes;
+
+/** Combines sets. All lists of members are in the order of their bytes. */
+enum SetOperation {
+  UNION(true, true, true),
+  INTERSECTION(false, true, false),
+  DIFFERENCE(true, false, false);
+
+  /** A difference reads a set as a whole if the first one is this many times larger. */
+  private static final int MUCH_LARGER = 8;
+
+  /** Which members of two sets belong to the result. */
+  private final boolean ofFirst;
+
+  private final boolean ofBoth;
+  private final boolean ofSecond;
+
+  SetOperation(boolean ofFirst, boolean ofBoth, boolean ofSecond) {
+    this.ofFirst = ofFirst;
+    this.ofBoth = ofBoth;
+    this.ofSecond = ofSecond;
+  }
+
+  List<Bytes> apply(List<Bytes> keys, Database database) {
+    MemoryLimit limit = MemoryLimit.ofWork();
+    if (!database.rules().chargesForActualWork()) {
+      return mergeInTurn(keys, limit, database);
+    }
+    // A repeated key changes no result, and a request could name a large set thousands of times.
+    Stream<Bytes> others =
+        keys.stream().skip(1).distinct().filter(key -> !ofBoth || !key.equals(keys.get(0)));
+    List<Elements> sets =
+        Stream.concat(Stream.of(keys.get(0)), others).map(key -> set(key, database)).toList();
+    return switch (this) {
+      case UNION -> union(sets, limit);
+      case INTERSECTION -> intersection(sets, limit);
+      case DIFFERENCE -> difference(sets, limit);
+    };
+  }
+
+  private static Elements set(Bytes key, Database database) {
+    return database.key(key).elements(DataType.SET);
+  }
+
+  static List<Bytes> list(Elements set, MemoryLimit limit) {
+    return filter(set, member -> true, limit);
+  }
+
+  private static List<Bytes> filter(Elements set, Predicate<Bytes> isWanted, MemoryLimit limit) {
+    List<Bytes> found = new ArrayList<>();
+    set.scanNames(
+        Bytes.EMPTY, member -> !isWanted.test(member) || (limit.add(member) && found.add(member)));
+    return found;
+  }
+
+  /** The sort only merges, since the members of each set are in order. */
+  private static List<Bytes> union(List<Elements> sets, MemoryLimit limit) {
+    List<Bytes> all = new ArrayList<>();
+    sets.forEach(set -> all.addAll(list(set, limit)));
+    Collections.sort(all);
+    List<Bytes> distinct = new ArrayList<>();
+    for (Bytes member : all) {
+      if (distinct.isEmpty() || !distinct.get(distinct.size() - 1).equals(member)) {
+        distinct.add(member);
+      }
+    }
+    return distinct;
+  }
+
+  /** Looks the members of the smallest set up in the others. */
+  private static List<Bytes> intersection(List<Elements> sets, MemoryLimit limit) {
+    List<Elements> bySize = sets.stream().sorted(Comparator.comparing(Elements::size)).toList();
+    List<Elements> others = bySize.subList(1, bySize.size());
+    return filter(
+        bySize.get(0), member -> others.stream().allMatch(set -> has(set, member)), limit);
+  }
+
+  /** Each further set costs a multiple of its own size at most, and of that of the first one. */
+  private static List<Bytes> difference(List<Elements> sets, MemoryLimit limit) {
+    Elements first = sets.get(0);
+    Set<Bytes> excluded = new TreeSet<>();
+    List<Elements> large = new ArrayList<>();
+    for (Elements other : sets.subList(1, sets.size())) {
+      if (other.size() * MUCH_LARGER < first.size()) {
+        excluded.addAll(list(other, limit));
+      } else {
+        large.add(other);
+      }
+    }
+    return filter(
+        first,
+        member -> !excluded.contains(member) && large.stream().noneMatch(set -> has(set, member)),
+        limit);
+  }
+
+  private static boolean has(Elements set, Bytes member) {
+    return set.get(member).isPresent();
+  }
+
+  // ---------------------------------------------------------------- before Level.RANKS
+
+  private List<Bytes> mergeInTurn(List<Bytes> keys, MemoryLimit limit, Database database) {
+    List<Bytes> result = list(set(keys.get(0), database), limit);
+    for (Bytes key : keys.subList(1, keys.size())) {
+      result = merge(result, list(set(key, database), limit));
+    }
+    return result;
+  }
+
+  private List<Bytes> merge(List<Bytes> first, List<Bytes> second) {
+    List<Bytes> result = new ArrayList<>();
+    int i = 0;
+    int j = 0;
+    while (i < first.size() || j < second.size()) {
+      int order =
+          i == first.size() ? 1 : j == second.size() ? -1 : first.get(i).compareTo(second.get(j));
+      if (order == 0 ? ofBoth : order < 0 ? ofFirst : ofSecond) {
+        result.add(order <= 0 ? first.get(i) : second.get(j));
+      }
+      i += order <= 0 ? 1 : 0;
+      j += order >= 0 ? 1 : 0;
+    }
+    return result;
+  }
+}

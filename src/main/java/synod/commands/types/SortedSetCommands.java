@@ -1,0 +1,308 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_LOG_N;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeSet;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Database.SortedSet;
+import synod.commands.Keys;
+import synod.commands.MemoryLimit;
+import synod.commands.Reals;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+import synod.paxos.Level;
+
+/** The commands on sorted sets, without those of {@link RangeCommands}. */
+public final class SortedSetCommands {
+  private static final List<String> ADD_OPTIONS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
+
+  /** An added member is searched and stored in two orders. In steps of a script. */
+  private static final int WORK_PER_ADDED = 150;
+
+  public static final List<RedisCommand> ALL =
+      Category.SORTEDSET.of(
+          reads("zcard", 2, Keys.FIRST, O_1, "The number of members", SortedSetCommands::size)
+              .fast()
+              .tellsNoValue(),
+          reads("zscore", 3, Keys.FIRST, O_1, "The score of a member", SortedSetCommands::score)
+              .fast(),
+          reads("zmscore", -3, Keys.FIRST, O_M, "The scores of members", SortedSetCommands::scores)
+              .fast(),
+          reads(
+              "zscan",
+              -3,
+              Keys.FIRST,
+              O_M,
+              "key cursor [MATCH pattern] [COUNT n]: some members and scores",
+              SortedSetCommands::scan),
+          adds(
+                  "zadd",
+                  -4,
+                  Keys.FIRST,
+                  O_M,
+                  "[NX|XX] [GT|LT] [CH] [INCR] score member ...: adds members",
+                  SortedSetCommands::add)
+              .fast()
+              .onlyWrites(),
+          adds("zincrby", 4, Keys.FIRST, O_LOG_N, "Adds to a score", SortedSetCommands::increment)
+              .fast(),
+          removes("zrem", -3, Keys.FIRST, O_M, "Removes members", SortedSetCommands::remove)
+              .fast()
+              .onlyWrites(),
+          removes(
+                  "zpopmin",
+                  -2,
+                  Keys.FIRST,
+                  O_M,
+                  "[count]: removes the members with the lowest scores",
+                  (words, database) -> pop(words, database, false))
+              .fast(),
+          removes(
+                  "zpopmax",
+                  -2,
+                  Keys.FIRST,
+                  O_M,
+                  "[count]: removes the members with the highest scores",
+                  (words, database) -> pop(words, database, true))
+              .fast(),
+          removes(
+                  "zmpop",
+                  -4,
+                  Keys.COUNTED_FIRST,
+                  O_M,
+                  "numkeys key ... MIN|MAX [COUNT n]: removes members of the first set that has any",
+                  (words, database) -> popOfSeveral(words, 1, database))
+              .since(Level.LISTS));
+
+  private SortedSetCommands() {}
+
+  /** A member with its score. */
+  public record Scored(Bytes member, double score) {
+    public void addTo(List<Reply> flat) {
+      flat.add(new Reply.Bulk(member));
+      flat.add(new Reply.Real(score));
+    }
+  }
+
+  static SortedSet sortedSet(Words words, Database database) {
+    return database.key(words.get(1)).sortedSet();
+  }
+
+  private static Reply of(OptionalDouble score) {
+    return score.isPresent() ? new Reply.Real(score.getAsDouble()) : Reply.NIL;
+  }
+
+  // ---------------------------------------------------------------- reads
+
+  private static Reply size(Words words, Database database) {
+    return new Reply.Int(sortedSet(words, database).size());
+  }
+
+  private static Reply score(Words words, Database database) {
+    return of(sortedSet(words, database).score(words.get(2)));
+  }
+
+  private static Reply scores(Words words, Database database) {
+    SortedSet set = sortedSet(words, database);
+    return new Reply.Array(words.map(2, member -> of(set.score(member))));
+  }
+
+  /** The scores are strings here, also in RESP3. */
+  private static Reply scan(Words words, Database database) {
+    SortedSet set = sortedSet(words, database);
+    return new Scan(words, 2, false, database)
+        .run(
+            set.members(),
+            (member, items) -> {
+              items.accept(member);
+              items.accept(text(set.score(member).orElseThrow(), database));
+            });
+  }
+
+  private static Bytes text(double score, Database database) {
+    if (database.rules().chargesForCopies()) {
+      database.addWork(Reals.costOf(score));
+    }
+    return Bytes.utf8(Reals.text(score));
+  }
+
+  // ---------------------------------------------------------------- ZADD
+
+  private static Reply add(Words words, Database database) {
+    Set<String> options = new TreeSet<>();
+    int at = 2;
+    while (at < words.size()
+        && ADD_OPTIONS.contains(words.get(at).utf8().toUpperCase(Locale.ROOT))) {
+      options.add(words.get(at).utf8().toUpperCase(Locale.ROOT));
+      at++;
+    }
+    if (at == words.size() || (words.size() - at) % 2 != 0) {
+      throw CommandError.syntax();
+    }
+    check(options, words.size() - at);
+    List<Scored> members = new ArrayList<>();
+    for (int i = at; i < words.size(); i += 2) {
+      members.add(new Scored(words.get(i + 1), words.real(i)));
+    }
+    if (database.rules().hasEvenCosts()) {
+      database.addWork((long) WORK_PER_ADDED * members.size());
+    }
+    return new Addition(sortedSet(words, database), options).run(members);
+  }
+
+  private static void check(Set<String> options, int words) {
+    if (options.contains("NX") && options.contains("XX")) {
+      throw CommandError.of("XX and NX options at the same time are not compatible");
+    }
+    long exclusive =
+        options.stream().filter(option -> List.of("GT", "LT", "NX").contains(option)).count();
+    if (exclusive > 1) {
+      throw CommandError.of("GT, LT, and/or NX options at the same time are not compatible");
+    }
+    if (options.contains("INCR") && words > 2) {
+      throw CommandError.of("INCR option supports a single increment-element pair");
+    }
+  }
+
+  /** Adds members under the options of {@code ZADD}. */
+  private static final class Addition {
+    private final SortedSet set;
+    private final Set<String> options;
+    private long added;
+    private long changed;
+
+    Addition(SortedSet set, Set<String> options) {
+      this.set = set;
+      this.options = options;
+    }
+
+    Reply run(List<Scored> members) {
+      if (options.contains("INCR")) {
+        return of(add(members.get(0)));
+      }
+      members.forEach(this::add);
+      return new Reply.Int(options.contains("CH") ? added + changed : added);
+    }
+
+    /** Returns the new score, or empty if the options do not allow the change. */
+    private OptionalDouble add(Scored member) {
+      OptionalDouble before = set.score(member.member());
+      double next = options.contains("INCR") ? sum(before, member.score()) : member.score();
+      if (!allows(before, next)) {
+        return OptionalDouble.empty();
+      }
+      if (before.isPresent() && before.getAsDouble() == next) {
+        return before;
+      }
+      added += before.isEmpty() ? 1 : 0;
+      changed += before.isPresent() ? 1 : 0;
+      set.put(member.member(), next);
+      return OptionalDouble.of(next);
+    }
+
+    private boolean allows(OptionalDouble before, double next) {
+      if (before.isEmpty()) {
+        return !options.contains("XX");
+      }
+      return !options.contains("NX")
+          && (!options.contains("GT") || next > before.getAsDouble())
+          && (!options.contains("LT") || next < before.getAsDouble());
+    }
+  }
+
+  private static double sum(OptionalDouble before, double amount) {
+    double sum = before.isPresent() ? before.getAsDouble() + amount : amount;
+    if (Double.isNaN(sum)) {
+      throw CommandError.of("resulting score is not a number (NaN)");
+    }
+    return sum;
+  }
+
+  private static Reply increment(Words words, Database database) {
+    double amount = words.real(2);
+    SortedSet set = sortedSet(words, database);
+    double next = sum(set.score(words.get(3)), amount);
+    set.put(words.get(3), next);
+    return new Reply.Real(next);
+  }
+
+  // ---------------------------------------------------------------- removals
+
+  private static Reply remove(Words words, Database database) {
+    SortedSet set = sortedSet(words, database);
+    return new Reply.Int(words.from(2).stream().filter(set::remove).count());
+  }
+
+  private static Reply pop(Words words, Database database, boolean highest) {
+    if (words.size() > 3) {
+      throw CommandError.syntax();
+    }
+    long count = words.size() > 2 ? words.integer(2) : 1;
+    if (count < 0) {
+      throw CommandError.of("value is out of range, must be positive");
+    }
+    List<Scored> popped = pop(sortedSet(words, database), count, highest, database);
+    List<Reply> flat = new ArrayList<>();
+    popped.forEach(each -> each.addTo(flat));
+    return words.size() > 2 ? new Reply.Tuples(flat) : new Reply.Array(flat);
+  }
+
+  /** Removes the members at an end. */
+  public static List<Scored> pop(SortedSet set, long count, boolean highest, Database database) {
+    MemoryLimit limit = MemoryLimit.ofReply();
+    List<Scored> popped = new ArrayList<>();
+    if (count > 0) {
+      SortedSet.MemberVisitor visitor =
+          (member, score) ->
+              limit.add(member) && popped.add(new Scored(member, score)) && popped.size() < count;
+      if (highest) {
+        set.scanDown(Double.POSITIVE_INFINITY, visitor);
+      } else {
+        set.scanUp(Double.NEGATIVE_INFINITY, visitor);
+      }
+    }
+    if (popped.size() > 1 && database.rules().usesRanks()) {
+      set.removeRange(highest ? set.size() - popped.size() : 0, popped.size());
+    } else {
+      popped.forEach(each -> set.remove(each.member()));
+    }
+    return popped;
+  }
+
+  /** {@code index} is that of the number of keys. */
+  public static Reply popOfSeveral(Words words, int index, Database database) {
+    Several several = Several.of(words, index);
+    boolean highest = words.is(several.end(), "MAX");
+    if (!highest && !words.is(several.end(), "MIN")) {
+      throw CommandError.syntax();
+    }
+    long count = several.count(words);
+    for (Bytes key : several.keys(words)) {
+      SortedSet set = database.key(key).sortedSet();
+      if (set.size() > 0) {
+        List<Reply> members = new ArrayList<>();
+        for (Scored each : pop(set, count, highest, database)) {
+          List<Reply> member = new ArrayList<>();
+          each.addTo(member);
+          members.add(new Reply.Array(member));
+        }
+        return new Reply.Array(List.of(new Reply.Bulk(key), new Reply.Array(members)));
+      }
+    }
+    return Reply.NO_ARRAY;
+  }
+}

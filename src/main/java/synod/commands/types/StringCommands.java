@@ -1,0 +1,262 @@
+package synod.commands.types;
+
+import static synod.commands.Complexity.O_1;
+import static synod.commands.Complexity.O_M;
+import static synod.commands.RedisCommand.adds;
+import static synod.commands.RedisCommand.reads;
+import static synod.commands.RedisCommand.removes;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import synod.commands.Category;
+import synod.commands.CommandError;
+import synod.commands.Database;
+import synod.commands.Decimal;
+import synod.commands.Keys;
+import synod.commands.Lifetime;
+import synod.commands.MemoryLimit;
+import synod.commands.Reals;
+import synod.commands.RedisCommand;
+import synod.commands.Reply;
+import synod.commands.Words;
+import synod.paxos.Bytes;
+
+/** The commands on strings, without those that only set a value: {@link PutCommands}. */
+public final class StringCommands {
+  public static final List<RedisCommand> ALL =
+      Category.STRING.of(
+          reads("get", 2, Keys.FIRST, O_1, "The value of a key", StringCommands::get).fast(),
+          reads(
+                  "mget",
+                  -2,
+                  Keys.ALL,
+                  O_M,
+                  "The values of keys, read atomically",
+                  StringCommands::getAll)
+              .fast(),
+          reads("strlen", 2, Keys.FIRST, O_1, "The length of a value", StringCommands::length)
+              .fast()
+              .tellsNoValue(),
+          removes(
+                  "getdel",
+                  2,
+                  Keys.FIRST,
+                  O_1,
+                  "Removes a key, answers its value",
+                  StringCommands::take)
+              .fast(),
+          adds("append", 3, Keys.FIRST, O_1, "Appends to a value", StringCommands::append)
+              .fast()
+              .onlyWrites(),
+          adder("incr", 2, "Adds one to a number", words -> 1),
+          adder("decr", 2, "Subtracts one from a number", words -> -1),
+          adder("incrby", 3, "Adds to a number", words -> words.integer(2)),
+          adder("decrby", 3, "Subtracts from a number", words -> negated(words.integer(2))),
+          reads(
+              "getrange", 4, Keys.FIRST, O_1, "start end: a part of a value", StringCommands::part),
+          reads("substr", 4, Keys.FIRST, O_1, "start end: a part of a value", StringCommands::part),
+          adds(
+                  "setrange",
+                  4,
+                  Keys.FIRST,
+                  O_1,
+                  "offset part: overwrites a part",
+                  StringCommands::setPart)
+              .onlyWrites()
+              .mayTakeLong(),
+          adds("incrbyfloat", 3, Keys.FIRST, O_1, "Adds to a number", StringCommands::addReal)
+              .fast(),
+          removes(
+                  "getex",
+                  -2,
+                  Keys.FIRST,
+                  O_1,
+                  "[EX s|PX ms|EXAT s|PXAT ms|PERSIST]: a value, with another time to live",
+                  StringCommands::getAndExpire)
+              .fast(),
+          removes(
+              "delex",
+              -2,
+              Keys.FIRST,
+              O_1,
+              "[IFEQ value|IFNE value]: removes a key if its value is as expected",
+              StringCommands::deleteIf),
+          removes(
+              "delifeq",
+              3,
+              Keys.FIRST,
+              O_1,
+              "Removes a key if it has this value",
+              (words, database) -> delete(words, database, true, words.get(2))));
+
+  private StringCommands() {}
+
+  private static Database.Key key(Words words, Database database) {
+    return database.key(words.get(1));
+  }
+
+  // ---------------------------------------------------------------- whole values
+
+  private static Reply get(Words words, Database database) {
+    return Reply.of(key(words, database).string());
+  }
+
+  /** Gives nil for a key that holds no string. A single value may have any size. */
+  private static Reply getAll(Words words, Database database) {
+    MemoryLimit limit = words.size() > 2 ? MemoryLimit.ofValues() : MemoryLimit.none();
+    return new Reply.Array(
+        words.map(
+            1,
+            name -> {
+              Database.Key key = database.key(name);
+              boolean isString = key.type().equals(Optional.of(Database.DataType.STRING));
+              return isString ? limit.bulk(key.string().orElseThrow()) : Reply.NIL;
+            }));
+  }
+
+  private static Reply length(Words words, Database database) {
+    return new Reply.Int(key(words, database).string().map(Bytes::size).orElse(0));
+  }
+
+  private static Reply take(Words words, Database database) {
+    Database.Key key = key(words, database);
+    Optional<Bytes> value = key.string();
+    key.delete();
+    return Reply.of(value);
+  }
+
+  private static Reply append(Words words, Database database) {
+    Database.Key key = key(words, database);
+    byte[] before = key.string().orElse(Bytes.EMPTY).array();
+    byte[] suffix = words.get(2).array();
+    if ((long) before.length + suffix.length > database.maxValueBytes()) {
+      throw CommandError.tooLong();
+    }
+    byte[] after = Arrays.copyOf(before, before.length + suffix.length);
+    System.arraycopy(suffix, 0, after, before.length, suffix.length);
+    key.set(Bytes.of(after), new Lifetime.Unchanged());
+    return new Reply.Int(after.length);
+  }
+
+  // ---------------------------------------------------------------- integers
+
+  private static RedisCommand adder(
+      String name, int arity, String summary, ToLongFunction<Words> amount) {
+    return adds(
+            name,
+            arity,
+            Keys.FIRST,
+            O_1,
+            summary,
+            (words, database) -> add(key(words, database), amount.applyAsLong(words)))
+        .fast()
+        .notifies("incrby");
+  }
+
+  /** A missing key counts as 0. */
+  private static Reply add(Database.Key key, long amount) {
+    long before = key.string().map(Words::integer).orElse(0L);
+    long sum = Decimal.add(before, amount);
+    key.set(Decimal.write(sum), new Lifetime.Unchanged());
+    return new Reply.Int(sum);
+  }
+
+  private static long negated(long amount) {
+    if (amount == Long.MIN_VALUE) {
+      throw CommandError.of("decrement would overflow");
+    }
+    return -amount;
+  }
+
+  // ---------------------------------------------------------------- parts
+
+  /** Negative positions count from the end. */
+  private static Reply part(Words words, Database database) {
+    long start = words.integer(2);
+    long end = words.integer(3);
+    byte[] value = key(words, database).string().orElse(Bytes.EMPTY).array();
+    long first = Math.max(0, start < 0 ? start + value.length : start);
+    long last = Math.min(value.length - 1, Math.max(0, end < 0 ? end + value.length : end));
+    boolean isEmpty = first > last || (start < 0 && end < 0 && start > end);
+    return new Reply.Bulk(
+        isEmpty ? Bytes.EMPTY : Bytes.of(Arrays.copyOfRange(value, (int) first, (int) last + 1)));
+  }
+
+  /** Fills a gap with zeros. */
+  private static Reply setPart(Words words, Database database) {
+    long offset = words.integer(2);
+    byte[] part = words.get(3).array();
+    if (offset < 0) {
+      throw CommandError.of("offset is out of range");
+    }
+    Database.Key key = key(words, database);
+    byte[] before = key.string().orElse(Bytes.EMPTY).array();
+    if (part.length == 0) {
+      return new Reply.Int(before.length);
+    }
+    if (offset > database.maxValueBytes() - part.length) {
+      throw CommandError.tooLong();
+    }
+    byte[] after = Arrays.copyOf(before, Math.max(before.length, (int) offset + part.length));
+    System.arraycopy(part, 0, after, (int) offset, part.length);
+    key.set(Bytes.of(after), new Lifetime.Unchanged());
+    return new Reply.Int(after.length);
+  }
+
+  // ---------------------------------------------------------------- others
+
+  private static Reply addReal(Words words, Database database) {
+    Database.Key key = key(words, database);
+    BigDecimal before =
+        Reals.finite(key.string().orElse(Decimal.write(0)), "value is not a valid float");
+    BigDecimal amount = Reals.finite(words.get(2), "increment would produce NaN or Infinity");
+    Bytes sum = Reals.sum(before, amount);
+    key.set(sum, new Lifetime.Unchanged());
+    return new Reply.Bulk(sum);
+  }
+
+  private static Reply getAndExpire(Words words, Database database) {
+    Optional<Lifetime> lifetime = lifetime(words);
+    Database.Key key = key(words, database);
+    Optional<Bytes> value = key.string();
+    if (value.isPresent()) {
+      lifetime.ifPresent(key::expire);
+    }
+    return Reply.of(value);
+  }
+
+  private static Optional<Lifetime> lifetime(Words words) {
+    if (words.size() == 2) {
+      return Optional.empty();
+    }
+    if (words.size() == 3 && words.is(2, "PERSIST")) {
+      return Optional.of(new Lifetime.Unlimited());
+    }
+    Lifetime.Option option =
+        Lifetime.Option.find(words.get(2))
+            .filter(found -> words.size() == 4)
+            .orElseThrow(CommandError::syntax);
+    return Optional.of(option.readPositive(words.get(3), "getex"));
+  }
+
+  private static Reply deleteIf(Words words, Database database) {
+    if (words.size() == 2) {
+      return Reply.of(key(words, database).delete());
+    }
+    boolean isEqual = words.is(2, "IFEQ");
+    if (words.size() != 4 || !(isEqual || words.is(2, "IFNE"))) {
+      throw CommandError.syntax();
+    }
+    return delete(words, database, isEqual, words.get(3));
+  }
+
+  private static Reply delete(Words words, Database database, boolean isEqual, Bytes expected) {
+    Database.Key key = key(words, database);
+    Optional<Bytes> value = key.string();
+    boolean holds = value.isPresent() && value.get().equals(expected) == isEqual;
+    return Reply.of(holds && key.delete());
+  }
+}
