@@ -270,7 +270,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       if (result.session() != commands.session()) {
         continue;
       }
-      if (result.isDeferred()) {
+      if (result.wasDeferred()) {
         isDeferred = true;
       } else if (commands.answer(result)) {
         lastAnswer = now;

@@ -16,7 +16,7 @@ public record CommandResult(long session, long number, Bytes answer, boolean too
   }
 
   /** Whether this is no answer, and the command has to be sent again. */
-  public boolean isDeferred() {
+  public boolean wasDeferred() {
     return answer.size() == 0;
   }
 }

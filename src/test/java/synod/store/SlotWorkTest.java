@@ -54,8 +54,8 @@ class SlotWorkTest {
     CommandResult other = results.remove(results.size() - 1);
     CommandResult last = results.remove(results.size() - 1);
     assertEquals(OTHER, other.session());
-    assertFalse(other.isDeferred());
-    assertTrue(last.isDeferred());
+    assertFalse(other.wasDeferred());
+    assertTrue(last.wasDeferred());
     assertEquals(results.size() + 1, last.number());
     assertEquals(Reply.text("" + results.size()), runs());
 
@@ -69,7 +69,7 @@ class SlotWorkTest {
   void aSlotOfAnEarlierLevelRunsAll() {
     List<CommandResult> results = apply(Level.APPLIED_LIMITS - 1);
 
-    assertTrue(results.stream().noneMatch(CommandResult::isDeferred));
+    assertTrue(results.stream().noneMatch(CommandResult::wasDeferred));
     assertEquals(Reply.text("" + SCRIPTS), runs());
   }
 }

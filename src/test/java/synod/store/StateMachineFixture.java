@@ -59,6 +59,22 @@ public final class StateMachineFixture {
         .toList();
   }
 
+  /** Applies one slot at this level. */
+  public List<Answer> applyAt(int level, Command... commands) {
+    Batch newest = batch(commands);
+    return apply(new Batch(level, newest.time(), newest.timeOfDay(), newest.commands()));
+  }
+
+  /** Applies one slot in which each command comes from another gateway, so none is deferred. */
+  public List<Answer> applyFromManyGateways(Command... commands) {
+    ByteArrayOutputStream payload = new ByteArrayOutputStream();
+    for (int i = 0; i < commands.length; i++) {
+      long session = new SessionId(new ReplicaId(2 + i), 1).value();
+      payload.writeBytes(CommandCodec.encode(new CommandId(session, 1, 1), commands[i]).array());
+    }
+    return apply(new Batch(time, Bytes.of(payload.toByteArray())));
+  }
+
   /** Creates a batch in which every command has a new number. */
   Batch batch(Command... commands) {
     ByteArrayOutputStream payload = new ByteArrayOutputStream();

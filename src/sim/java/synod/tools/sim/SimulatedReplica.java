@@ -472,7 +472,7 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
 
   @Override
   public void applied(long slot, Batch batch, List<CommandResult> results) {
-    List<CommandResult> answers = results.stream().filter(one -> !one.isDeferred()).toList();
+    List<CommandResult> answers = results.stream().filter(one -> !one.wasDeferred()).toList();
     world.publish(observer -> observer.applied(this, slot, batch, answers));
   }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.commands.Reply;
+import synod.paxos.Level;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
 import synod.store.log.Answer;
@@ -110,10 +111,24 @@ class CommandLimitsTest {
   /** Of the replies of one slot, and of those that a session remembers. */
   @Test
   void largeRepliesDoNotPileUp() {
+    assertEightAreAnswered(state.applyAt(Level.APPLIED_LIMITS - 1, twentyLargeReplies()));
+
+    long saved = state.store.tables().memory();
+    assertTrue(saved < 17 << 20, "memory " + saved);
+  }
+
+  @Test
+  void norDoThoseOfManyGateways() {
+    assertEightAreAnswered(state.applyFromManyGateways(twentyLargeReplies()));
+  }
+
+  private static Command[] twentyLargeReplies() {
     Command[] large = new Command[20];
     Arrays.fill(large, StateMachineFixture.command("eval return~string.rep('x',8000000) 0"));
-    List<Answer> answers = state.apply(large);
+    return large;
+  }
 
+  private static void assertEightAreAnswered(List<Answer> answers) {
     assertEquals(8, answers.stream().filter(Answer.Replied.class::isInstance).count());
     assertEquals(
         12,
@@ -122,8 +137,6 @@ class CommandLimitsTest {
                 answer ->
                     answer instanceof Answer.Refused no && no.reason().startsWith("TRYAGAIN "))
             .count());
-    long saved = state.store.tables().memory();
-    assertTrue(saved < 17 << 20, "memory " + saved);
   }
 
   /** The changes of one slot keep the last value of each key, and not all of them. */
