@@ -29,6 +29,7 @@ package synod.base;
  *       command is applied. A slot defers the commands for which it has no time. The log knows
  *       databases, functions, subscribers, fields that expire, and all other commands for data of
  *       Redis 7.4 and Valkey 9.</td></tr>
+ *   <tr><td>9</td><td>The rules of version 0.3.</td></tr>
  * </table>
  *
  * <p>To change what a slot does: add a level here and a field to {@link Rules}, and keep the old
@@ -107,8 +108,11 @@ public final class Level {
   /** An epoch can tell where clients find a member. */
   public static final int ANNOUNCED = 8;
 
+  /** A batch names its run, and only an unbroken run advances the time of the log. */
+  public static final int RUNS = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
-  public static final int NEWEST = 8;
+  public static final int NEWEST = 9;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */
   public static final int OLDEST_SPOKEN = MEMBERS;
