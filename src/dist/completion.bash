@@ -17,7 +17,13 @@ _synod() {
           grep -- "^${word//[^0-9]/x}"
       )
       ;;
-    restore | backups | recover | migrate | check | export | certificates) compopt -o default ;;
+    restore | recover)
+      local options='--until --until-slot --cluster-id'
+      [ "${COMP_WORDS[1]}" = restore ] || options='--to --from --dry-run'
+      [[ $word != -* ]] || mapfile -t COMPREPLY < <(compgen -W "--above $options" -- "$word")
+      compopt -o default 2>/dev/null || true
+      ;;
+    backups | migrate | check | export | certificates) compopt -o default ;;
   esac
 }
 complete -F _synod synod

@@ -1,6 +1,6 @@
 #compdef synod
 # Completes the commands of synod, and the ids of the replicas in its configuration.
-local -a subcommands ids
+local -a subcommands ids flags
 local configuration
 if (( CURRENT == 2 )); then
   subcommands=(
@@ -17,5 +17,10 @@ case $words[2] in
       grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$')"})
     compadd -a ids
     ;;
-  restore|backups|recover|migrate|check|export|certificates) _files ;;
+  restore|recover)
+    flags=(--above --until --until-slot --cluster-id)
+    [[ $words[2] == restore ]] || flags=(--above --to --from --dry-run)
+    if [[ $words[CURRENT] == -* ]]; then compadd -a flags; else _files; fi
+    ;;
+  backups|migrate|check|export|certificates) _files ;;
 esac

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -129,7 +130,7 @@ class IdentityIT {
   private void restoreWithAnOlderBackupAtThree() {
     BackupRestore older = backUp("old");
     BackupRestore newer = backUp("new");
-    long cluster = newer.newClusterId();
+    long cluster = newer.newClusterId(BackupRestore.Known.fromClock(OptionalLong.empty()));
     Members members = Members.of(THREE.stream().map(ReplicaId::new).toList());
     for (int id : THREE) {
       away.wipe(id);

@@ -1,6 +1,7 @@
 package synod.store;
 
 import java.util.Optional;
+import synod.paxos.Invariant;
 import synod.store.keys.StoredEpoch;
 import synod.store.keys.StoredSubscribers;
 import synod.store.sessions.ExactlyOnce;
@@ -21,10 +22,15 @@ public final class StateRepair {
    * again those of the configuration.
    */
   public static StateSummary startEpoch(RestoreOffset epoch, Tables state) {
+    return skipTo(epoch.lastSkippedSlot(), epoch.lastSkippedSession(), state);
+  }
+
+  /** The same for a store that continues after this slot and this session id. */
+  public static StateSummary skipTo(long slot, long session, Tables state) {
     StateSummary before = StateSummary.read(state);
-    long slot = epoch.lastSkippedSlot(before.applied(), before.timeOfDay());
+    Invariant.check(slot >= before.applied(), "a restore goes back to slot %s", slot);
     ExactlyOnce exactlyOnce = ExactlyOnce.load(state);
-    exactlyOnce.startEpoch(epoch, before.timeOfDay());
+    exactlyOnce.skipSessionsTo(session);
     Changes changes = new Changes();
     exactlyOnce.stage(slot, changes);
     long sessions = before.sessions() + changes.sessionDigestChange();

@@ -20,14 +20,15 @@ import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.BackupRestore;
+import synod.storage.BackupRestore.Known;
 import synod.storage.DataDirectory;
 import synod.store.HeapTooSmall;
 import synod.store.tables.StateSummary;
 
 /**
  * Restores a backup, or a moment of a backup directory: {@code CONFIGURATION-FILE BACKUP [REPLICA]
- * [--until TIME | --until-slot N] [--cluster-id ID]}. It creates the data directories of all
- * configured replicas, or of one, before any of them runs.
+ * [--until TIME | --until-slot N] [--above TOKEN] [--cluster-id ID]}. It creates the data
+ * directories of all configured replicas, or of one, before any of them runs.
  *
  * <p>The restored replicas form a new cluster with a new id. To restore on several machines, pass
  * the id that the first restore has printed to the others.
@@ -40,10 +41,11 @@ public final class Restore {
   private static final int CANNOT_RESTORE = 3;
   private static final String CLUSTER_ID = "--cluster-id";
   private static final String USAGE =
-      "restore BACKUP [REPLICA] " + Target.USAGE + " [--cluster-id ID]";
+      "restore BACKUP [REPLICA] " + Target.USAGE + " [--above TOKEN] [--cluster-id ID]";
 
   private final Times times = Times.ofMachine();
   private final OptionalLong givenClusterId;
+  private final OptionalLong above;
   private final Target target;
   private final Settings settings;
   private final Path backup;
@@ -51,6 +53,7 @@ public final class Restore {
 
   private Restore(Options options) throws BadSettings, WrongUse {
     this.givenClusterId = clusterId(options);
+    this.above = above(options);
     this.target = Target.of(options, times);
     List<String> values = options.rest(USAGE);
     if (values.size() < 2 || values.size() > 3) {
@@ -104,15 +107,23 @@ public final class Restore {
     return OptionalLong.of(Long.parseUnsignedLong(id.get(), 16));
   }
 
+  private static OptionalLong above(Options options) throws WrongUse {
+    try {
+      return options.text("--above").stream().mapToLong(Known::parseToken).findAny();
+    } catch (IllegalArgumentException e) {
+      throw new WrongUse(String.valueOf(e.getMessage()));
+    }
+  }
+
   private String run() {
     replicas.forEach(id -> BackupRestore.requireEmpty(settings.dataOf(id)));
     if (target instanceof Target.Newest && !BackupDirectory.isOne(backup)) {
       BackupRestore restoration = BackupRestore.read(backup);
-      return write(restoration, givenClusterId.orElseGet(restoration::newClusterId))
+      return write(restoration, clusterIdFor(restoration))
           + forOthers(": restore the other replicas with " + CLUSTER_ID + " and this number");
     }
     PastRestore past = new PastRestore(Catalog.of(backup, times), target, System.err::println);
-    long clusterId = past.clusterId(givenClusterId);
+    long clusterId = past.clusterId(givenClusterId, Known.fromClock(above));
     return write(past.restoration(), clusterId)
         + forOthers(
             String.format(
@@ -129,6 +140,20 @@ public final class Restore {
             past.state().history().clusterId());
   }
 
+  private long clusterIdFor(BackupRestore restoration) {
+    if (givenClusterId.isEmpty()) {
+      return restoration.newClusterId(Known.fromClock(above));
+    }
+    long id = givenClusterId.getAsLong();
+    restoration.requireAbove(Known.fromClock(above), id);
+    if (!restoration.fits(id)) {
+      System.err.println(
+          "warning: no restore of this backup has printed this cluster id. "
+              + PastRestore.FOREIGN_ID);
+    }
+    return id;
+  }
+
   private String forOthers(String advice) {
     return replicas.size() == settings.replicas().size() ? "" : advice;
   }
@@ -140,6 +165,7 @@ public final class Restore {
       restoration.prepare(settings.dataOf(id), owner, clusterId);
     }
     replicas.forEach(id -> BackupRestore.finish(settings.dataOf(id)));
+    Known.fromClock(above).warningFor(clusterId).ifPresent(System.err::println);
     StateSummary state = restoration.state();
     return String.format(
         Locale.ROOT,
@@ -149,7 +175,7 @@ public final class Restore {
         state.keys(),
         state.wholeDigest(),
         String.join(", ", replicas.stream().map(ReplicaId::toString).toList()),
-        restoration.nextSlot(clusterId),
+        BackupRestore.nextSlot(clusterId),
         clusterId);
   }
 }

@@ -1,10 +1,12 @@
 package synod.storage;
 
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import synod.base.StoreException;
 import synod.base.UserText;
@@ -12,10 +14,12 @@ import synod.paxos.Invariant;
 import synod.storage.DurableFiles.From;
 import synod.store.SnapshotWriter;
 import synod.store.StateRepair;
+import synod.store.sessions.ExactlyOnce;
 import synod.store.sessions.RestoreOffset;
 import synod.store.tables.Hash64;
 import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
+import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
 
 /**
@@ -30,22 +34,71 @@ import synod.store.tables.Tables;
 public final class BackupRestore {
   private static final int RANDOM_BITS = 24;
 
-  /** The latest time that fits into 40 bits, in 2060. */
-  private static final long MAX_TIME = (1L << 40) - 1;
-
   /** So many of the random bits tell the state for which the number was made. */
   private static final int CHECK_BITS = 14;
 
   private final Tables tables;
   private final StateSummary state;
 
+  /** The slot of the backup, or a later one that stands for its session ids. */
+  private final long used;
+
   /** The number of the cluster for which {@link #tables} were changed. */
   private OptionalLong preparedFor = OptionalLong.empty();
+
+  /**
+   * What a restore knows about earlier stores, apart from its backup.
+   *
+   * @param now this machine's clock, in ms since 1970
+   * @param token the highest fencing token that the operator knows, from {@code --above}
+   * @param slot the highest slot in other backups or logs, or 0
+   */
+  public record Known(long now, OptionalLong token, long slot) {
+    public static Known fromClock(OptionalLong token) {
+      return new Known(System.currentTimeMillis(), token, 0);
+    }
+
+    public Known withSlot(long reached) {
+      return new Known(now, token, Math.max(slot, reached));
+    }
+
+    /**
+     * Reads the value of {@code --above}.
+     *
+     * @throws IllegalArgumentException with a sentence for the operator
+     */
+    public static long parseToken(String text) {
+      if (!text.matches("[0-9]+")) {
+        throw new IllegalArgumentException(
+            "--above takes a fencing token with all of its digits, not " + UserText.show(text));
+      }
+      BigInteger token = new BigInteger(text);
+      if (token.bitLength() >= Long.SIZE
+          || RestoreOffset.farAbove(StoredValue.slotOf(token.longValue())).isEmpty()) {
+        throw new IllegalArgumentException(
+            "--above " + UserText.show(text) + " leaves no room for tokens, which have 63 bits");
+      }
+      return token.longValue();
+    }
+
+    /** The warning for a restored cluster that {@code --above} has put ahead of the clock. */
+    public Optional<String> warningFor(long clusterId) {
+      Instant until = Instant.ofEpochMilli(RestoreOffset.START_OF_2026 + offset(clusterId).ms());
+      return token.isEmpty() || until.toEpochMilli() <= now
+          ? Optional.empty()
+          : Optional.of(
+              "the new fencing tokens are ahead of the clock: until "
+                  + until
+                  + ", each further restore or recover needs --above too");
+    }
+  }
 
   /** Restores this state, and changes it. */
   public BackupRestore(Tables tables) {
     this.tables = tables;
     this.state = StateSummary.read(tables);
+    long sessions = ExactlyOnce.load(tables).lastSession();
+    this.used = Math.max(state.applied(), sessions * RestoreOffset.SLOTS_PER_SESSION);
   }
 
   /**
@@ -87,57 +140,96 @@ public final class BackupRestore {
   }
 
   /**
-   * A number for a cluster that is restored now: 40 bits of time, and 24 random bits.
+   * A number for a cluster that is restored now: 40 bits of time, and 24 random bits. It
+   * {@linkplain #fits fits} this state.
    *
-   * @throws StoreException if the clock is behind the time of the backup. The restored store could
-   *     then give versions and fencing tokens that an earlier one has given
+   * @throws StoreException if the operator has named no token, and the clock is visibly wrong or
+   *     behind the slots of an earlier store
    */
-  public long newClusterId() {
-    return newClusterId(state);
+  public long newClusterId(Known known) {
+    long ms = known.token().isPresent() ? byToken(known) : byClock(known);
+    return withCheck(ms << RANDOM_BITS | new SecureRandom().nextInt(1 << RANDOM_BITS));
+  }
+
+  /** The clock still counts: the operator may not know the last token. */
+  private long byToken(Known known) {
+    long reached = reached(known);
+    RestoreOffset above =
+        RestoreOffset.farAbove(reached)
+            .orElseThrow(() -> new StoreException("no fencing tokens follow slot " + reached));
+    return Math.max(above.ms(), clock(known).map(RestoreOffset::ms).orElse(0L));
+  }
+
+  private long byClock(Known known) {
+    String says = "this machine's clock says " + Instant.ofEpochMilli(known.now());
+    if (known.now() < state.timeOfDay()) {
+      throw needsToken(
+          says + ", but the data is of " + Instant.ofEpochMilli(state.timeOfDay()), known);
+    }
+    RestoreOffset offset =
+        clock(known).orElseThrow(() -> needsToken(says + ", not 2026 to September 2040", known));
+    if (offset.lastSkippedSlot() < reached(known)) {
+      throw needsToken(says + ", and an earlier store was ahead of that time", known);
+    }
+    return offset.ms();
+  }
+
+  private static Optional<RestoreOffset> clock(Known known) {
+    return RestoreOffset.of(known.now() - RestoreOffset.START_OF_2026);
+  }
+
+  private long reached(Known known) {
+    return Math.max(Math.max(used, known.slot()), StoredValue.slotOf(known.token().orElse(0)));
+  }
+
+  private StoreException needsToken(String problem, Known known) {
+    return new StoreException(
+        problem
+            + ", so fencing tokens could fall. Set the clock, or add --above with the highest"
+            + " token that any client has got. The data at hand reaches "
+            + StoredValue.versionBefore(reached(known) + 1)
+            + " (docs/operate/backup.md#fencing-tokens)");
   }
 
   /**
-   * The same for a store that must continue above a slot that an earlier one has reached. The
-   * number {@linkplain #fits fits} this state.
+   * Checks a number that the operator has brought from another machine. This clock does not count.
+   *
+   * @throws StoreException if the cluster would not continue above all that is known here
    */
-  public long newClusterIdAbove(long reached) {
-    long plain = newClusterId();
-    long ms = offset(plain).above(reached, state.applied(), state.timeOfDay()).ms();
-    return withCheck(ms << RANDOM_BITS | (plain & ((1 << RANDOM_BITS) - 1)));
+  public void requireAbove(Known known, long clusterId) {
+    if (RestoreOffset.of(clusterId >>> RANDOM_BITS).isEmpty()) {
+      throw new StoreException("no restore has printed this --cluster-id: compare its digits");
+    }
+    if (nextSlot(clusterId) <= reached(known)) {
+      throw new StoreException(
+          String.format(
+              Locale.ROOT,
+              "with this --cluster-id the store would continue at slot %d, but slot %d was"
+                  + " reached, so fencing tokens could repeat: restore first on this machine,"
+                  + " without the option",
+              nextSlot(clusterId),
+              reached(known)));
+    }
   }
 
-  /** Whether {@link #newClusterIdAbove} has made the number for this state, and not another one. */
+  /** Whether {@link #newClusterId} has made the number for this state, and not another one. */
   public boolean fits(long clusterId) {
     return withCheck(clusterId) == clusterId;
   }
 
+  /** The complement keeps numbers of version 0.2.0 from fitting: they stand for other slots. */
   private long withCheck(long clusterId) {
     long rest = clusterId >>> CHECK_BITS;
-    return rest << CHECK_BITS | Hash64.mix(state.checksum(), rest) >>> (Long.SIZE - CHECK_BITS);
+    return rest << CHECK_BITS | Hash64.mix(state.checksum(), ~rest) >>> (Long.SIZE - CHECK_BITS);
   }
 
   /** The first slot of the cluster with this number. */
-  public long nextSlot(long clusterId) {
-    return offset(clusterId).lastSkippedSlot(state.applied(), state.timeOfDay()) + 1;
+  public static long nextSlot(long clusterId) {
+    return offset(clusterId).lastSkippedSlot() + 1;
   }
 
   private static RestoreOffset offset(long clusterId) {
     return new RestoreOffset(clusterId >>> RANDOM_BITS);
-  }
-
-  static long newClusterId(StateSummary state) {
-    long now = System.currentTimeMillis();
-    if (now < state.timeOfDay()) {
-      throw new StoreException(
-          String.format(
-              Locale.ROOT,
-              "this machine's clock says %s, but the data is of %s: set the clock first",
-              Instant.ofEpochMilli(now),
-              Instant.ofEpochMilli(state.timeOfDay())));
-    }
-    long random = 1L + new SecureRandom().nextInt((1 << RANDOM_BITS) - 1);
-    long ms = now - RestoreOffset.START_OF_2026;
-    return Math.max(0, Math.min(ms, MAX_TIME)) << RANDOM_BITS | random;
   }
 
   /**

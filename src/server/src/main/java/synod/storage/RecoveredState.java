@@ -58,6 +58,9 @@ public final class RecoveredState {
     }
   }
 
+  /** The new cluster with its id. */
+  record Named(Cluster cluster, long id) {}
+
   private RecoveredState(BackupRestore backup, Matcher fields) {
     this.backup = backup;
     this.cluster = fields.group("cluster");
@@ -82,8 +85,7 @@ public final class RecoveredState {
   }
 
   /** The description comes last: a directory without it is not complete. */
-  static void write(Path to, Tables state, List<Survivor> survivors, Cluster cluster) {
-    long clusterId = BackupRestore.newClusterId(StateSummary.read(state));
+  static void write(Path to, Tables state, List<Survivor> survivors, Named cluster) {
     DurableFiles.create(to);
     try (SnapshotWriter writer = new SnapshotWriter(state)) {
       Path written = SnapshotFile.write(writer, to, () -> false).orElseThrow().path();
@@ -95,8 +97,8 @@ public final class RecoveredState {
         String.format(
             Locale.ROOT,
             "cluster=%s\ncluster-id=%016x\ndigest=%016x\napplied=%d\nread=%s\n",
-            cluster.text(),
-            clusterId,
+            cluster.cluster().text(),
+            cluster.id(),
             StateSummary.read(state).wholeDigest(),
             survivors.stream().mapToLong(one -> one.state().applied()).max().orElse(0),
             survivors.stream().map(RecoveredState::fingerprint).collect(Collectors.joining(" ")));
@@ -137,7 +139,12 @@ public final class RecoveredState {
         || Long.parseUnsignedLong(fields.group("digest"), 16) != backup.state().wholeDigest()) {
       throw new StoreException(file + " does not describe the backup beside it: copy both again");
     }
-    return new RecoveredState(backup, fields);
+    RecoveredState recovered = new RecoveredState(backup, fields);
+    if (!backup.fits(recovered.clusterId)) {
+      throw new StoreException(
+          file + " was changed, or is of another version: use one version on all machines");
+    }
+    return recovered;
   }
 
   /** The id of the new cluster. */

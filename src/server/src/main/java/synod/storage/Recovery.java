@@ -85,17 +85,23 @@ public final class Recovery {
    *
    * @param cluster as the configuration has it
    * @param saveTo receives the state, see {@link RecoveredState}; empty to write nothing
-   * @throws StoreException if the directories have no state, or are not of one history
+   * @throws StoreException if the directories have no state, or are not of one history, or as in
+   *     {@link BackupRestore#newClusterId}
    */
   public static Findings run(
-      List<Path> directories, RecoveredState.Cluster cluster, Optional<Path> saveTo) {
+      List<Path> directories,
+      RecoveredState.Cluster cluster,
+      Optional<Path> saveTo,
+      BackupRestore.Known known) {
     Recovery recovery = new Recovery();
     try (CloseStack closing = new CloseStack()) {
       recovery.readAll(directories, closing);
       recovery.requireOneHistory(cluster.name());
       Findings findings = recovery.findings(recovery.applyRest());
-      saveTo.ifPresent(
-          to -> RecoveredState.write(to, recovery.tables, recovery.survivors, cluster));
+      long reached = recovery.survivors.stream().mapToLong(Survivor::lastSlot).max().orElse(0);
+      long id = new BackupRestore(recovery.tables).newClusterId(known.withSlot(reached));
+      var named = new RecoveredState.Named(cluster, id);
+      saveTo.ifPresent(to -> RecoveredState.write(to, recovery.tables, recovery.survivors, named));
       return findings;
     }
   }

@@ -46,6 +46,25 @@ final class ShellCompletionTest {
     assertEquals("1 2 13\n", run(directory, "zsh", "-fc", script, DIST + "/completion.zsh"));
   }
 
+  @Test
+  void bashOffersTheOptionsOfRecover(@TempDir Path directory) throws Exception {
+    Tools.need("bash", "bash");
+    String script =
+        ". \"$0\"; COMP_WORDS=(synod recover --a); COMP_CWORD=2; _synod; echo \"${COMPREPLY[*]}\"";
+
+    assertEquals("--above\n", run(directory, "bash", "-c", script, DIST + "/completion.bash"));
+  }
+
+  @Test
+  void zshOffersTheOptionsOfRestore(@TempDir Path directory) throws Exception {
+    Tools.need("zsh", "zsh");
+    String script = "compadd() { echo ${(P)2}; }; words=(synod restore -); CURRENT=3; . \"$0\"";
+
+    assertEquals(
+        "--above --until --until-slot --cluster-id\n",
+        run(directory, "zsh", "-fc", script, DIST + "/completion.zsh"));
+  }
+
   private static String run(Path directory, String... command) throws Exception {
     Path file = Files.writeString(directory.resolve("synod.conf"), CONFIGURATION);
     ProcessBuilder shell = new ProcessBuilder(command).directory(directory.toFile());

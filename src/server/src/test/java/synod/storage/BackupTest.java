@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -153,7 +154,9 @@ class BackupTest {
   @Test
   void replicasWithTheSameClusterIdBeginWithEqualStates() {
     backUpTo(backup);
-    long cluster = BackupRestore.read(backup).newClusterId();
+    long cluster =
+        BackupRestore.read(backup)
+            .newClusterId(BackupRestore.Known.fromClock(OptionalLong.empty()));
 
     StateSummary one =
         BackupRestore.read(backup).prepare(temporary.resolve("1"), owner(1), cluster);
@@ -161,6 +164,26 @@ class BackupTest {
         BackupRestore.read(backup).prepare(temporary.resolve("2"), owner(2), cluster);
 
     assertEquals(one, two);
+  }
+
+  @Test
+  void aClockOutsideTheRangeIsRefusedUnlessATokenIsNamed() {
+    backUpTo(backup);
+    BackupRestore restore = BackupRestore.read(backup);
+    long token = 3_000_000_000_000_000_000L;
+
+    for (String day : List.of("1999-01-01", "2050-01-01")) {
+      long now = Instant.parse(day + "T00:00:00Z").toEpochMilli();
+      var clock = new BackupRestore.Known(now, OptionalLong.empty(), 0);
+      var named = new BackupRestore.Known(now, OptionalLong.of(token), 0);
+      var refusal = assertThrows(StoreException.class, () -> restore.newClusterId(clock));
+
+      assertTrue(refusal.getMessage().contains("--above"), refusal.getMessage());
+      assertEquals(
+          1, (BackupRestore.nextSlot(restore.newClusterId(named)) - (token >> 20) + 16) >> 32);
+      assertThrows(StoreException.class, () -> restore.requireAbove(named, CLUSTER));
+      assertThrows(StoreException.class, () -> restore.requireAbove(clock, -1));
+    }
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -81,7 +82,12 @@ class FirstReleaseTest {
   void itsDirectoryIsRecovered() {
     var cluster = new RecoveredState.Cluster(OWNER.cluster(), OWNER.members());
     StateSummary state =
-        Recovery.run(List.of(home.resolve("data")), cluster, Optional.empty()).state();
+        Recovery.run(
+                List.of(home.resolve("data")),
+                cluster,
+                Optional.empty(),
+                BackupRestore.Known.fromClock(OptionalLong.empty()))
+            .state();
 
     assertEquals(5228, state.applied());
     assertEquals(DIGEST, Long.toHexString(state.wholeDigest()));

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -61,7 +62,9 @@ class ReleasedDataTest {
   void restoresABackup() throws IOException {
     BackupRestore backup = BackupRestore.read(unpack("ordinary").resolve("backup"));
     Path data = temporary.resolve("restored");
-    StateSummary restored = backup.prepare(data, OWNER, backup.newClusterId());
+    StateSummary restored =
+        backup.prepare(
+            data, OWNER, backup.newClusterId(BackupRestore.Known.fromClock(OptionalLong.empty())));
     BackupRestore.finish(data);
 
     assertEquals("e5cf6cc31233d2e7", Long.toHexString(backup.state().wholeDigest()));

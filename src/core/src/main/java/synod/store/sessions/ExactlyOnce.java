@@ -53,9 +53,14 @@ public final class ExactlyOnce {
     clients.limitTo(capacity.commands().maxAnswer());
   }
 
-  /** Skips session ids for a restored store. {@code madeAt} is the time of day of the backup. */
-  public void startEpoch(RestoreOffset epoch, long madeAt) {
-    clients.skipTo(epoch.lastSkippedSession(clients.lastId(), madeAt));
+  /** The id of the last session that a client has opened. */
+  public long lastSession() {
+    return clients.lastId();
+  }
+
+  /** Skips session ids for a restored store. */
+  public void skipSessionsTo(long id) {
+    clients.skipTo(id);
   }
 
   /**

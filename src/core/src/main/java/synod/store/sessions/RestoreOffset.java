@@ -1,85 +1,79 @@
 package synod.store.sessions;
 
+import java.util.Optional;
+
 /**
- * The point at which a restored store continues. The lost store went on after its backup, so
- * clients may hold versions, fencing tokens and session ids that the backup does not contain. The
- * restored store must not issue them again, and every new one must be greater. Versions derive from
- * slots, so the slots continue far above those of the lost store.
+ * The point at which a restored store continues. Clients may hold versions, fencing tokens and
+ * session ids that the backup does not contain, and every new one must be greater.
  *
- * <p>The distance follows from the time of the restore, because one backup may be restored twice.
- * By any time t, a store has filled fewer than {@link #SLOTS_PER_MS} slots for each ms from 2026 to
- * t, and has opened fewer than one session in {@link #MS_PER_SESSION}. No store keeps up that pace
- * for years. A store that continues at this number is therefore above all earlier ones.
+ * <p>The point depends on the time of the restore alone. A store that fills at most {@link
+ * #SLOTS_PER_MS} slots a ms on average never passes the point of a later restore, whichever backups
+ * the two have used. Any addition for the content of a backup would break this: the next restore
+ * may use another one.
  *
  * <pre>
- *   a time      40 bits  ms since 2026 began, up to 2060, as in the incarnations of processes
- *   a slot      43 bits  at most 2^42 from the time, which leaves as many to go on
+ *   a slot      43 bits  2^40, and 16 for each ms since 2026 began, up to September 2040
  *   a version   63 bits  a slot, and 20 bits for the position of the command in it
- *   a session   40 bits  at most 2^39 from the time
+ *   a session   40 bits  an eighth of the slot
  * </pre>
+ *
+ * <p>Versions 0.1.0 and 0.2.0 counted 4 slots and half a session a ms, and added 2^34 slots and
+ * 2^30 sessions for each restore of a restored store. The first slot here is above 64 such restores
+ * in a row, and above 21 more for each year since 2026 began.
  *
  * @param ms the time of the restore, in ms since 2026 began; equal on all of its replicas
  */
 public record RestoreOffset(long ms) {
-  static final int SLOTS_PER_MS = 4;
-  static final int MS_PER_SESSION = 2;
-
-  /**
-   * The least number of slots to skip. More are skipped according to the time since the backup. The
-   * minimum matters if the clock was far behind at this restore or ahead at an earlier one, or if
-   * the lost store was faster than assumed. It covers 20 days at 10,000 slots a second.
-   */
-  static final long MIN_SKIPPED_SLOTS = 1L << 34;
-
-  static final long MIN_SKIPPED_SESSIONS = 1L << 30;
-
-  private static final int TIME_BITS = 40;
-
   /** The beginning of 2026, in ms since 1970. */
   public static final long START_OF_2026 = 1_767_225_600_000L;
 
+  public static final int SLOTS_PER_MS = 16;
+  public static final int SLOTS_PER_SESSION = 8;
+
+  private static final long FIRST_SLOT = 1L << 40;
+
+  /** The last restore leaves 2^38 slots: eight years at 1,000 a second. */
+  private static final long LAST_MS = ((1L << 43) - (1L << 38) - FIRST_SLOT) / SLOTS_PER_MS;
+
+  /** For slots that nobody has seen: three days at the full pace. */
+  private static final long MARGIN = 1L << 32;
+
+  /** Half of the least that versions 0.1.0 and 0.2.0 skipped. The lost store may have gone on. */
+  private static final long OLD_GAP = 1L << 33;
+
   public RestoreOffset {
-    if (ms < 0 || ms >>> TIME_BITS != 0) {
+    if (!isValid(ms)) {
       throw new IllegalArgumentException("invalid time of a restore, in ms since 2026: " + ms);
     }
   }
 
-  /**
-   * Returns the last slot that the restored store skips.
-   *
-   * @param backup the slot of the backup
-   * @param madeAt the time of day of the backup in ms since 1970, 0 if it is unknown
-   */
-  public long lastSkippedSlot(long backup, long madeAt) {
-    long since = SLOTS_PER_MS * msSince(madeAt);
-    return Math.max(SLOTS_PER_MS * ms, backup + MIN_SKIPPED_SLOTS + since);
+  /** The offset for a time in ms since 2026 began. Empty if the slots have no room for it. */
+  public static Optional<RestoreOffset> of(long ms) {
+    return isValid(ms) ? Optional.of(new RestoreOffset(ms)) : Optional.empty();
+  }
+
+  /** The first offset that is far above a slot. Empty if the slots have no room for it. */
+  public static Optional<RestoreOffset> farAbove(long slot) {
+    return of(Math.max(1, (slot + MARGIN - FIRST_SLOT) / SLOTS_PER_MS));
+  }
+
+  private static boolean isValid(long ms) {
+    return ms >= 0 && ms <= LAST_MS;
+  }
+
+  public long lastSkippedSlot() {
+    return FIRST_SLOT + SLOTS_PER_MS * ms;
+  }
+
+  public long lastSkippedSession() {
+    return lastSkippedSlot() / SLOTS_PER_SESSION;
   }
 
   /**
-   * This offset, or the first later one with which the store continues far above a slot that
-   * another store is known to have reached. Each restore of a restored store adds the least number
-   * of slots, so the time alone does not put a restore of the first store above them.
-   *
-   * @param backup as in {@link #lastSkippedSlot}, and so is {@code madeAt}
+   * Whether a restore can lie between a state at this slot and one at the other. Two restores may
+   * be only seconds apart, so a restored store's replica that is far behind looks the same.
    */
-  public RestoreOffset above(long reached, long backup, long madeAt) {
-    long missing = reached + MIN_SKIPPED_SLOTS - lastSkippedSlot(backup, madeAt);
-    return missing <= 0 ? this : new RestoreOffset(ms + missing / SLOTS_PER_MS + 1);
-  }
-
-  /** Whether a state at this slot is from before a restore that one at the other slot has had. */
   public static boolean liesBetween(long slot, long laterSlot) {
-    // The lost store may have gone on since.
-    return laterSlot - slot > MIN_SKIPPED_SLOTS / 2;
-  }
-
-  /** Returns the last session id that the restored store skips. {@code backup} is the last used. */
-  long lastSkippedSession(long backup, long madeAt) {
-    long since = msSince(madeAt) / MS_PER_SESSION;
-    return Math.max(ms / MS_PER_SESSION, backup + MIN_SKIPPED_SESSIONS + since);
-  }
-
-  private long msSince(long madeAt) {
-    return Math.max(0, ms - Math.max(0, madeAt - START_OF_2026));
+    return laterSlot - slot > (laterSlot < FIRST_SLOT ? OLD_GAP : 1_000 * SLOTS_PER_MS);
   }
 }

@@ -95,6 +95,11 @@ public final class StoredValue {
     return (slot << POSITION_BITS) + position;
   }
 
+  /** The slot in which a version was given. */
+  public static long slotOf(long version) {
+    return version >> POSITION_BITS;
+  }
+
   /** The version of changes between a slot and the one before it. No command has it. */
   public static long versionBefore(long slot) {
     return version(slot, 0) - 1;

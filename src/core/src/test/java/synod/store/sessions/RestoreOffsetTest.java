@@ -2,62 +2,55 @@ package synod.store.sessions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import synod.store.log.SessionId;
 import synod.store.tables.StoredValue;
 
 class RestoreOffsetTest {
-  private static final long DAY = 24L * 3600 * 1000;
-  private static final long YEAR = 365 * DAY;
-  private static final long MADE = RestoreOffset.START_OF_2026 + YEAR - DAY;
-  private static final long END = (1L << 40) - 1;
+  private static final long YEAR = 365L * 24 * 3600 * 1000;
 
-  @Test
-  void twoRestoresOfOneBackupContinueAtDifferentSlots() {
-    long first = new RestoreOffset(YEAR).lastSkippedSlot(1_000, MADE);
-    long second = new RestoreOffset(YEAR + 1_000).lastSkippedSlot(1_000, MADE);
-
-    assertEquals(4_000, second - first);
+  private static Optional<RestoreOffset> on(String day) {
+    long ms = Instant.parse(day + "T00:00:00Z").toEpochMilli();
+    return RestoreOffset.of(ms - RestoreOffset.START_OF_2026);
   }
 
-  /** The first restore skipped more slots than the time since then accounts for. */
+  /** Another version may restore the next backup, so these numbers may never fall. */
   @Test
-  void twoRestoresOfABackupOfARestoredStoreContinueAtDifferentSlots() {
-    long backup = new RestoreOffset(YEAR).lastSkippedSlot(1_000, MADE) + 1_000;
-    long first = new RestoreOffset(YEAR + DAY).lastSkippedSlot(backup, MADE);
-    long second = new RestoreOffset(YEAR + DAY + 1_000).lastSkippedSlot(backup, MADE);
-    long ids = new RestoreOffset(YEAR).lastSkippedSession(7, MADE);
-
-    assertEquals(4_000, second - first);
-    assertEquals(
-        500,
-        new RestoreOffset(YEAR + DAY + 1_000).lastSkippedSession(ids, MADE)
-            - new RestoreOffset(YEAR + DAY).lastSkippedSession(ids, MADE));
+  void aSecondAdds16000SlotsAnd2000Sessions() {
+    assertEquals((1L << 40) + 16_000, new RestoreOffset(1_000).lastSkippedSlot());
+    assertEquals((1L << 37) + 2_000, new RestoreOffset(1_000).lastSkippedSession());
   }
 
   @Test
-  void skipsTheLostSlotsEvenIfTheClockIsBehind() {
-    assertEquals(
-        1_000 + RestoreOffset.MIN_SKIPPED_SLOTS, new RestoreOffset(0).lastSkippedSlot(1_000, MADE));
-    assertEquals(
-        7 + RestoreOffset.MIN_SKIPPED_SESSIONS, new RestoreOffset(0).lastSkippedSession(7, MADE));
-  }
-
-  /** A restore at the last moment leaves as many slots as it skips. */
-  @Test
-  void versionsAndSessionIdsStayInTheirRange() {
-    RestoreOffset last = new RestoreOffset(END);
-
-    assertTrue(StoredValue.version(2 * last.lastSkippedSlot(0, MADE), (1 << 20) - 1) > 0);
-    assertFalse(SessionId.isGateways(2 * last.lastSkippedSession(0, MADE)));
+  void liesAbove85RestoresOfTheOldVersionsInTheirFirstYear() {
+    assertTrue(new RestoreOffset(YEAR).lastSkippedSlot() > 4 * YEAR + (85L << 34));
+    assertTrue(new RestoreOffset(YEAR).lastSkippedSession() > YEAR / 2 + (85L << 30));
   }
 
   @Test
-  void rejectsInvalidTimes() {
-    assertThrows(IllegalArgumentException.class, () -> new RestoreOffset(-1));
-    assertThrows(IllegalArgumentException.class, () -> new RestoreOffset(END + 1));
+  void theLastRestoreLeavesRoomForVersionsAndSessionIds() {
+    RestoreOffset last = on("2040-09-01").orElseThrow();
+
+    assertTrue(StoredValue.version(last.lastSkippedSlot() + (1L << 38), (1 << 20) - 1) > 0);
+    assertFalse(SessionId.isGateways(last.lastSkippedSession() + (1L << 35)));
+    assertEquals(Optional.empty(), on("2040-10-01"));
+    assertEquals(Optional.empty(), on("2025-12-31"));
+    assertEquals(Optional.empty(), RestoreOffset.farAbove(last.lastSkippedSlot() + (1L << 37)));
+  }
+
+  @Test
+  void recognisesRestoresOfOldVersionsAndThoseSecondsApart() {
+    long first = new RestoreOffset(YEAR).lastSkippedSlot();
+
+    assertTrue(RestoreOffset.liesBetween(5_000, 1_000 + (1L << 34)));
+    assertTrue(RestoreOffset.liesBetween(5_000, first));
+    assertTrue(
+        RestoreOffset.liesBetween(first + 100, new RestoreOffset(YEAR + 2_000).lastSkippedSlot()));
+    assertFalse(RestoreOffset.liesBetween(5_000, 1_000_000_000));
+    assertFalse(RestoreOffset.liesBetween(first, first + 100));
   }
 }

@@ -1,6 +1,5 @@
 package synod.backup.replay;
 
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import synod.base.StoreException;
@@ -17,6 +16,11 @@ import synod.storage.BackupRestore;
  * </ol>
  */
 public final class PastRestore {
+  /** What follows from a cluster id that does not fit the state. */
+  public static final String FOREIGN_ID =
+      "All replicas must be restored to the same slot by the same version, and fencing tokens"
+          + " rise only with an id that the first restore has printed";
+
   private final Catalog catalog;
   private final Target target;
   private final Consumer<String> notes;
@@ -45,9 +49,9 @@ public final class PastRestore {
    *
    * @throws StoreException if that id would break one of the rules above
    */
-  public long clusterId(OptionalLong given) {
+  public long clusterId(OptionalLong given, BackupRestore.Known known) {
     if (given.isEmpty()) {
-      return restoration.newClusterIdAbove(catalog.highestSlotExcept(0));
+      return restoration.newClusterId(known.withSlot(catalog.highestSlotExcept(0)));
     }
     long id = given.getAsLong();
     if (id == state.history().clusterId()) {
@@ -56,17 +60,7 @@ public final class PastRestore {
               + " leave the option out on the first machine");
     }
     requireSameSlot(id);
-    long reached = catalog.highestSlotExcept(id);
-    if (restoration.nextSlot(id) <= reached) {
-      throw new StoreException(
-          String.format(
-              Locale.ROOT,
-              "with this --cluster-id the store would continue at slot %d, but the backups reach"
-                  + " slot %d, so fencing tokens could repeat: restore first on this machine,"
-                  + " without the option",
-              restoration.nextSlot(id),
-              reached));
-    }
+    restoration.requireAbove(known.withSlot(catalog.highestSlotExcept(id)), id);
     return id;
   }
 
@@ -80,6 +74,6 @@ public final class PastRestore {
       throw new StoreException(
           problem + ": add --until-slot with the slot that the first restore has printed");
     }
-    notes.accept("warning: " + problem + ". All replicas must be restored to the same slot");
+    notes.accept("warning: " + problem + ". " + FOREIGN_ID);
   }
 }

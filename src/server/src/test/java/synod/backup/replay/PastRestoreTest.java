@@ -22,10 +22,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.backup.replay.NotRestorable.Reason;
 import synod.base.StoreException;
+import synod.storage.BackupRestore;
 import synod.store.tables.StateSummary;
 
 /** A history of slots 1 to 9, one a second, with snapshots at slots 2 and 6. */
 final class PastRestoreTest {
+  private static final BackupRestore.Known LATER = at(START.plusSeconds(300));
   private static final Target NEWEST = new Target.Newest();
   private static final int IN_HEADER = 20;
   private static final int IN_BODY = -1;
@@ -52,6 +54,10 @@ final class PastRestoreTest {
 
   private static Target after(long ms) {
     return new Target.Time(new Times.Typed(START.plusMillis(ms), Optional.empty()));
+  }
+
+  private static BackupRestore.Known at(Instant now) {
+    return new BackupRestore.Known(now.toEpochMilli(), OptionalLong.empty(), 0);
   }
 
   private PastRestore restore(Path from, Target target) {
@@ -175,7 +181,7 @@ final class PastRestoreTest {
   private long restoreAndGoOn(Target target, Instant at) throws IOException {
     PastRestore past = restore(directory, target);
     WrittenHistory next =
-        WrittenHistory.restored(past.state(), past.clusterId(OptionalLong.empty()), at);
+        WrittenHistory.restored(past.state(), past.clusterId(OptionalLong.empty(), at(at)), at);
     next.slot();
     next.snapshot();
     return next.slot("set lock taken");
@@ -189,9 +195,11 @@ final class PastRestoreTest {
 
     PastRestore again = restore(history.folder(), slot(4));
 
-    long id = again.clusterId(OptionalLong.empty());
-    assertTrue(again.restoration().nextSlot(id) > third);
-    assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.of(0xdeadbeefL)));
+    long id = again.clusterId(OptionalLong.empty(), LATER);
+    assertTrue(BackupRestore.nextSlot(id) > third);
+    var behind = at(START.plusSeconds(150));
+    assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.empty(), behind));
+    assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.of(0xdeadbeefL), LATER));
   }
 
   @Test
@@ -202,13 +210,13 @@ final class PastRestoreTest {
     PastRestore longer = restore(directory, NEWEST);
     // One id in 2^14 fits another state too.
     while (id.isEmpty() || longer.restoration().fits(id.getAsLong())) {
-      id = OptionalLong.of(first.clusterId(OptionalLong.empty()));
-      assertEquals(id.getAsLong(), first.clusterId(id));
+      id = OptionalLong.of(first.clusterId(OptionalLong.empty(), LATER));
+      assertEquals(id.getAsLong(), first.clusterId(id, LATER));
     }
     OptionalLong printed = id;
 
-    assertThrows(StoreException.class, () -> longer.clusterId(printed));
-    assertEquals(id.getAsLong(), restore(directory, slot(9)).clusterId(id));
+    assertThrows(StoreException.class, () -> longer.clusterId(printed, LATER));
+    assertEquals(id.getAsLong(), restore(directory, slot(9)).clusterId(id, LATER));
     assertEquals(List.of(), notes);
   }
 
@@ -216,6 +224,6 @@ final class PastRestoreTest {
   void theIdOfTheOldClusterIsRefused() {
     PastRestore past = restore(directory, slot(5));
 
-    assertThrows(StoreException.class, () -> past.clusterId(OptionalLong.of(0xa)));
+    assertThrows(StoreException.class, () -> past.clusterId(OptionalLong.of(0xa), LATER));
   }
 }

@@ -54,7 +54,8 @@ public final class WrittenHistory {
     this(directory, clusterId, start, new Tables());
   }
 
-  private WrittenHistory(Path directory, long clusterId, Instant start, Tables tables)
+  /** A store that continues with these tables, and changes them. */
+  public WrittenHistory(Path directory, long clusterId, Instant start, Tables tables)
       throws IOException {
     this.folder = Files.createDirectories(BackupFiles.history(directory, clusterId));
     this.tables = tables;

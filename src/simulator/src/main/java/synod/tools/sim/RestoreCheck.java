@@ -23,10 +23,10 @@ import synod.store.sessions.RestoreOffset;
 import synod.store.tables.Tables;
 
 /**
- * Restores a backup from the middle of a run after the run, twice, as if the store had been lost.
- * Then it does the same with a backup of the restored store. A restored store must not give a
- * version or a session id again that a lost store has given (I10): with it a client could change a
- * value that it has never seen.
+ * Restores a backup from the middle of a run after the run, as if the store had been lost. Then it
+ * restores a backup of the restored store twice, and then the first backup again. A restored store
+ * must not give a version or a session id again that a lost store has given (I10): with it a client
+ * could change a value that it has never seen.
  */
 final class RestoreCheck {
   /** In ms since the beginning of 2026. */
@@ -62,19 +62,17 @@ final class RestoreCheck {
 
   private void check(Tables saved) {
     long now = START + world.timeline().now() / 1_000;
-    Tables restored = twice(saved, next(furthest().state().tables()), now);
-    twice(restored.copy(), next(restored), now + 2 * BETWEEN_RESTORES);
+    Tables first = restoredAbove(next(furthest().state().tables()), saved, now);
+    Tables second = restoredAbove(next(first), first, now + BETWEEN_RESTORES);
+    Tables third = restoredAbove(next(second), first, now + 2 * BETWEEN_RESTORES);
+    restoredAbove(next(third), saved, now + 3 * BETWEEN_RESTORES);
   }
 
-  /** Restores the backup twice, and returns the second store. */
-  private static Tables twice(Tables saved, Given lost, long now) {
-    Tables first = restored(saved, now);
-    Tables second = restored(saved, now + BETWEEN_RESTORES);
-    Given then = next(first);
-    Given again = next(second.copy());
+  private static Tables restoredAbove(Given lost, Tables saved, long now) {
+    Tables restored = restored(saved, now);
+    Given then = next(restored);
     Invariant.check(then.isAbove(lost), "I10: %s is given after a restore, %s before", then, lost);
-    Invariant.check(again.isAbove(then), "I10: %s is given after %s", again, then);
-    return second;
+    return restored;
   }
 
   private SimulatedReplica furthest() {
@@ -90,9 +88,9 @@ final class RestoreCheck {
     return copy;
   }
 
-  /** Changes a key and opens a session, to see what the store gives next. */
+  /** Changes a key and opens a session in a copy, to see what the store gives next. */
   private static Given next(Tables state) {
-    KvStateMachine machine = KvStateMachine.open(new MemoryState(state));
+    KvStateMachine machine = KvStateMachine.open(new MemoryState(state.copy()));
     long session = new SessionId(new ReplicaId(1_000), 1).value();
     var open = new SessionRequest.Open(new SessionRequest.Limits(1_000, Integer.MAX_VALUE));
     apply(machine, new CommandId(session, 1, 1), Command.Call.of("set", KEY, KEY));

@@ -156,7 +156,8 @@ public final class Main {
       case "restore" -> {
         if (arguments.isEmpty()) {
           throw usage(
-              "which backup? usage: %s restore BACKUP [N] [--until TIME | --until-slot N] [--cluster-id ID]");
+              "which backup? usage: %s restore BACKUP [N] [--until TIME | --until-slot N]"
+                  + " [--above TOKEN] [--cluster-id ID]");
         }
         refuseRdbFile(arguments.get(0));
         yield programs.restore(arguments);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.config.BadSettings;
@@ -121,7 +122,7 @@ public final class Migration {
     try {
       writeState(backup, replacement);
       BackupRestore restore = BackupRestore.read(backup);
-      long clusterId = restore.newClusterId();
+      long clusterId = restore.newClusterId(BackupRestore.Known.fromClock(OptionalLong.empty()));
       for (int i = 0; i < settings.replicas().size(); i++) {
         Path next = replacement.places().get(i).next();
         var replica = settings.replicas().get(i).id();

@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import synod.config.BadSettings;
 import synod.paxos.ReplicaId;
+import synod.storage.BackupRestore;
 
 /**
  * The command line of {@code recover}.
@@ -14,21 +16,24 @@ import synod.paxos.ReplicaId;
  * @param directories further data directories to read
  * @param to where to write the state for the other machines
  * @param from where the first machine has written it
+ * @param above the highest fencing token that the operator knows
  */
 record Arguments(
     Optional<ReplicaId> replica,
     List<Path> directories,
     Optional<Path> to,
     Optional<Path> from,
+    OptionalLong above,
     boolean isDryRun) {
   private static final String USAGE =
-      "usage: recover [N] [DIRECTORY...] [--to DIR | --from DIR] [--dry-run]";
+      "usage: recover [N] [DIRECTORY...] [--to DIR | --from DIR] [--above TOKEN] [--dry-run]";
 
   static Arguments parse(List<String> arguments) throws BadSettings {
     List<String> rest = new ArrayList<>(arguments);
     boolean isDryRun = rest.removeIf("--dry-run"::equals);
-    Optional<Path> to = option("--to", rest);
-    Optional<Path> from = option("--from", rest);
+    Optional<Path> to = option("--to", "a directory", rest).map(Arguments::path);
+    Optional<Path> from = option("--from", "a directory", rest).map(Arguments::path);
+    OptionalLong above = token(option("--above", "a fencing token", rest));
     Optional<ReplicaId> replica =
         !rest.isEmpty() && rest.get(0).matches("[0-9]{1,9}")
             ? Optional.of(new ReplicaId(Integer.parseInt(rest.remove(0))))
@@ -41,20 +46,33 @@ record Arguments(
     if (from.isPresent() && (to.isPresent() || !rest.isEmpty())) {
       throw wrong("--from takes the state as it is, without --to and further directories");
     }
-    return new Arguments(replica, rest.stream().map(Arguments::path).toList(), to, from, isDryRun);
+    if (from.isPresent() && above.isPresent()) {
+      throw wrong("--from takes the tokens as they are: give --above on the first machine");
+    }
+    return new Arguments(
+        replica, rest.stream().map(Arguments::path).toList(), to, from, above, isDryRun);
+  }
+
+  private static OptionalLong token(Optional<String> text) throws BadSettings {
+    try {
+      return text.stream().mapToLong(BackupRestore.Known::parseToken).findAny();
+    } catch (IllegalArgumentException e) {
+      throw wrong(String.valueOf(e.getMessage()));
+    }
   }
 
   /** Removes the option from the arguments. */
-  private static Optional<Path> option(String name, List<String> arguments) throws BadSettings {
+  private static Optional<String> option(String name, String value, List<String> arguments)
+      throws BadSettings {
     int at = arguments.indexOf(name);
     if (at < 0) {
       return Optional.empty();
     }
     if (at + 1 == arguments.size() || arguments.get(at + 1).startsWith("-")) {
-      throw wrong(name + " needs a directory");
+      throw wrong(name + " needs " + value);
     }
     arguments.remove(at);
-    return Optional.of(path(arguments.remove(at)));
+    return Optional.of(arguments.remove(at));
   }
 
   private static Path path(String argument) {

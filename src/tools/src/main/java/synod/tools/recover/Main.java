@@ -8,6 +8,7 @@ import synod.base.StoreException;
 import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
+import synod.storage.BackupRestore;
 import synod.storage.DataDirectory;
 import synod.storage.DirectorySwap;
 import synod.storage.RecoveredState;
@@ -87,7 +88,11 @@ public final class Main {
   }
 
   private void read(Optional<Path> saveTo) {
-    report.findings(Recovery.run(plan.sources(), cluster(), saveTo));
+    report.findings(Recovery.run(plan.sources(), cluster(), saveTo, known()));
+  }
+
+  private BackupRestore.Known known() {
+    return BackupRestore.Known.fromClock(arguments.above());
   }
 
   private RecoveredState.Cluster cluster() {
@@ -107,6 +112,7 @@ public final class Main {
     List<ReplicaId> here =
         plan.owners().values().stream().map(DataDirectory.Owner::replica).toList();
     List<ReplicaId> others = all.stream().filter(id -> !here.contains(id)).toList();
+    known().warningFor(state.clusterId()).ifPresent(report.out()::println);
     report.recovered(state.clusterId(), all, here);
     if (!others.isEmpty()) {
       arguments.to().ifPresent(to -> report.others(to, others));

@@ -204,10 +204,42 @@ class RecoverTest {
       assertEquals(one.clusterId(), four.clusterId());
       assertNotEquals(OLD_ID, one.clusterId().orElseThrow());
       assertEquals(one.machine().summary(), four.machine().summary());
-      assertTrue(one.machine().applied() > 1L << 34);
+      assertTrue(one.machine().applied() > 1L << 40);
     }
     assertFalse(Files.exists(data(2).resolve("identity")));
     assertTrue(Files.exists(data(2).resolve("before-recovery.1/identity")));
+  }
+
+  @Test
+  void aClusterAheadOfTheClockIsRecoveredOnlyAboveAToken() throws Exception {
+    long token = 8_000_000_000_000_000_000L;
+    voter(1, data -> applyAll(data, "a"));
+    assertSays(recover("--above", "" + token), "ahead of the clock: until 20");
+    long first = applied(1);
+    assertTrue(first > token >> 20);
+
+    assertRefused("add --above", "--dry-run");
+    assertRefused("add --above");
+    assertEquals(first, applied(1));
+
+    recover("--above", "1");
+    assertTrue(applied(1) > first);
+  }
+
+  private long applied(int id) {
+    try (DataDirectory data = open(id)) {
+      return data.machine().applied();
+    }
+  }
+
+  @Test
+  void refusesWhatIsNoToken() {
+    for (String token : List.of("", "-1", "1.7e18", "x", "" + Long.MAX_VALUE, "9".repeat(20))) {
+      assertSays(assertThrows(BadSettings.class, () -> recover("--above", token)), "--above ");
+    }
+    assertSays(
+        assertThrows(BadSettings.class, () -> recover("1", "--from", "x", "--above", "1")),
+        "on the first machine");
   }
 
   @Test
