@@ -26,7 +26,7 @@ public final class StateMachineFixture {
   public static final long NOW = 1_000_000;
   public static final CallLimits LIMITS = new CallLimits(1000, 100_000, true);
 
-  private static final long SESSION = new SessionId(new ReplicaId(1), 1).value();
+  public static final long SESSION = new SessionId(new ReplicaId(1), 1).value();
 
   public final MemoryState store = new MemoryState();
   private KvStateMachine machine = KvStateMachine.open(store);

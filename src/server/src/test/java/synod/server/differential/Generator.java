@@ -57,10 +57,14 @@ final class Generator {
   List<Step> sequence(KnownDifferences known) {
     List<Step> steps = new ArrayList<>();
     while (steps.size() < STEPS) {
-      steps.add(new Step(isOneIn(10) ? transaction() : single()));
+      steps.add(step());
     }
     steps.removeIf(step -> step.requests().stream().anyMatch(known::hasOtherEffect));
     return steps;
+  }
+
+  Step step() {
+    return new Step(isOneIn(10) ? transaction() : single());
   }
 
   private List<Request> single() {

@@ -1,0 +1,244 @@
+package synod.server.recorder;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import synod.base.Bytes;
+import synod.base.Level;
+import synod.commands.Reply;
+import synod.commands.Topic;
+import synod.paxos.ReplicaId;
+import synod.server.differential.RandomRequests;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.Numbered;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandId;
+
+/** Runs the lines of a script on a log. {@code recorder/README.txt} explains them. */
+final class LogScript {
+  private static final Path SAMPLES = Path.of("src/core/src/test/resources");
+  private static final Pattern NUMBERS = Pattern.compile("\\d+( bytes| MiB)?");
+
+  private final GrowingLog log;
+  private final int highestLevel;
+  private final RandomRequests templates;
+  private final SplittableRandom random;
+  private final Map<String, Long> settings = new TreeMap<>();
+  private CallLimits limits = new CallLimits(1 << 20, 64 << 20, true);
+  private Bytes last = Bytes.EMPTY;
+
+  LogScript(GrowingLog log, RandomRequests templates, long seed) {
+    this.log = log;
+    this.highestLevel = log.level();
+    this.templates = templates;
+    this.random = new SplittableRandom(seed);
+  }
+
+  void run(String line) {
+    String[] parts = line.split(" ", 2);
+    String rest = parts.length > 1 ? parts[1] : "";
+    String[] words = rest.split(" ", -1);
+    switch (parts[0]) {
+      case "level" -> log.enter(Math.min(highestLevel, Integer.parseInt(rest)));
+      case "random" -> new RandomSlots(log, templates, random).append(Integer.parseInt(rest));
+      case "pass" -> log.pass(Long.parseLong(rest));
+      case "idle" -> log.send(List.of());
+      case "acknowledge" -> log.acknowledge(rest.equals("on"));
+      case "room" -> limits = withRoom(Command.Room.valueOf(rest));
+      case "announce" -> announce(words[0], Long.parseLong(words[1]));
+      case "patterns" -> send(List.of(patterns(calls(rest).get(0))));
+      case "open" -> open(Integer.parseInt(words[0]), Long.parseLong(words[1]));
+      case "session" -> inSession(Long.parseLong(words[0]), after(1, rest));
+      case "ask" -> ask(Long.parseLong(rest));
+      case "repeat" -> repeat(Integer.parseInt(words[0]), after(1, rest));
+      case "each" -> each(words[0], words[1], after(2, rest));
+      case "edge" -> edge(Long.parseLong(words[0]), Long.parseLong(words[1]), after(2, rest));
+      case "least" -> least(words[0], after(1, rest));
+      case "multi" -> send(List.of(new Command.Transaction(List.of(), calls(rest), limits)));
+      case "measure" -> send(List.of(Requests.measured(calls(rest), limits)));
+      case "slot" -> slot(Integer.parseInt(words[0]), after(1, rest));
+      default -> slot(1, line);
+    }
+  }
+
+  private static String after(int words, String line) {
+    return line.split(" ", words + 1)[words];
+  }
+
+  private void runAll(String lines) {
+    for (String line : lines.split(" // ", -1)) {
+      run(line);
+    }
+  }
+
+  private void repeat(int times, String lines) {
+    IntStream.rangeClosed(1, times).forEach(i -> runAll(lines.replace("<i>", "" + i)));
+  }
+
+  // ---------------------------------------------------------------- commands
+
+  private List<List<Bytes>> calls(String template) {
+    return templates.draw(template, random).stream()
+        .map(words -> Requests.arguments(words, last))
+        .toList();
+  }
+
+  private void slot(int times, String template) {
+    List<Command> commands = new ArrayList<>();
+    for (int i = 1; i <= times; i++) {
+      for (List<Bytes> call : calls(template.replace("<j>", "" + i))) {
+        commands.add(Requests.call(call, limits, log.level()));
+      }
+    }
+    send(commands);
+  }
+
+  private void send(List<Command> commands) {
+    log.send(commands.stream().map(command -> log.number(1, command)).toList());
+    last = Requests.lastString(log.answers(), last);
+  }
+
+  private CallLimits withRoom(Command.Room room) {
+    return new CallLimits(limits.maxKeyBytes(), limits.maxValueBytes(), room, limits.user());
+  }
+
+  private void announce(String setting, long value) {
+    settings.put(setting, value);
+    announce();
+  }
+
+  private void announce() {
+    if (log.level() >= Level.APPLIED_LIMITS) {
+      send(List.of(Requests.announce(1, settings)));
+    }
+  }
+
+  private static Command patterns(List<Bytes> names) {
+    List<Command.Subscribers.Count> counts =
+        names.stream()
+            .map(name -> new Command.Subscribers.Count(new Topic(Topic.Kind.PATTERN, name), 1))
+            .toList();
+    return new Command.Subscribers(new ReplicaId(1), Command.Subscribers.ANEW, counts);
+  }
+
+  private void open(int sessions, long timeoutMs) {
+    Command open = new SessionRequest.Open(new SessionRequest.Limits(timeoutMs, 1000));
+    send(IntStream.range(0, sessions).mapToObj(i -> open).toList());
+  }
+
+  private void inSession(long number, String template) {
+    Command call = new Command.Call(calls(template).get(0), limits);
+    send(List.of(new SessionRequest.Execute(new Numbered(new CommandId(1, number, 1), call))));
+  }
+
+  private void ask(long ahead) {
+    CommandId next = log.nextId(1);
+    Command question = new SessionRequest.GetOutcome(next.session(), next.number() + ahead);
+    log.send(List.of(log.number(2, question)));
+  }
+
+  /** Runs the lines for each sample of a file that other tests use. */
+  private void each(String kind, String file, String lines) {
+    try {
+      for (String sample : Files.readAllLines(SAMPLES.resolve(file))) {
+        if (!sample.isBlank() && !sample.startsWith("# ") && !sample.equals("#")) {
+          last = kind.equals("payload") ? payloadIn(sample) : scriptIn(sample);
+          Bytes kept = last;
+          for (String line : lines.split(" // ", -1)) {
+            last = kept;
+            run(line);
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Bytes payloadIn(String sample) {
+    return Bytes.of(Base64.getDecoder().decode(sample.substring(sample.lastIndexOf(' ') + 1)));
+  }
+
+  private static Bytes scriptIn(String sample) {
+    String code = sample.replaceFirst(" => .*", "");
+    return Bytes.utf8(code.equals(sample) || code.contains("return") ? code : "return " + code);
+  }
+
+  // ---------------------------------------------------------------- limits
+
+  /** Records a line at the least value of a setting with which it succeeds, and one below. */
+  private void least(String setting, String line) {
+    String lines = "announce " + setting + " <n> // " + line;
+    if (log.level() >= Level.APPLIED_LIMITS
+        && !errorsAt(1L << 28, lines).equals(errorsAt(1, lines))) {
+      edge(1L << 28, 1, lines);
+      settings.remove(setting);
+      announce();
+    }
+  }
+
+  /**
+   * Records the lines on both sides of a limit, so that any change of the limit or of a price
+   * shows. The side of the refusal comes first, because it changes less.
+   */
+  private void edge(long good, long bad, String lines) {
+    Bytes kept = last;
+    long refused = lastGood(good, bad, lines) + Long.signum(bad - good);
+    runAll(lines.replace("<n>", "" + refused));
+    last = kept;
+    runAll(lines.replace("<n>", "" + lastGood(good, bad, lines)));
+  }
+
+  private long lastGood(long good, long bad, String lines) {
+    String usual = errorsAt(good, lines);
+    if (errorsAt(bad, lines).equals(usual)) {
+      throw new IllegalArgumentException("no limit lies between the numbers: " + usual);
+    }
+    long inside = good;
+    long outside = bad;
+    while (Math.abs(outside - inside) > 1) {
+      long middle = inside + (outside - inside) / 2;
+      if (errorsAt(middle, lines).equals(usual)) {
+        inside = middle;
+      } else {
+        outside = middle;
+      }
+    }
+    return inside;
+  }
+
+  /** The errors of the last command in a trial, without their numbers. */
+  private String errorsAt(long number, String lines) {
+    LogScript trial = new LogScript(log.copy(), templates, 0);
+    trial.settings.putAll(settings);
+    trial.limits = limits;
+    trial.last = last;
+    trial.runAll(lines.replace("<n>", "" + number));
+    List<Answer> answers = trial.log.answers();
+    Matcher numbers = NUMBERS.matcher(errorsIn(answers.get(answers.size() - 1)));
+    return numbers.replaceAll("");
+  }
+
+  private static String errorsIn(Answer answer) {
+    return answer instanceof Answer.Replied replied ? errorsIn(replied.reply()) : answer.toString();
+  }
+
+  private static String errorsIn(Reply reply) {
+    if (reply instanceof Reply.Array array) {
+      return String.join("", array.items().stream().map(LogScript::errorsIn).toList());
+    }
+    return reply instanceof Reply.Failure failure ? failure.text().split(" script: ", -1)[0] : "";
+  }
+}

@@ -1,0 +1,104 @@
+package synod.server.recorder;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import synod.base.Bytes;
+import synod.base.Level;
+import synod.commands.CommandLimits;
+import synod.commands.Reply;
+import synod.paxos.ReplicaId;
+import synod.store.legacy.OldEncoding;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+
+/** Makes commands of the log from the words of scripts and templates. */
+final class Requests {
+  /** A result shows its work only above 10,000 steps. This request lifts a transaction there. */
+  private static final List<Bytes> PADDING =
+      Stream.of("eval", "for i=1,10000 do end", "0").map(Bytes::utf8).toList();
+
+  private static final Pattern REPEATED_TEXT = Pattern.compile("<([^<>]*)\\*(\\d+)>");
+  private static final Pattern REPEATED_WORDS = Pattern.compile("(\\d+)\\*(.+)");
+
+  private Requests() {}
+
+  /** Expands the repetitions and {@code @last}: see {@code recorder/README.txt}. */
+  static List<Bytes> arguments(List<String> words, Bytes last) {
+    List<Bytes> arguments = new ArrayList<>();
+    for (String word : words) {
+      Matcher many = REPEATED_WORDS.matcher(word);
+      if (many.matches()) {
+        for (int i = 1; i <= Integer.parseInt(many.group(1)); i++) {
+          for (String part : many.group(2).split(",", -1)) {
+            arguments.add(argument(part.replace("%", Integer.toString(i))));
+          }
+        }
+      } else {
+        arguments.add(word.equals("@last") ? last : argument(word));
+      }
+    }
+    return arguments;
+  }
+
+  private static Bytes argument(String word) {
+    String text =
+        REPEATED_TEXT
+            .matcher(word)
+            .replaceAll(
+                found ->
+                    Matcher.quoteReplacement(
+                        found.group(1).repeat(Integer.parseInt(found.group(2)))));
+    return Bytes.of(text.getBytes(ISO_8859_1));
+  }
+
+  /** The last string among the answers, or else the one before them. */
+  static Bytes lastString(List<Answer> answers, Bytes before) {
+    Bytes last = before;
+    for (Answer answer : answers) {
+      if (answer instanceof Answer.Replied replied && replied.reply() instanceof Reply.Bulk bulk) {
+        last = bulk.bytes();
+      }
+    }
+    return last;
+  }
+
+  /** A call as the versions of a level have encoded it. */
+  static Command call(List<Bytes> arguments, CallLimits limits, int level) {
+    Command call = new Command.Call(arguments, limits);
+    return level > Level.FIRST
+        ? call
+        : OldEncoding.of(arguments, limits.maxValueBytes())
+            .<Command>map(Command.OldCall::new)
+            .orElse(call);
+  }
+
+  /** A transaction whose result tells the exact work of its calls. */
+  static Command measured(List<List<Bytes>> calls, CallLimits limits) {
+    List<List<Bytes>> all = new ArrayList<>(calls);
+    all.add(PADDING);
+    return new Command.Transaction(List.of(), all, limits);
+  }
+
+  /** Announces these settings, and the defaults of the others. */
+  static Command announce(int replica, Map<String, Long> settings) {
+    CommandLimits usual = CommandLimits.DEFAULTS;
+    CommandLimits limits =
+        new CommandLimits(
+            settings.getOrDefault("steps", usual.maxSteps()),
+            settings.getOrDefault("reply", usual.maxReply()),
+            settings.getOrDefault("memory", usual.maxMemory()),
+            settings.getOrDefault("code", usual.maxCode()),
+            settings.getOrDefault("answer", usual.maxAnswer()));
+    long state = settings.getOrDefault("state", 1L << 30);
+    long heap = settings.getOrDefault("heap", 1L << 32);
+    return new Command.Announce(
+        new ReplicaId(replica), new Command.Capacity(state, heap, 64 << 20, limits));
+  }
+}
