@@ -111,6 +111,9 @@ public final class Level {
   /** A batch names its run, and only an unbroken run advances the time of the log. */
   public static final int RUNS = 9;
 
+  /** An expiry keeps its time of day. */
+  public static final int TIMES_OF_DAY = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

@@ -44,6 +44,7 @@ import java.util.stream.IntStream;
  * @param cursorsHaveBlocks a cursor tells where its scan continues
  * @param handlesExtremeIndexes a range of a list is empty if it ends before its start, even if the
  *     difference overflows
+ * @param keepsTimesOfDay an expiry is stored with its time of day, which {@code EXPIRETIME} rounds
  */
 public record Rules(
     int level,
@@ -73,7 +74,8 @@ public record Rules(
     boolean hasLaterOptions,
     boolean readsPartsOfStrings,
     boolean cursorsHaveBlocks,
-    boolean handlesExtremeIndexes) {
+    boolean handlesExtremeIndexes,
+    boolean keepsTimesOfDay) {
 
   private static final List<Rules> BY_LEVEL =
       IntStream.rangeClosed(Level.FIRST, Level.NEWEST).mapToObj(Rules::new).toList();
@@ -110,7 +112,8 @@ public record Rules(
         /* hasLaterOptions= */ level >= Level.DATA_COMMANDS,
         /* readsPartsOfStrings= */ level >= Level.DATA_COMMANDS,
         /* cursorsHaveBlocks= */ level >= Level.RANKS,
-        /* handlesExtremeIndexes= */ level >= Level.RANKS);
+        /* handlesExtremeIndexes= */ level >= Level.RANKS,
+        /* keepsTimesOfDay= */ level >= Level.TIMES_OF_DAY);
   }
 
   /**

@@ -248,11 +248,8 @@ public interface Database {
     /** The remaining ms, or {@link #NO_EXPIRY}, or {@link #NO_KEY}. */
     long timeToLive();
 
-    /** The last ms of the time of the log at which the key exists, or {@link Lifetime#NEVER}. */
-    long expiresAt();
-
-    /** What {@link #expiresAt} would be with this lifetime. */
-    long expiryAfter(Lifetime lifetime);
+    /** {@link Expiry#NONE} if the key does not expire or does not exist. */
+    Expiry expiry();
 
     /**
      * The version of the key, 0 if it does not exist. Each change gives a key a greater one, also a

@@ -30,11 +30,11 @@ public interface HashFields extends Database.Names {
   /** The same from a field on. */
   void scan(Bytes from, Database.Elements.Visitor visitor);
 
-  /** The last ms of the time in the log at which a field exists, or {@link Lifetime#NEVER}. */
-  long expiresAt(Bytes field);
+  /** {@link Expiry#NONE} if the field does not expire. */
+  Expiry expiry(Bytes field);
 
   /** Changes the expiry of an existing field. The field is removed if that time has passed. */
-  void expireAt(Bytes field, long expiresAt);
+  void expire(Bytes field, Expiry expiry);
 
   /** The names with those that have expired: a scan of these does bounded work for each name. */
   Database.Names storedNames();

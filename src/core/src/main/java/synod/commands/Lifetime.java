@@ -22,28 +22,39 @@ public sealed interface Lifetime {
   /** The key expires after this many ms. */
   record For(long ms) implements Lifetime {}
 
-  /** The key expires at this time of day, in ms since 1970. */
+  /** The key expires at this time of day, in ms since 1970. Earlier times count as 1. */
   record Until(long timeOfDay) implements Lifetime {}
 
   /**
-   * Returns the last ms of the time in the log at which the key exists, or {@link #NEVER}. The
-   * result is less than {@code now} if the key has to be deleted at once.
-   *
-   * @param now the time in the log
-   * @param timeOfDay the time of day at {@code now}, in ms since 1970
-   * @param current the present expiry of the key
+   * The expiry of a key or field that gets this lifetime now. It lies before the time of the log if
+   * the key has to be deleted at once.
    */
-  default long expiresAt(long now, long timeOfDay, long current) {
-    if (this instanceof Unchanged) {
-      return current;
-    }
+  default Expiry expiry(Expiry current, Database database) {
     if (this instanceof For duration) {
-      return after(duration.ms(), now);
+      return expiryAfter(duration.ms(), database);
     }
     if (this instanceof Until until) {
-      return until.timeOfDay() <= timeOfDay ? now - 1 : after(until.timeOfDay() - timeOfDay, now);
+      return expiryAt(until.timeOfDay(), database);
     }
-    return NEVER;
+    return this instanceof Unchanged ? current : Expiry.NONE;
+  }
+
+  private static Expiry expiryAfter(long ms, Database database) {
+    Expiry expiry = Expiry.inLog(after(ms, database.now()));
+    return database.rules().keepsTimesOfDay() && database.timeOfDay().orElse(0) > 0
+        ? dated(expiry.at(), expiry.timeOfDay(database))
+        : expiry;
+  }
+
+  private static Expiry expiryAt(long timeOfDay, Database database) {
+    long today = database.timeOfDay().orElseThrow(CommandError::noTimeOfDay);
+    long at = after(Math.min(timeOfDay, NEVER - 1) - today, database.now());
+    return database.rules().keepsTimesOfDay() ? dated(at, timeOfDay) : Expiry.inLog(at);
+  }
+
+  /** The latest time of day is still an expiry, even if the log is ahead of the wall clocks. */
+  private static Expiry dated(long at, long timeOfDay) {
+    return new Expiry(Math.min(at, NEVER - 1), timeOfDay);
   }
 
   /** Refuses a lifetime that ends at a time of day while that is unknown. */
@@ -51,12 +62,6 @@ public sealed interface Lifetime {
     if (this instanceof Until && timeOfDay.isEmpty()) {
       throw CommandError.noTimeOfDay();
     }
-  }
-
-  /** The time of day at which the log reaches an expiry that has not passed, in ms since 1970. */
-  static long timeOfDay(long expiresAt, Database database) {
-    long today = database.timeOfDay().orElseThrow(CommandError::noTimeOfDay);
-    return today + Math.min(expiresAt - database.now(), Long.MAX_VALUE - today);
   }
 
   private static long after(long ms, long now) {
@@ -110,12 +115,7 @@ public sealed interface Lifetime {
       if (count > max / unitMs || count < Long.MIN_VALUE / unitMs) {
         throw invalid(command);
       }
-      return absolute ? until(count * unitMs) : new For(count * unitMs);
-    }
-
-    /** Times before 1970 are in the past, and {@link #NEVER} is no time. */
-    private static Lifetime until(long time) {
-      return new Until(Math.max(1, Math.min(time, NEVER - 1)));
+      return absolute ? new Until(Math.max(1, count * unitMs)) : new For(count * unitMs);
     }
 
     private static CommandError invalid(String command) {

@@ -199,7 +199,7 @@ public final class StateImport {
 
   private static Bytes withoutToken(Bytes record) {
     return StoredValue.encode(
-        StoredValue.version(record), StoredValue.expiresAt(record), StoredValue.value(record));
+        StoredValue.version(record), StoredValue.expiry(record), StoredValue.value(record));
   }
 
   private void restartSessions(long timeOfDay) {

@@ -178,7 +178,7 @@ class DatabasesSeedsTest {
       assertEquals(found.size(), database.names().rank(key.name()));
       boolean isString = key.type().orElseThrow() == Database.DataType.STRING;
       Bytes text = isString ? key.string().orElseThrow() : key.sortedSet().members().nameAt(0);
-      Seen next = new Seen(new Value(text.utf8(), key.expiresAt()), key.version(), key.token());
+      Seen next = new Seen(new Value(text.utf8(), key.expiry().at()), key.version(), key.token());
       Seen last = seen.put(new DatabaseKey(database.databases().selected(), key.name()), next);
       assertTrue(
           last == null

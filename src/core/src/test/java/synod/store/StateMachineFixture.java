@@ -65,6 +65,11 @@ public final class StateMachineFixture {
     return apply(new Batch(level, newest.time(), newest.timeOfDay(), newest.commands()));
   }
 
+  /** Applies one slot at this level and time of day. An error is a reply too. */
+  public Reply applyAt(int level, long timeOfDay, Command command) {
+    return replyOf(apply(new Batch(level, time, timeOfDay, batch(command).commands())).get(0));
+  }
+
   /** Applies one slot in which each command comes from another gateway, so none is deferred. */
   public List<Answer> applyFromManyGateways(Command... commands) {
     ByteArrayOutputStream payload = new ByteArrayOutputStream();
@@ -140,7 +145,10 @@ public final class StateMachineFixture {
     if (reads) {
       return machine.read(arguments, LIMITS);
     }
-    Answer answer = applyOne(new Command.Call(arguments, LIMITS));
+    return replyOf(applyOne(new Command.Call(arguments, LIMITS)));
+  }
+
+  private static Reply replyOf(Answer answer) {
     return answer instanceof Answer.Refused refused
         ? new Reply.Failure(refused.reason())
         : ((Answer.Replied) answer).reply();

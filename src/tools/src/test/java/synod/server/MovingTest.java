@@ -233,7 +233,7 @@ final class MovingTest extends ServerFixture {
         }
       }
       Object ordered = type.equals("list") ? value : new TreeSet<>(value);
-      all.put(text(key), type + " until " + server.pexpireTime(key) / 10 + ": " + ordered);
+      all.put(text(key), type + " until " + server.pexpireTime(key) + ": " + ordered);
     }
     return all;
   }

@@ -21,6 +21,7 @@ import synod.commands.Database.Elements;
 import synod.commands.Database.Items;
 import synod.commands.Database.Items.End;
 import synod.commands.Database.SortedSet;
+import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.commands.Lifetime;
 import synod.commands.MemoryLimit;
@@ -80,9 +81,9 @@ public final class DumpCommands {
     hash.scan(
         (name, value) -> {
           values.put(name, value);
-          long expiresAt = hash.expiresAt(name);
-          if (expiresAt != Lifetime.NEVER) {
-            expiries.put(name, Lifetime.timeOfDay(expiresAt, database));
+          Expiry expiry = hash.expiry(name);
+          if (!expiry.isNever()) {
+            expiries.put(name, expiry.timeOfDay(database));
           }
           return limit.add(name) && limit.add(value);
         });
@@ -211,12 +212,11 @@ public final class DumpCommands {
     for (Map.Entry<Bytes, Bytes> field : hash.values().entrySet()) {
       Long time = hash.expiries().get(field.getKey());
       Lifetime lifetime = time == null ? new Lifetime.Unlimited() : new Lifetime.Until(time);
-      lifetime.checkTimeOfDay(database.timeOfDay());
-      long expiresAt = key.expiryAfter(lifetime);
-      if (expiresAt >= database.now()) {
+      Expiry expiry = lifetime.expiry(Expiry.NONE, database);
+      if (expiry.at() >= database.now()) {
         fields.put(field.getKey(), field.getValue());
         if (time != null) {
-          fields.expireAt(field.getKey(), expiresAt);
+          fields.expire(field.getKey(), expiry);
         }
       }
     }

@@ -5,8 +5,10 @@ import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
+import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.commands.Lifetime;
+import synod.commands.types.ExpiryCondition;
 
 /** One command that gives fields of a hash the same lifetime. State: what it has done so far. */
 final class ExpiryChange {
@@ -15,7 +17,8 @@ final class ExpiryChange {
 
   private final Database.Key key;
   private final HashFields hash;
-  private final long expiresAt;
+  private final Lifetime lifetime;
+  private final Expiry expiry;
   private final boolean hasPassed;
   private boolean hasChanged;
 
@@ -24,8 +27,9 @@ final class ExpiryChange {
     this.key = key;
     this.hash = key.fields();
     lifetime.checkTimeOfDay(database.timeOfDay());
-    this.expiresAt = key.expiryAfter(lifetime);
-    this.hasPassed = expiresAt < database.now();
+    this.lifetime = lifetime;
+    this.expiry = lifetime.expiry(Expiry.NONE, database);
+    this.hasPassed = expiry.at() < database.now();
   }
 
   /** Reads a lifetime for fields. It may have ended already, but may not be negative. */
@@ -41,8 +45,9 @@ final class ExpiryChange {
     return hash;
   }
 
-  long expiresAt() {
-    return expiresAt;
+  /** Whether the condition allows the change of this field. */
+  boolean meets(ExpiryCondition condition, Bytes field) {
+    return condition.holds(hash.expiry(field), expiry, lifetime);
   }
 
   /** Whether the change removes its fields at once. */
@@ -63,10 +68,10 @@ final class ExpiryChange {
 
   /** Changes an existing field. Returns false if it has no expiry and gets none. */
   boolean apply(Bytes field) {
-    if (expiresAt == Lifetime.NEVER && hash.expiresAt(field) == Lifetime.NEVER) {
+    if (expiry.isNever() && hash.expiry(field).isNever()) {
       return false;
     }
-    hash.expireAt(field, expiresAt);
+    hash.expire(field, expiry);
     hasChanged = true;
     return true;
   }
@@ -74,7 +79,7 @@ final class ExpiryChange {
   /** Sends the notification for all fields that have changed. */
   void end() {
     if (hasChanged) {
-      key.emit(hasPassed ? "hdel" : expiresAt == Lifetime.NEVER ? "hpersist" : "hexpire");
+      key.emit(hasPassed ? "hdel" : expiry.isNever() ? "hpersist" : "hexpire");
     }
   }
 }

@@ -9,6 +9,7 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.Database;
+import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.commands.Lifetime;
 import synod.commands.Reply;
@@ -79,7 +80,7 @@ public final class FieldExpiryCommands {
     if (change.hash().get(field).isEmpty()) {
       return NO_FIELD;
     }
-    if (!condition.holds(change.hash().expiresAt(field), change.expiresAt())) {
+    if (!change.meets(condition, field)) {
       return UNCHANGED;
     }
     change.apply(field);
@@ -122,13 +123,12 @@ public final class FieldExpiryCommands {
           if (hash.get(field).isEmpty()) {
             return NO_FIELD;
           }
-          long expiresAt = hash.expiresAt(field);
-          if (expiresAt == Lifetime.NEVER) {
+          Expiry expiry = hash.expiry(field);
+          if (expiry.isNever()) {
             return NO_EXPIRY;
           }
-          long ms =
-              isTimeOfDay ? Lifetime.timeOfDay(expiresAt, database) : expiresAt - database.now();
-          return new Reply.Int(ms / unitMs + (2 * (ms % unitMs) >= unitMs ? 1 : 0));
+          long ms = isTimeOfDay ? expiry.timeOfDay(database) : expiry.at() - database.now();
+          return new Reply.Int(Expiry.rounded(ms, unitMs));
         });
   }
 }

@@ -9,6 +9,7 @@ import java.util.function.LongUnaryOperator;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
+import synod.commands.Expiry;
 import synod.commands.Lifetime;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -77,8 +78,10 @@ public final class ExpiryCommands {
       Arguments arguments, Lifetime lifetime, ExpiryCondition condition, Database database) {
     lifetime.checkTimeOfDay(database.timeOfDay());
     Database.Key key = database.key(arguments.get(1));
+    Expiry current = key.expiry();
     boolean holds =
-        key.type().isPresent() && condition.holds(key.expiresAt(), key.expiryAfter(lifetime));
+        key.type().isPresent()
+            && condition.holds(current, lifetime.expiry(current, database), lifetime);
     if (holds) {
       change(key, lifetime);
     }
@@ -87,7 +90,7 @@ public final class ExpiryCommands {
 
   /** Gives an existing key another lifetime, with the notification of {@code EXPIRE}. */
   static void change(Database.Key key, Lifetime lifetime) {
-    boolean wasLimited = key.expiresAt() != Lifetime.NEVER;
+    boolean wasLimited = !key.expiry().isNever();
     key.expire(lifetime);
     if (!(lifetime instanceof Lifetime.Unlimited)) {
       key.emit(key.type().isPresent() ? "expire" : "del");
@@ -108,12 +111,16 @@ public final class ExpiryCommands {
 
   private static RedisCommand.Function expiry(int unitMs) {
     return (arguments, database) -> {
-      long left = database.key(arguments.get(1)).timeToLive();
-      if (left < 0) {
-        return new Reply.Int(left);
+      Database.Key key = database.key(arguments.get(1));
+      Expiry expiry = key.expiry();
+      if (expiry.isNever()) {
+        return new Reply.Int(key.timeToLive());
       }
-      long now = database.timeOfDay().orElseThrow(CommandError::noTimeOfDay);
-      return new Reply.Int((now + left) / unitMs);
+      if (database.rules().keepsTimesOfDay()) {
+        return new Reply.Int(Expiry.rounded(expiry.timeOfDay(database), unitMs));
+      }
+      long today = database.timeOfDay().orElseThrow(CommandError::noTimeOfDay);
+      return new Reply.Int((today + expiry.at() - database.now()) / unitMs);
     };
   }
 }

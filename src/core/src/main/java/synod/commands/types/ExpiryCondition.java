@@ -8,6 +8,7 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.Expiry;
 import synod.commands.Lifetime;
 
 /** The condition of {@code EXPIRE} and {@code HEXPIRE}. No expiry counts as the latest of all. */
@@ -50,16 +51,24 @@ public enum ExpiryCondition {
             : "GT and LT options at the same time are not compatible");
   }
 
-  /** Both are times in the log, or {@link Lifetime#NEVER}. */
-  public boolean holds(long current, long next) {
-    boolean expires = current != Lifetime.NEVER;
+  /**
+   * Whether {@code next}, which comes from this lifetime, may replace the current expiry. An
+   * absolute time is compared with the one that clients read. A duration is compared with the time
+   * that is left, so that no step of the wall clocks lets {@code GT} shorten a life.
+   */
+  public boolean holds(Expiry current, Expiry next, Lifetime lifetime) {
+    boolean expires = !current.isNever();
+    int order =
+        lifetime instanceof Lifetime.Until && current.hasTimeOfDay()
+            ? Long.compare(next.timeOfDay(), current.timeOfDay())
+            : Long.compare(next.at(), current.at());
     return switch (this) {
       case ALWAYS -> true;
       case HAS_NO_EXPIRY -> !expires;
       case HAS_EXPIRY -> expires;
-      case LATER -> next > current;
-      case EARLIER -> next < current;
-      case HAS_EXPIRY_AND_EARLIER -> expires && next < current;
+      case LATER -> order > 0;
+      case EARLIER -> order < 0;
+      case HAS_EXPIRY_AND_EARLIER -> expires && order < 0;
     };
   }
 }

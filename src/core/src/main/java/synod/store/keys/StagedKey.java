@@ -9,6 +9,7 @@ import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
 import synod.commands.Database.Items;
 import synod.commands.Database.SortedSet;
+import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.commands.Lifetime;
 import synod.store.tables.ByteWriter;
@@ -25,7 +26,7 @@ import synod.store.tables.Tables;
 /**
  * One key as the commands of a slot see and change it. An expired record counts as missing.
  *
- * <p>The version of a key is 0, and its expiry {@link Lifetime#NEVER}, while it does not exist.
+ * <p>The version of a key is 0, and its expiry {@link Expiry#NONE}, while it does not exist.
  */
 final class StagedKey implements Database.Key {
   private static final Optional<Bytes> EMPTY_RECORD = Optional.of(Bytes.EMPTY);
@@ -115,13 +116,8 @@ final class StagedKey implements Database.Key {
   }
 
   @Override
-  public long expiresAt() {
-    return expiresAt(live());
-  }
-
-  @Override
-  public long expiryAfter(Lifetime lifetime) {
-    return lifetime.expiresAt(keys.now(), keys.dayTime(), expiresAt());
+  public Expiry expiry() {
+    return exists() ? StoredValue.expiry(record.get()) : Expiry.NONE;
   }
 
   // ---------------------------------------------------------------- changes
@@ -199,19 +195,10 @@ final class StagedKey implements Database.Key {
   }
 
   /** Sets the value. A key whose expiry has passed already is deleted instead. */
-  void put(Bytes value, long expiresAt) {
-    if (expiresAt >= keys.now()) {
+  private void put(Bytes value, Expiry expiry) {
+    if (expiry.at() >= keys.now()) {
       discardElements();
-      replace(Optional.of(StoredValue.encode(keys.nextVersion(), expiresAt, value)));
-    } else {
-      delete();
-    }
-  }
-
-  /** Changes the expiry of an existing key. The key is deleted if the expiry has passed. */
-  void expireAt(long expiresAt) {
-    if (expiresAt >= keys.now()) {
-      replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), expiresAt)));
+      replace(Optional.of(StoredValue.encode(keys.nextVersion(), expiry, value)));
     } else {
       delete();
     }
@@ -235,13 +222,12 @@ final class StagedKey implements Database.Key {
 
   @Override
   public void set(Bytes value) {
-    put(value, Lifetime.NEVER);
+    put(value, Expiry.NONE);
   }
 
   @Override
   public void set(Bytes value, Lifetime lifetime) {
-    lifetime.checkTimeOfDay(keys.timeOfDay());
-    put(value, expiryAfter(lifetime));
+    put(value, lifetime.expiry(expiry(), keys));
   }
 
   @Override
@@ -253,8 +239,12 @@ final class StagedKey implements Database.Key {
 
   @Override
   public void expire(Lifetime lifetime) {
-    lifetime.checkTimeOfDay(keys.timeOfDay());
-    expireAt(expiryAfter(lifetime));
+    Expiry expiry = lifetime.expiry(expiry(), keys);
+    if (expiry.at() >= keys.now()) {
+      replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), expiry)));
+    } else {
+      delete();
+    }
   }
 
   @Override
@@ -311,7 +301,7 @@ final class StagedKey implements Database.Key {
     if (!exists()) {
       return NO_KEY;
     }
-    return expiresAt() == Lifetime.NEVER ? NO_EXPIRY : expiresAt() - keys.now();
+    return expiresAt(record) == Lifetime.NEVER ? NO_EXPIRY : expiresAt(record) - keys.now();
   }
 
   @Override
@@ -389,7 +379,7 @@ final class StagedKey implements Database.Key {
             : Optional.of(
                 StoredValue.encode(
                     keys.nextVersion(),
-                    expiresAt(),
+                    expiry(),
                     live().map(StoredValue::token).orElse(keys.nextVersion()),
                     now)));
     if (now.size() == 0) {

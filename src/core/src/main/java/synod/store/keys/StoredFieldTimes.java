@@ -2,6 +2,7 @@ package synod.store.keys;
 
 import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.commands.Expiry;
 import synod.commands.Lifetime;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
@@ -14,7 +15,7 @@ import synod.store.tables.StoredValue.FieldTimes;
  * the hash, so they are copied and deleted with its fields. A hash without such fields has none.
  *
  * <pre>
- *   id (8 bytes), 0, field             time in the log (8 bytes)
+ *   id (8 bytes), 0, field             time in the log (8 bytes), time of day if any (varint)
  *   id (8 bytes), 1, time (8), field   empty
  * </pre>
  */
@@ -62,16 +63,31 @@ final class StoredFieldTimes {
     return ByteReader.of(byTime.array(), PREFIX + Long.BYTES, byTime.size()).readRest();
   }
 
+  private static Bytes encode(Expiry expiry) {
+    long timeOfDay = expiry.timeOfDay();
+    int size = Long.BYTES + (expiry.hasTimeOfDay() ? ByteWriter.varintSize(timeOfDay) : 0);
+    ByteWriter record = new ByteWriter(size).putLong(expiry.at());
+    return (expiry.hasTimeOfDay() ? record.varint(timeOfDay) : record).done();
+  }
+
+  private static Expiry decode(Bytes record) {
+    ByteReader from = ByteReader.of(record);
+    long at = from.readLong();
+    return from.atEnd() ? Expiry.inLog(at) : new Expiry(at, from.readVarint());
+  }
+
+  private static long checksum(Bytes field, Expiry expiry) {
+    long ofLog = Hash64.mix(expiry.at(), field);
+    return expiry.hasTimeOfDay() ? Hash64.mix(ofLog, expiry.timeOfDay()) : ofLog;
+  }
+
   // ---------------------------------------------------------------- reads
 
-  /** {@link Lifetime#NEVER} for a field without a time. */
-  long of(Bytes field) {
+  /** {@link Expiry#NONE} for a field without a time. */
+  Expiry of(Bytes field) {
     return summary.count() == 0
-        ? Lifetime.NEVER
-        : table
-            .get(byField(field))
-            .map(time -> ByteReader.of(time).readLong())
-            .orElse(Lifetime.NEVER);
+        ? Expiry.NONE
+        : table.get(byField(field)).map(StoredFieldTimes::decode).orElse(Expiry.NONE);
   }
 
   /** The number of fields with an earlier time. */
@@ -95,25 +111,30 @@ final class StoredFieldTimes {
 
   // ---------------------------------------------------------------- changes
 
-  /** {@code time} may be {@link Lifetime#NEVER}. */
-  void set(Bytes field, long time) {
-    long before = of(field);
-    if (before != Lifetime.NEVER && before != time) {
+  /** {@code expiry} may be {@link Expiry#NONE}. */
+  void set(Bytes field, Expiry expiry) {
+    Expiry before = of(field);
+    if (before.equals(expiry)) {
+      return;
+    }
+    if (!before.isNever()) {
       remove(field, before);
     }
-    if (time != Lifetime.NEVER && before != time) {
-      table.put(byField(field), new ByteWriter(Long.BYTES).putLong(time).done());
+    if (!expiry.isNever()) {
+      long time = expiry.at();
+      table.put(byField(field), encode(expiry));
       table.put(byTime(time, field), Bytes.EMPTY);
       summary =
           new FieldTimes(
               summary.count() + 1,
               Math.min(summary.earliest(), time),
               Math.max(summary.latest(), time),
-              summary.checksum() + Hash64.mix(time, field));
+              summary.checksum() + checksum(field, expiry));
     }
   }
 
-  private void remove(Bytes field, long time) {
+  private void remove(Bytes field, Expiry expiry) {
+    long time = expiry.at();
     table.delete(byField(field));
     table.delete(byTime(time, field));
     summary =
@@ -123,7 +144,7 @@ final class StoredFieldTimes {
                 summary.count() - 1,
                 time == summary.earliest() ? earliest() : summary.earliest(),
                 time == summary.latest() ? latest() : summary.latest(),
-                summary.checksum() - Hash64.mix(time, field));
+                summary.checksum() - checksum(field, expiry));
   }
 
   private long earliest() {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
+import synod.commands.Expiry;
 import synod.commands.HashFields;
-import synod.commands.Lifetime;
 import synod.store.tables.StagedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
@@ -60,7 +60,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
 
   @Override
   public boolean hasExpired(Bytes field) {
-    return hasExpiredFields() && times.of(field) < now;
+    return hasExpiredFields() && times.of(field).at() < now;
   }
 
   @Override
@@ -74,7 +74,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
   }
 
   @Override
-  public long expiresAt(Bytes field) {
+  public Expiry expiry(Bytes field) {
     return times.of(field);
   }
 
@@ -142,14 +142,14 @@ final class StoredHash implements HashFields, StoredElements.Owner {
   @Override
   public boolean put(Bytes field, Bytes value) {
     boolean hasExpired = hasExpired(field);
-    times.set(field, Lifetime.NEVER);
+    times.set(field, Expiry.NONE);
     return elements.put(field, value).isEmpty() || hasExpired;
   }
 
   @Override
   public void update(Bytes field, Bytes value) {
     if (hasExpired(field)) {
-      times.set(field, Lifetime.NEVER);
+      times.set(field, Expiry.NONE);
     }
     elements.put(field, value);
   }
@@ -162,7 +162,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
     if (hasExpiredFields() && size() == 1) {
       return removeLast(field);
     }
-    times.set(field, Lifetime.NEVER);
+    times.set(field, Expiry.NONE);
     return elements.remove(field);
   }
 
@@ -176,11 +176,11 @@ final class StoredHash implements HashFields, StoredElements.Owner {
   }
 
   @Override
-  public void expireAt(Bytes field, long expiresAt) {
-    if (expiresAt < now) {
+  public void expire(Bytes field, Expiry expiry) {
+    if (expiry.at() < now) {
       remove(field);
     } else {
-      times.set(field, expiresAt);
+      times.set(field, expiry);
       changed(new ElementsInfo(DataType.HASH, elements.id(), elements.size()));
     }
   }
@@ -196,7 +196,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
           amount[0] += Math.max(LEAST_COST, size);
           return expired.add(field) && amount[0] < bytes;
         });
-    expired.forEach(field -> times.set(field, Lifetime.NEVER));
+    expired.forEach(field -> times.set(field, Expiry.NONE));
     elements.removeAll(expired);
     return amount[0];
   }

@@ -167,7 +167,7 @@ public final class OldEncoding {
     if (unit.read(time, "") instanceof Lifetime.For duration) {
       to.putByte(2).putLong(duration.ms());
     } else if (unit.read(time, "") instanceof Lifetime.Until until) {
-      to.putByte(3).putLong(until.timeOfDay());
+      to.putByte(3).putLong(Math.min(until.timeOfDay(), Lifetime.NEVER - 1));
     }
   }
 

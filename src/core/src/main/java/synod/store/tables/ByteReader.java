@@ -54,6 +54,13 @@ public final class ByteReader {
     return array[claim(1)] & 0xff;
   }
 
+  /** The next byte, which stays unread. */
+  int peekByte() {
+    int next = readByte();
+    at--;
+    return next;
+  }
+
   public int readInt() {
     int from = claim(Integer.BYTES);
     int value = 0;

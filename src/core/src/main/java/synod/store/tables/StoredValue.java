@@ -1,10 +1,12 @@
 package synod.store.tables;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Database.DataType;
+import synod.commands.Expiry;
 import synod.commands.Lifetime;
 
 /**
@@ -13,7 +15,10 @@ import synod.commands.Lifetime;
  * <pre>
  *   version     8 bytes   of the last change; the highest bit is set unless the value is a string
  *   expiry      8 bytes   time in the log in ms, 0 if the key does not expire; the highest bit is
- *                         set if a fencing token follows
+ *                         set if a time of day or a fencing token follows
+ *   mark        1 byte    only with a time of day: 0x80, or 0x81 if a token follows that. No token
+ *                         begins with these bytes
+ *   time of day varint    of the expiry, in ms since 1970
  *   token       8 bytes   only if it is not the version
  *   value                 of a string; otherwise
  *     type      1 byte    position in {@link DataType}
@@ -42,9 +47,12 @@ public final class StoredValue {
   private static final int HEADER = 2 * Long.BYTES;
 
   /** The most bytes before the value. */
-  public static final int MAX_HEADER = HEADER + Long.BYTES;
+  public static final int MAX_HEADER =
+      HEADER + 1 + ByteWriter.varintSize(Long.MAX_VALUE) + Long.BYTES;
 
   private static final long NO_EXPIRY = 0;
+  private static final int TIME_OF_DAY = 0x80;
+  private static final int TIME_OF_DAY_AND_TOKEN = 0x81;
   private static final List<DataType> TYPES = List.of(DataType.values());
 
   private StoredValue() {}
@@ -90,6 +98,36 @@ public final class StoredValue {
     private static final int BYTES = 2 * Long.BYTES + 1;
   }
 
+  /** All that precedes the value. The highest bit of {@code version} is as in the record. */
+  private record Header(long version, Expiry expiry, long token) {
+    static Header read(ByteReader from) {
+      long version = from.readLong();
+      long expiry = from.readLong();
+      boolean hasToken = expiry < 0;
+      long timeOfDay = 0;
+      if (hasToken && from.peekByte() >= TIME_OF_DAY) {
+        hasToken = from.readByte() == TIME_OF_DAY_AND_TOKEN;
+        timeOfDay = from.readVarint();
+      }
+      long token = hasToken ? from.readLong() : version & Long.MAX_VALUE;
+      return new Header(version, new Expiry(timeIn(expiry), timeOfDay), token);
+    }
+
+    /** Begins a record whose value has this many bytes. */
+    ByteWriter write(int valueBytes) {
+      boolean hasToken = token != (version & Long.MAX_VALUE);
+      int more = hasToken ? Long.BYTES : 0;
+      more += expiry.hasTimeOfDay() ? 1 + ByteWriter.varintSize(expiry.timeOfDay()) : 0;
+      long at = expiry.isNever() ? NO_EXPIRY : expiry.at();
+      ByteWriter record = new ByteWriter(HEADER + more + valueBytes);
+      record.putLong(version).putLong(more > 0 ? at | Long.MIN_VALUE : at);
+      if (expiry.hasTimeOfDay()) {
+        record.putByte(hasToken ? TIME_OF_DAY_AND_TOKEN : TIME_OF_DAY).varint(expiry.timeOfDay());
+      }
+      return hasToken ? record.putLong(token) : record;
+    }
+  }
+
   /** The version that a command writes. Positions begin at 0. */
   public static long version(long slot, int position) {
     return (slot << POSITION_BITS) + position;
@@ -105,12 +143,12 @@ public final class StoredValue {
     return version(slot, 0) - 1;
   }
 
-  /** Encodes a string. {@code expiresAt} may be {@link Lifetime#NEVER}. */
-  public static Bytes encode(long version, long expiresAt, Bytes value) {
-    return encode(version, expiresAt, version, value);
+  /** Encodes a string. */
+  public static Bytes encode(long version, Expiry expiry, Bytes value) {
+    return encode(version, expiry, version, value);
   }
 
-  public static Bytes encode(long version, long expiresAt, long token, ElementsInfo elements) {
+  public static Bytes encode(long version, Expiry expiry, long token, ElementsInfo elements) {
     boolean isList = elements.type() == DataType.LIST;
     FieldTimes times = elements.times();
     int more = isList ? ListPlaces.BYTES : times.count() > 0 ? FieldTimes.BYTES : 0;
@@ -123,71 +161,66 @@ public final class StoredValue {
       value.putLong(times.count()).putLong(times.earliest()).putLong(times.latest());
       value.putLong(times.checksum());
     }
-    return encode(version | Long.MIN_VALUE, expiresAt, token, value.done());
+    return encode(version | Long.MIN_VALUE, expiry, token, value.done());
   }
 
-  private static Bytes encode(long version, long expiresAt, long token, Bytes value) {
-    boolean hasToken = token != (version & Long.MAX_VALUE);
-    ByteWriter record =
-        new ByteWriter(HEADER + (hasToken ? Long.BYTES : 0) + value.size()).putLong(version);
-    long expiry = expiresAt == Lifetime.NEVER ? NO_EXPIRY : expiresAt;
-    if (hasToken) {
-      record.putLong(expiry | Long.MIN_VALUE).putLong(token);
-    } else {
-      record.putLong(expiry);
-    }
-    return record.raw(value).done();
+  private static Bytes encode(long version, Expiry expiry, long token, Bytes value) {
+    return new Header(version, expiry, token).write(value.size()).raw(value).done();
   }
 
   /** Encodes the same value with another version and expiry. */
-  public static Bytes withExpiry(Bytes record, long version, long expiresAt) {
-    return encode(record, version, expiresAt, token(record));
+  public static Bytes withExpiry(Bytes record, long version, Expiry expiry) {
+    return encode(record, version, expiry, token(record));
   }
 
   /** Encodes a string that is that of {@code record}, if any, with a part replaced. */
   public static Bytes overwritten(Optional<Bytes> record, long version, int offset, byte[] part) {
-    Bytes old = record.orElseGet(() -> encode(version, Lifetime.NEVER, Bytes.EMPTY));
+    Bytes old = record.orElseGet(() -> encode(version, Expiry.NONE, Bytes.EMPTY));
     int start = startOfString(old);
     int length = old.size() - start;
-    byte[] next = new byte[HEADER + Math.max(length, offset + part.length)];
-    System.arraycopy(encode(version, expiresAt(old), Bytes.EMPTY).array(), 0, next, 0, HEADER);
-    System.arraycopy(old.array(), start, next, HEADER, length);
-    System.arraycopy(part, 0, next, HEADER + offset, part.length);
+    Bytes header = encode(version, expiry(old), Bytes.EMPTY);
+    byte[] next =
+        Arrays.copyOf(header.array(), header.size() + Math.max(length, offset + part.length));
+    System.arraycopy(old.array(), start, next, header.size(), length);
+    System.arraycopy(part, 0, next, header.size() + offset, part.length);
     return Bytes.of(next);
   }
 
   /** Where the value of a string begins. The first {@link #MAX_HEADER} bytes of the record tell. */
   public static int startOfString(Bytes record) {
-    ByteReader from = ByteReader.of(record);
-    if (from.readLong() < 0) {
+    return record.size() - atString(record).remaining();
+  }
+
+  private static ByteReader atString(Bytes record) {
+    if (!isString(record)) {
       throw CommandError.wrongType();
     }
-    return from.readLong() < 0 ? MAX_HEADER : HEADER;
+    ByteReader from = ByteReader.of(record);
+    Header.read(from);
+    return from;
   }
 
   /** Encodes the same value for another key. Its token is greater than all that the key had. */
   public static Bytes renamed(Bytes record, long version) {
-    return encode(record, version, expiresAt(record), version);
+    return encode(record, version, expiry(record), version);
   }
 
   /** Encodes a copy of a value that is not a string. Its elements have another id. */
   public static Bytes copied(Bytes record, long version, long id) {
     ElementsInfo of = elements(record).orElseThrow();
     ElementsInfo copy = new ElementsInfo(of.type(), id, of.size(), of.list(), of.times());
-    return encode(version, expiresAt(record), version, copy);
+    return encode(version, expiry(record), version, copy);
   }
 
-  private static Bytes encode(Bytes record, long version, long expiresAt, long token) {
+  private static Bytes encode(Bytes record, long version, Expiry expiry, long token) {
     return elements(record)
-        .map(elements -> encode(version, expiresAt, token, elements))
-        .orElseGet(() -> encode(version, expiresAt, token, value(record)));
+        .map(elements -> encode(version, expiry, token, elements))
+        .orElseGet(() -> encode(version, expiry, token, value(record)));
   }
 
   /** Grows with every new value of a key. */
   public static long token(Bytes record) {
-    ByteReader from = ByteReader.of(record);
-    long version = from.readLong() & Long.MAX_VALUE;
-    return from.readLong() < 0 ? from.readLong() : version;
+    return Header.read(ByteReader.of(record)).token();
   }
 
   public static long version(Bytes record) {
@@ -204,11 +237,11 @@ public final class StoredValue {
 
   /** Empty if the value is a string. */
   public static Optional<ElementsInfo> elements(Bytes record) {
-    ByteReader from = ByteReader.of(record);
-    if (from.readLong() >= 0) {
+    if (isString(record)) {
       return Optional.empty();
     }
-    skipExpiry(from);
+    ByteReader from = ByteReader.of(record);
+    Header.read(from);
     DataType type = from.readOneOf(TYPES);
     long id = from.readLong();
     long size = from.readLong();
@@ -243,27 +276,25 @@ public final class StoredValue {
     return hash.times().count() == hash.size() && hash.times().latest() < now;
   }
 
+  public static Expiry expiry(Bytes record) {
+    return Header.read(ByteReader.of(record)).expiry();
+  }
+
+  /** The time in the log of {@link #expiry}. */
   public static long expiresAt(Bytes record) {
     ByteReader from = ByteReader.of(record);
     from.readLong();
-    long expiresAt = from.readLong() & Long.MAX_VALUE;
-    return expiresAt == NO_EXPIRY ? Lifetime.NEVER : expiresAt;
+    return timeIn(from.readLong());
+  }
+
+  private static long timeIn(long expiry) {
+    long at = expiry & Long.MAX_VALUE;
+    return at == NO_EXPIRY ? Lifetime.NEVER : at;
   }
 
   /** The value of a string. */
   public static Bytes value(Bytes record) {
-    ByteReader from = ByteReader.of(record);
-    if (from.readLong() < 0) {
-      throw CommandError.wrongType();
-    }
-    skipExpiry(from);
-    return from.readRest();
-  }
-
-  private static void skipExpiry(ByteReader from) {
-    if (from.readLong() < 0) {
-      from.readLong();
-    }
+    return atString(record).readRest();
   }
 
   /**

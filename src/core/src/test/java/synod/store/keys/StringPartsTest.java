@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.commands.Expiry;
 import synod.commands.Reply;
 import synod.store.StateMachineFixture;
 import synod.store.tables.StoredValue;
@@ -70,7 +71,9 @@ final class StringPartsTest {
     slot.call("rpush list x");
     slot.commit();
     Bytes record = slot.keys().key(Bytes.utf8("list")).record().orElseThrow();
-    slot.keys().key(Bytes.utf8("list")).replace(Optional.of(StoredValue.withExpiry(record, 1, 1)));
+    slot.keys()
+        .key(Bytes.utf8("list"))
+        .replace(Optional.of(StoredValue.withExpiry(record, 1, Expiry.inLog(1))));
 
     assertEquals("0", shown(slot.call("getbit list 1")));
     assertEquals("0", shown(slot.call("setbit list 1 1")));

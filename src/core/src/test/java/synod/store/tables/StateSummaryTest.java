@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
+import synod.commands.Expiry;
 import synod.memory.MemoryState;
 import synod.paxos.Batch;
 import synod.store.Audit;
@@ -69,7 +70,7 @@ class StateSummaryTest {
     assertTrue(machine.audit().isConsistent());
 
     Changes rot = new Changes();
-    rot.put(Table.DATA, Bytes.utf8("k"), StoredValue.encode(1, 0, Bytes.utf8("v")));
+    rot.put(Table.DATA, Bytes.utf8("k"), StoredValue.encode(1, Expiry.inLog(0), Bytes.utf8("v")));
     store.tables().commit(rot);
 
     Audit audit = machine.audit();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -34,6 +35,9 @@ enum Comparison {
   private static final long SLACK_SECONDS = 30;
 
   private static final long SLACK_MS = 1000 * SLACK_SECONDS;
+
+  /** The absolute times of the templates, in seconds and ms. No clock has a part in them. */
+  private static final Pattern ABSOLUTE = Pattern.compile("410000000[0-2](\\d{3})?");
 
   private static final Set<String> TIMES = Set.of("idle", "inactive", "seen-time", "active-time");
 
@@ -76,7 +80,8 @@ enum Comparison {
   private static boolean areNear(Answer one, Answer other, long slack) {
     BigInteger first = new BigInteger(one.text());
     BigInteger second = new BigInteger(other.text());
-    return first.signum() >= 0
+    return !ABSOLUTE.matcher(one.text()).matches()
+        && first.signum() >= 0
         && second.signum() >= 0
         && first.subtract(second).abs().compareTo(BigInteger.valueOf(slack)) <= 0;
   }

@@ -1,0 +1,40 @@
+package synod.commands;
+
+/**
+ * When a key or a field ends. Only the time in the log decides that. The time of day is what
+ * clients read back. It is stored, because the difference between the two times varies from slot to
+ * slot.
+ *
+ * @param at the last ms of the time in the log at which it exists, or {@link Lifetime#NEVER}
+ * @param timeOfDay in ms since 1970; 0 if the level kept none, or if none was known
+ */
+public record Expiry(long at, long timeOfDay) {
+  public static final Expiry NONE = inLog(Lifetime.NEVER);
+
+  /** An expiry without a time of day. */
+  public static Expiry inLog(long at) {
+    return new Expiry(at, 0);
+  }
+
+  public boolean isNever() {
+    return at == Lifetime.NEVER;
+  }
+
+  public boolean hasTimeOfDay() {
+    return timeOfDay > 0;
+  }
+
+  /** The time of day as it was set, or else the one at which the log will reach this expiry. */
+  public long timeOfDay(Database database) {
+    if (hasTimeOfDay()) {
+      return timeOfDay;
+    }
+    long today = database.timeOfDay().orElseThrow(CommandError::noTimeOfDay);
+    return today + Math.min(at - database.now(), Long.MAX_VALUE - today);
+  }
+
+  /** Rounds ms to the nearest unit, as Valkey does. No time is too great for it. */
+  public static long rounded(long ms, int unitMs) {
+    return ms / unitMs + (2 * (ms % unitMs) >= unitMs ? 1 : 0);
+  }
+}
