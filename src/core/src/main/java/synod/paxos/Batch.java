@@ -10,15 +10,21 @@ import synod.base.Level;
  *
  * @param level the rules by which the batch is applied, unless the log has reached a higher level:
  *     see {@link Level}
- * @param time the time of the log in ms, see {@link LogClock}
+ * @param time the time of the log in ms, if it counts: see {@link LogTime}
  * @param timeOfDay ms since 1970 by a majority of the wall clocks, or {@link LogClock#UNKNOWN}
  */
-public record Batch(int level, long time, long timeOfDay, Bytes commands) {
+public record Batch(int level, long time, long timeOfDay, Run run, Bytes commands) {
   private static final int LARGE = 2 << 20;
   private static final int BYTES_PER_MS = 30_000;
 
   public Batch {
     Invariant.check(level >= Level.FIRST, "a batch of level %s", level);
+    Invariant.check(level >= Level.RUNS || run.equals(Run.NONE), "a run at level %s", level);
+  }
+
+  /** A batch whose time counts wherever it stands, for a program that writes a log alone. */
+  public Batch(int level, long time, long timeOfDay, Bytes commands) {
+    this(level, time, timeOfDay, level < Level.RUNS ? Run.NONE : Run.ALONE, commands);
   }
 
   /** A batch of the newest level. */

@@ -28,6 +28,13 @@ public sealed interface Event {
 
   record Retransmitted(Ballot ballot, long slot) implements Event {}
 
+  /**
+   * By the wall clocks, so many ms have passed that no monotonic clock has counted.
+   *
+   * @param counted whether the time of the log steps over them
+   */
+  record Downtime(long ms, boolean counted) implements Event {}
+
   /** The leader's own no-op is chosen: this replica leads and serves. */
   record Led(Ballot ballot, long slot) implements Event {}
 

@@ -12,13 +12,10 @@ import synod.base.Bytes;
  * <ol>
  *   <li>It first proposes what {@link Phase1} obliges it to: adopted batches, no-ops in gaps, and
  *       its own no-op after them. Commands come after that (I5).
+ *   <li>Its own no-op waits until this replica has applied all slots before it: see {@link
+ *       Stamper}. Nothing else takes that slot meanwhile.
  *   <li>At one ballot a slot is proposed with one batch.
  *   <li>It serves reads only once its own no-op is chosen.
- *   <li>A batch is stamped after all of its commands have arrived, by the clock. The last tick may
- *       lie before a stall, and a key would then end before its time to live is over.
- *   <li>The time steps over an outage only in the first slot that it stamps, while no other is
- *       open. Otherwise that step could be adopted after the slots of a leader that has not made
- *       it, and would end their keys early.
  *   <li>It gives its {@link Lease} up before it prepares again, proposes a change of the members or
  *       names a successor.
  * </ol>
@@ -40,14 +37,14 @@ import synod.base.Bytes;
  */
 final class Leader {
   /**
-   * When the last slot is older than this, in ms, a read first gets a new one. Keys expire by the
-   * time of the log, and a read must not find one that ended long ago. Reads in a row cost ten
-   * no-ops a second.
+   * At a level at which a read index has no time, a read first gets a new slot if the last one is
+   * older than this, in ms. Otherwise it could find a key that ended long ago.
    */
   private static final long OLD_MS = 100;
 
   private final ProposerSettings settings;
-  private final LogClock clock;
+  private final LogClock.Source clock;
+  private final Stamper stamper;
   private final CommandQueue commands;
   private final LinearizableReads reads;
   private final QuorumSelector selector;
@@ -58,9 +55,6 @@ final class Leader {
   private Ballot ballot = Ballot.NONE;
   private Phase1 phase1;
   private boolean serving;
-
-  /** The slot that steps over an outage, or 0: see {@link LogClock}. */
-  private long bridge;
 
   /** The next epoch, if an operator wants one and it is not proposed yet. */
   private Optional<Epoch> wanted = Optional.empty();
@@ -80,13 +74,16 @@ final class Leader {
   Leader(ProposerSettings settings, LogClock clock, Lease.Holder lease) {
     this.lease = lease;
     this.settings = settings;
-    this.clock = clock;
+    this.clock = clock.source();
+    this.stamper = new Stamper(settings, clock);
     this.selector =
         new QuorumSelector(
             settings.replicas(), settings.quorums().phase2(), settings.timing().patienceMs());
     this.delay = new NetworkDelay(clock.source(), settings.timing().distantMs());
     this.phase2 = new Phase2(settings, selector, delay);
-    this.reads = new LinearizableReads(settings, selector, delay, lease::asking);
+    this.reads =
+        new LinearizableReads(settings, selector, delay, lease::asking)
+            .telling(stamper::timeOfRead);
     this.commands = new CommandQueue(settings.sizes().waitingBytes());
     this.phase1 = new Phase1(ballot, 1, settings.quorums());
   }
@@ -119,11 +116,6 @@ final class Leader {
     serving = false;
     ending = false;
     wanted = Optional.empty();
-    phase1.latest().ifPresent(last -> clock.heard(last.ballot(), last.batch()));
-    // The time of an earlier leader may be ahead, and would end the keys of the latest one early.
-    phase1.ofLatestLeader().ifPresent(last -> clock.heard(last.ballot(), last.batch()));
-    phase1.latestInTime().ifPresent(clock::adopted);
-    bridge = clock.takeOver(ballot) ? phase1.firstFree() : 0;
     phase2.begin(ballot, phase1.first());
     lease.begin(ballot, ownNoOp());
     lastProgress = now;
@@ -159,7 +151,12 @@ final class Leader {
     phase2.sendAgain(now, out);
     reads.askAgain(state(), out);
     resumeIfOverdue(out);
-    heartbeat(out);
+    if (window().next() == ownNoOp()) {
+      // The learner may have crashed before it could ring.
+      proposeWhatFits(out);
+    } else {
+      heartbeat(out);
+    }
     phase2.tellAll(out);
   }
 
@@ -174,7 +171,7 @@ final class Leader {
     ProposerSettings.Timing timing = settings.timing();
     long lastSign = Math.max(phase2.lastProposal(), lastKeepAlive);
     if (now - phase2.lastProposal() >= timing.heartbeatMs()) {
-      propose(clock.noOp(), out);
+      propose(stamper.noOp(), out);
     } else if (serving && now - lastSign >= timing.keepAliveMs()) {
       lastKeepAlive = now;
       reads.confirm(state(), out);
@@ -193,7 +190,7 @@ final class Leader {
     }
   }
 
-  /** Commands have gathered for long enough. */
+  /** See {@link Message.Alarm}. */
   void alarmRang(Outbox out) {
     phase2.alarmRang();
     proposeWhatFits(out);
@@ -202,7 +199,7 @@ final class Leader {
   /** A replica needs a new slot, whatever it holds. An open one will do. */
   private void proposeNoOp(Outbox out) {
     if (serving && window().openSlots() == 0 && !isHandingOver() && !ending) {
-      propose(clock.noOp(), out);
+      propose(stamper.noOp(), out);
     }
   }
 
@@ -226,21 +223,18 @@ final class Leader {
       return Optional.empty();
     }
     long slot = window().next();
-    if (window().chosen() < bridge && slot >= bridge) {
-      if (window().openSlots() > 0) {
-        return Optional.empty();
-      }
-      clock.bridge();
+    if (slot < ownNoOp()) {
+      return Optional.of(phase1.adopted(slot).orElseGet(() -> stamper.gap(phase1.lastAdopted())));
     }
-    if (slot <= ownNoOp()) {
-      return Optional.of(phase1.adopted(slot).orElseGet(clock::noOp));
+    if (slot == ownNoOp()) {
+      return stamper.open(ballot, slot, out);
     }
     if (wanted.isPresent() && !isHandingOver()) {
-      return wanted.map(clock::change);
+      return wanted.map(stamper::change);
     }
     return isHandingOver() || commands.isEmpty() || !phase2.isWorthASlot(commands.bytes(), out)
         ? Optional.empty()
-        : Optional.of(clock.stamp(commands.take(settings.sizes().batchBytes())));
+        : Optional.of(stamper.stamp(commands.take(settings.sizes().batchBytes())));
   }
 
   private long ownNoOp() {
@@ -299,7 +293,7 @@ final class Leader {
         becomeIdle(out);
       }
     }
-    phase2.tellSoon(clock.source().elapsed(), out);
+    phase2.tellSoon(clock.elapsed(), out);
   }
 
   private void serve(Outbox out) {
@@ -326,19 +320,21 @@ final class Leader {
 
   /** Answers a read at once if the lease allows it. Returns whether it does. */
   boolean readUnderLease(ReplicaId from, long id, Outbox out) {
-    OptionalLong index = lease.readIndex();
+    OptionalLong index = readNeedsSlot() ? OptionalLong.empty() : lease.readIndex();
     if (index.isEmpty()) {
       return false;
     }
-    out.send(from, new Message.ReadIndex(id, index.getAsLong()));
+    out.send(from, new Message.ReadIndex(id, index.getAsLong(), stamper.timeOfRead()));
     phase2.hasRead(from, now);
     phase2.tellWaiting(out);
-    switch (lease.renew()) {
-      case NONE -> {}
-      case ROUND -> reads.confirm(state(), out);
-      case SLOT -> proposeNoOp(out);
+    if (lease.renew()) {
+      reads.confirm(state(), out);
     }
     return true;
+  }
+
+  private boolean readNeedsSlot() {
+    return !stamper.tellsTime() && now - phase2.lastProposal() >= OLD_MS;
   }
 
   /** A replica has sent a read, which is queued. */
@@ -347,7 +343,7 @@ final class Leader {
       return;
     }
     phase2.hasRead(from, now);
-    if (now - phase2.lastProposal() >= OLD_MS) {
+    if (readNeedsSlot()) {
       proposeNoOp(out);
     }
     reads.serve(state(), out);

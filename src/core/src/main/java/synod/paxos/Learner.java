@@ -121,8 +121,7 @@ public final class Learner implements Role<Message.ToLearner> {
   public void start(long time, Outbox out) {
     now = time;
     announcedAt = time;
-    clock.learned(machine.time(), machine.timeOfDay());
-    clock.applied(machine.time(), machine.level());
+    tellClock(out);
     out.emit(new Event.Applied(machine.applied(), 0));
     if (isOver()) {
       // The learner before this one has applied the change, and crashed.
@@ -192,8 +191,6 @@ public final class Learner implements Role<Message.ToLearner> {
 
   private void take(Acceptance heard, Map<Long, Acceptance> among, long chosen, Outbox out) {
     hold(heard, among);
-    clock.heard(heard.ballot(), heard.batch());
-    clock.heardSlot(heard.slot());
     announced(heard.ballot(), chosen);
     applyChosen(out);
   }
@@ -228,18 +225,11 @@ public final class Learner implements Role<Message.ToLearner> {
   private void learned(Message.Learned learned, Outbox out) {
     known = Math.max(known, learned.chosen());
     long slot = learned.from();
-    long before = machine.applied();
-    boolean differs = false;
     for (Batch batch : learned.batches()) {
       if (slot == machine.applied() + 1) {
-        Acceptance heard = journaled.getOrDefault(slot, proposed.get(slot));
-        differs |= heard != null && !heard.batch().equals(batch);
         learnAndApply(slot, batch, out);
       }
       slot++;
-    }
-    if (machine.applied() > before) {
-      clock.fetched(machine.applied(), machine.time(), machine.timeOfDay(), differs);
     }
     applyChosen(out);
   }
@@ -288,7 +278,6 @@ public final class Learner implements Role<Message.ToLearner> {
   private void apply(long slot, Batch batch, Outbox out) {
     out.apply(slot);
     List<CommandResult> results = machine.apply(slot, batch);
-    clock.applied(machine.time(), machine.level());
     listener.applied(slot, batch);
     passed(slot, results, out);
     if (batch.endsEpoch()) {
@@ -305,7 +294,6 @@ public final class Learner implements Role<Message.ToLearner> {
 
   /** A snapshot has replaced the state. */
   public void installed(Outbox out) {
-    clock.fetched(machine.applied(), machine.time(), machine.timeOfDay(), false);
     passed(machine.applied(), List.of(), out);
     if (isOver()) {
       enterEpoch(out);
@@ -318,7 +306,14 @@ public final class Learner implements Role<Message.ToLearner> {
     proposed.headMap(slot, true).clear();
     counted.headMap(slot, true).clear();
     known = Math.max(known, slot);
+    tellClock(out);
     out.emit(new Event.Applied(slot, results.size()));
     out.sendSelf(new Message.Applied(slot, results));
+  }
+
+  private void tellClock(Outbox out) {
+    if (clock.applied(machine.applied(), machine.logTime(), machine.level())) {
+      out.sendSelf(new Message.Alarm(0));
+    }
   }
 }

@@ -48,9 +48,9 @@ public final class Lease {
       return OptionalLong.empty();
     }
 
-    /** A read has used the lease. The leader must do what the result says. */
-    default Renewal renew() {
-      return Renewal.NONE;
+    /** A read has used the lease. Returns whether the leader must renew it by a round. */
+    default boolean renew() {
+      return false;
     }
 
     /** Ends the lease of the present ballot for good, and tells the acceptors. */
@@ -60,15 +60,5 @@ public final class Lease {
     default boolean isGivenUp() {
       return false;
     }
-  }
-
-  /** How a leader renews its lease. */
-  public enum Renewal {
-    /** It is not time yet. */
-    NONE,
-    /** A round, which needs no disk. */
-    ROUND,
-    /** A slot, since the time of the log is getting old. */
-    SLOT
   }
 }

@@ -8,6 +8,7 @@ import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Linearizable reads at a leader. A read takes no slot of its own. The leader answers it with a
@@ -73,6 +74,7 @@ final class LinearizableReads {
 
   private long repeatedAt = Long.MIN_VALUE;
   private long lastChosen;
+  private LongSupplier time = () -> 0;
 
   private record Read(ReplicaId gateway, long id) {}
 
@@ -106,6 +108,12 @@ final class LinearizableReads {
     this.settings = settings;
     this.selector = selector;
     this.delay = delay;
+  }
+
+  /** From now on each answer carries this time: see {@link Message.ReadIndex#time}. */
+  LinearizableReads telling(LongSupplier timeOfLog) {
+    time = timeOfLog;
+    return this;
   }
 
   /** A read waits from now on. Returns whether there was room. */
@@ -245,9 +253,9 @@ final class LinearizableReads {
     return group;
   }
 
-  private static void answer(Group group, Outbox out) {
+  private void answer(Group group, Outbox out) {
     for (Read read : group.reads()) {
-      out.send(read.gateway(), new Message.ReadIndex(read.id(), group.index()));
+      out.send(read.gateway(), new Message.ReadIndex(read.id(), group.index(), time.getAsLong()));
     }
   }
 

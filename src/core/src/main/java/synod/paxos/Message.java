@@ -68,7 +68,7 @@ public sealed interface Message {
   /** A message between the roles of one replica. It is ignored if another replica sends it. */
   interface Local {}
 
-  /** From a role to itself, where a tick would be too late. The {@link Network} delays it. */
+  /** Within a replica, where a tick would be too late. The {@link Network} delays it. */
   interface Timed extends Local {
     long afterMs();
   }
@@ -191,7 +191,10 @@ public sealed interface Message {
   /** From a gateway: from which slot on may it answer a read that has arrived by now? */
   record Read(long id) implements ToProposer {}
 
-  /** Commands have gathered for long enough. */
+  /**
+   * The leader may propose what it has held back: commands have gathered for long enough, or the
+   * own learner has applied the slots before its no-op.
+   */
   record Alarm(long afterMs) implements ToProposer, Timed {}
 
   /**
@@ -374,8 +377,17 @@ public sealed interface Message {
   /** From a leader whose queue of commands or reads is full: the gateway tries again later. */
   record Busy(Ballot ballot) implements ToGateway {}
 
-  /** The read may be answered from any state that has applied this slot. */
-  record ReadIndex(long id, long slot) implements ToGateway {}
+  /**
+   * The read may be answered from any state that has applied this slot.
+   *
+   * @param time the time of the log at the leader, after the read has arrived there; 0 below {@link
+   *     Level#RUNS}
+   */
+  record ReadIndex(long id, long slot, long time) implements ToGateway {
+    public ReadIndex(long id, long slot) {
+      this(id, slot, 0);
+    }
+  }
 
   /**
    * The answer to {@link AskDisk}, whether the acceptor votes or not.

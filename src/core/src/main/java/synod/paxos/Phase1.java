@@ -103,30 +103,9 @@ final class Phase1 {
     return highest.isEmpty() ? first - 1 : highest.lastKey();
   }
 
-  /** The acceptance in the last slot; nothing if no slot has to be proposed again. */
-  Optional<Acceptance> latest() {
-    return highest.isEmpty() ? Optional.empty() : Optional.of(highest.lastEntry().getValue());
-  }
-
-  /** The last acceptance of the highest ballot. A lower ballot may have left slots after it. */
-  Optional<Acceptance> ofLatestLeader() {
-    return highest.values().stream().reduce((a, b) -> b.ballot().isBelow(a.ballot()) ? a : b);
-  }
-
-  /** The adopted batch with the greatest time. */
-  Optional<Batch> latestInTime() {
-    return highest.values().stream()
-        .map(Acceptance::batch)
-        .reduce((a, b) -> b.time() < a.time() ? a : b);
-  }
-
-  /** The first slot for which nothing is adopted. */
-  long firstFree() {
-    long slot = first;
-    while (highest.containsKey(slot)) {
-      slot++;
-    }
-    return slot;
+  /** The batch in the last slot, if that is one to be proposed again. */
+  Batch lastAdopted() {
+    return highest.lastEntry().getValue().batch();
   }
 
   /** The batch that the slot must get; nothing if it is a gap. */

@@ -2,6 +2,7 @@ package synod.paxos;
 
 import java.util.ArrayList;
 import java.util.List;
+import synod.base.Levels;
 
 /**
  * What a proposer is configured with in one epoch.
@@ -10,9 +11,15 @@ import java.util.List;
  * @param group see {@link Group}
  * @param timing see {@link Timing}
  * @param sizes see {@link Sizes}
+ * @param stamps see {@link Stamps}
  */
 public record ProposerSettings(
-    List<ReplicaId> replicas, Quorums quorums, Group group, Timing timing, Sizes sizes) {
+    List<ReplicaId> replicas,
+    Quorums quorums,
+    Group group,
+    Timing timing,
+    Sizes sizes,
+    Stamps stamps) {
   /** The largest window that any version of Synod allows. */
   public static final int MOST_OPEN = 128;
 
@@ -23,7 +30,13 @@ public record ProposerSettings(
 
   /** For the first epoch, in which all replicas vote. */
   public ProposerSettings(List<ReplicaId> replicas, Quorums quorums, Timing timing, Sizes sizes) {
-    this(replicas, quorums, new Group(0, 1, List.of()), timing, sizes);
+    this(
+        replicas,
+        quorums,
+        new Group(0, 1, List.of()),
+        timing,
+        sizes,
+        new Stamps(Levels.SPOKEN, Downtime.AUTO));
   }
 
   /** All who get the batches: the voters, and then the others. */
@@ -52,6 +65,21 @@ public record ProposerSettings(
           epoch.number(),
           Math.max(1, epoch.first()),
           epoch.members().stream().filter(m -> !m.votes()).map(Epoch.Member::id).toList());
+    }
+  }
+
+  /** What decides the level and the time of a batch, beside the log and the clocks. */
+  public record Stamps(Levels levels, Downtime downtime) {}
+
+  /** Whether the time in which all replicas were down counts, by their wall clocks. */
+  public enum Downtime {
+    /** Only with several voters. No other clock checks that of a sole voter. */
+    AUTO,
+    ALWAYS,
+    NEVER;
+
+    boolean countsWith(int voters) {
+      return this == ALWAYS || (this == AUTO && voters > 1);
     }
   }
 

@@ -13,11 +13,8 @@ public interface StateMachine {
   /** The last slot that was applied; 0 at first. */
   long applied();
 
-  /** The time of the log after that slot: see {@link LogClock#heard}. */
-  long time();
-
-  /** The time of day that belongs to {@link #time}, or {@link LogClock#UNKNOWN}. */
-  long timeOfDay();
+  /** The time of the log after that slot. */
+  LogTime logTime();
 
   /**
    * Applies the batch of slot {@code applied() + 1}: state, sessions and applied slot change

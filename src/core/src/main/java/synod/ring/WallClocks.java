@@ -10,6 +10,7 @@ import synod.paxos.Event.ClockState;
 import synod.paxos.LogClock;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.TimeOfDay;
 
 /**
  * Compares the wall clocks of the voters that answer pings. If those of a majority agree, this
@@ -52,7 +53,7 @@ final class WallClocks {
   /** Another replica has answered a ping that left at {@code askedAt}. */
   void answered(ReplicaId by, long askedAt, long timeOfDay) {
     long now = log.source().elapsed();
-    boolean tellsEnough = askedAt <= now && now - askedAt < LogClock.TOLERANCE_MS;
+    boolean tellsEnough = askedAt <= now && now - askedAt < TimeOfDay.TOLERANCE_MS;
     if (tellsEnough && timeOfDay != LogClock.UNKNOWN && ring.has(by)) {
       offsets.put(by, timeOfDay - askedAt - (now - askedAt) / 2);
     }
@@ -76,16 +77,16 @@ final class WallClocks {
   private void judge(long own, Outbox out) {
     List<Long> closest = closestMajority();
     int last = closest.size() - 1;
-    if (closest.get(last) - closest.get(0) > LogClock.TOLERANCE_MS) {
-      log.disputed(ring.replicas());
+    if (closest.get(last) - closest.get(0) > TimeOfDay.TOLERANCE_MS) {
+      log.timeOfDay().disputed(ring.replicas());
       dispute(out);
       return;
     }
     disputedSince = NO_DISPUTE;
     long agreed = closest.get(last / 2);
-    log.agreed(agreed, ring.replicas());
+    log.timeOfDay().agreed(agreed, ring.replicas());
     long ahead = own - agreed;
-    boolean wrong = Math.abs(ahead) > LogClock.TOLERANCE_MS;
+    boolean wrong = Math.abs(ahead) > TimeOfDay.TOLERANCE_MS;
     tell(wrong ? ClockState.WRONG : ClockState.RIGHT, wrong ? ahead : 0, out);
   }
 
@@ -95,7 +96,7 @@ final class WallClocks {
     if (disputedSince == NO_DISPUTE) {
       disputedSince = now;
     }
-    if (now - disputedSince >= LogClock.TOLERANCE_MS) {
+    if (now - disputedSince >= TimeOfDay.TOLERANCE_MS) {
       tell(ClockState.DISPUTED, 0, out);
     }
   }
@@ -118,7 +119,7 @@ final class WallClocks {
   }
 
   private void tell(ClockState state, long ahead, Outbox out) {
-    boolean moved = Math.abs(ahead - toldAhead) > LogClock.TOLERANCE_MS;
+    boolean moved = Math.abs(ahead - toldAhead) > TimeOfDay.TOLERANCE_MS;
     if (state != told || moved) {
       told = state;
       toldAhead = ahead;

@@ -2,7 +2,7 @@ package synod.roles;
 
 import java.util.List;
 import java.util.random.RandomGenerator;
-import synod.base.Level;
+import synod.base.Levels;
 import synod.paxos.BusyReplicas;
 import synod.paxos.Epoch;
 import synod.paxos.JournalView;
@@ -33,9 +33,9 @@ public interface Environment {
   /** A generator that one elector has to itself. */
   RandomGenerator newRandom();
 
-  /** The newest {@link Level} that this version knows. */
-  default int newestLevel() {
-    return Level.NEWEST;
+  /** The levels of the log that this version writes. */
+  default Levels levels() {
+    return Levels.SPOKEN;
   }
 
   /** Replicas that are no members of this epoch, but may have the log. */

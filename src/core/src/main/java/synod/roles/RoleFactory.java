@@ -54,7 +54,8 @@ public final class RoleFactory {
             epoch.quorums(),
             ProposerSettings.Group.of(epoch),
             settings.timing(),
-            settings.sizes());
+            settings.sizes(),
+            new ProposerSettings.Stamps(replica.levels(), settings.downtime()));
     Lease.Holder lease =
         epoch.leases() ? new LeaderLease(replica.readLease(), epoch.voters()) : Lease.Holder.NONE;
     var proposer =
@@ -79,7 +80,7 @@ public final class RoleFactory {
             epoch.quorums(),
             settings.timing().retransmitMs(),
             Optional.of(epoch),
-            replica.newestLevel());
+            replica.levels().newest());
     return in(
         epoch, wrapper.apply(new AdmittedAcceptor(replica.journal(), options, grants(epoch))));
   }

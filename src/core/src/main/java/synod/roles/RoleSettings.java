@@ -16,6 +16,7 @@ public record RoleSettings(
     ProposerSettings.Sizes sizes,
     ElectorSettings elections,
     Learner.Settings.Retain retain,
+    ProposerSettings.Downtime downtime,
     Clients clients) {
 
   /**

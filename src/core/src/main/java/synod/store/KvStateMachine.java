@@ -17,6 +17,7 @@ import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Epoch;
 import synod.paxos.Invariant;
+import synod.paxos.LogTime;
 import synod.paxos.ReplicaId;
 import synod.paxos.Snapshots;
 import synod.paxos.StateMachine;
@@ -225,7 +226,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     StateSummary before = summary;
     int next = before.levelWith(batch);
     if (!before.rules().endsExpiredSessions() && Rules.of(next).endsExpiredSessions()) {
-      long time = Math.max(before.time(), batch.time());
+      long time = before.timeWith(batch).time();
       before = SessionRecount.run(before, storage.tables(), time);
       exactlyOnce = ExactlyOnce.load(storage.tables());
     }
@@ -268,8 +269,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
-  public long timeOfDay() {
-    return summary.timeOfDay();
+  public LogTime logTime() {
+    return summary.logTime();
   }
 
   @Override

@@ -6,7 +6,6 @@ import static synod.paxos.Probe.batch;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import synod.fixtures.Clocks;
 import synod.fixtures.Samples;
 import synod.paxos.ProposerSettings.Sizes;
 import synod.paxos.ProposerSettings.Timing;
@@ -53,7 +52,7 @@ class EventsTest {
     var settings =
         new ProposerSettings(
             Probe.replicas(3), Quorums.majority(3), new Timing(100, 50, 500), new Sizes(2, 8, 16));
-    Proposer proposer = new Proposer(probe.journal(), settings, Clocks.standing());
+    Proposer proposer = new Proposer(probe.journal(), settings, Probe.caughtUp());
 
     probe.tell(proposer, 1, new Message.Lead(4, 6));
     for (int acceptor = 1; acceptor <= 2; acceptor++) {

@@ -40,6 +40,7 @@ final class Node {
   private final WatchedJournal journal = new WatchedJournal();
   private final RecordingMachine machine;
   private final Queue<Envelope<?>> own = new ArrayDeque<>();
+  private LogClock clock = Clocks.standing();
   private boolean up = true;
   private boolean holdsSync;
   private Optional<RoleKind> doomed = Optional.empty();
@@ -61,8 +62,7 @@ final class Node {
   private record Incarnation<M extends Message>(Role<M> role, Outbox outbox) {}
 
   private Incarnation<Message.ToProposer> newProposer() {
-    return new Incarnation<>(
-        new Proposer(journal, settings, Clocks.standing()), Outbox.writing(owner()));
+    return new Incarnation<>(new Proposer(journal, settings, clock), Outbox.writing(owner()));
   }
 
   private Incarnation<Message.ToAcceptor> newAcceptor() {
@@ -79,8 +79,7 @@ final class Node {
             300,
             Learner.Settings.Retain.ALL);
     return new Incarnation<>(
-        new CatchUpLearner(journal, machine, Clocks.standing(), learning),
-        Outbox.speaking(owner()));
+        new CatchUpLearner(journal, machine, clock, learning), Outbox.speaking(owner()));
   }
 
   private Outbox.Owner owner() {
@@ -164,6 +163,7 @@ final class Node {
   void restart() {
     up = true;
     holdsSync = false;
+    clock = Clocks.standing();
     proposer = newProposer();
     acceptor = newAcceptor();
     learner = newLearner();

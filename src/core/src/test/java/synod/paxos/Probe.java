@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Level;
+import synod.fixtures.Clocks;
 import synod.memory.MemoryJournal;
 
 /** A replica's outbox and journal, and everything that a role has sent through them. */
@@ -80,6 +82,18 @@ public final class Probe {
   /** Replicas 1, 2 and 3 have accepted the slot. */
   public static Message.SlotChosen slotChosen(Ballot ballot, long slot) {
     return new Message.SlotChosen(ballot, slot, replicas(3));
+  }
+
+  /** As the learner of a replica that has applied this slot. */
+  public static void applied(LogClock clock, long slot) {
+    clock.applied(slot, LogTime.ZERO, Level.NEWEST);
+  }
+
+  /** For a proposer without a learner: its own no-op never waits for the slots before it. */
+  public static LogClock caughtUp() {
+    LogClock clock = Clocks.standing();
+    applied(clock, Long.MAX_VALUE);
+    return clock;
   }
 
   public static Ballot ballot(long round, int replica) {

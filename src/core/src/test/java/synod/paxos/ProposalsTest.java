@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
-import synod.fixtures.Clocks;
 import synod.paxos.ProposerSettings.Sizes;
 import synod.paxos.ProposerSettings.Timing;
 
@@ -29,7 +28,7 @@ class ProposalsTest {
   private static final Ballot OURS = ballot(5, 1);
 
   private final Probe probe = new Probe(1);
-  private final Proposer proposer = new Proposer(probe.journal(), SETTINGS, Clocks.standing());
+  private final Proposer proposer = new Proposer(probe.journal(), SETTINGS, Probe.caughtUp());
 
   private void lead(long above, long chosen) {
     probe.tell(proposer, 1, new Message.Lead(above, chosen));

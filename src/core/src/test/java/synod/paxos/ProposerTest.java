@@ -3,13 +3,13 @@ package synod.paxos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.paxos.Probe.ballot;
-import static synod.paxos.Probe.batch;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.fixtures.Clocks;
 import synod.paxos.ProposerSettings.Sizes;
 import synod.paxos.ProposerSettings.Timing;
@@ -20,6 +20,8 @@ class ProposerTest {
           Probe.replicas(3), Quorums.majority(3), new Timing(100, 50, 500), new Sizes(2, 8, 16));
 
   private final Probe probe = new Probe(1);
+  private long elapsed;
+  private final LogClock clock = Clocks.by(() -> elapsed);
   private Proposer proposer = new Proposer(probe.journal(), SETTINGS, Clocks.standing());
 
   /** How far a leadership has got. */
@@ -216,14 +218,14 @@ class ProposerTest {
     assertEquals(open ? 3 : 0, accepts.size());
     if (open) {
       assertEquals(2, accepts.get(0).slot());
-      assertEquals(batch("a"), accepts.get(0).batch());
+      assertEquals("a", accepts.get(0).batch().commands().utf8());
     }
     if (stage == Stage.PREPARING) {
       promise(1, ballot);
       promise(2, ballot);
       List<Message.Accept> later = probe.only(Message.Accept.class);
       assertTrue(later.get(0).batch().noOp());
-      assertEquals(batch("a"), later.get(3).batch());
+      assertEquals("a", later.get(3).batch().commands().utf8());
     }
   }
 
@@ -304,7 +306,7 @@ class ProposerTest {
                 Quorums.majority(3),
                 new Timing(400, 100, 50, 500, 0, 0, 0),
                 new Sizes(2, 8, 16)),
-            Clocks.standing());
+            clock);
     return given(Stage.LEADING);
   }
 
@@ -357,7 +359,22 @@ class ProposerTest {
   }
 
   @Test
-  void aReadFindsNoKeyThatIsLongOver() {
+  void aReadGetsTheTimeOfTheLeaderAndNeedsNoSlot() {
+    Ballot ballot = givenSeldomHeartbeats();
+    elapsed = 150;
+    tick(150);
+    probe.tell(proposer, 3, new Message.Read(1));
+    long round = probe.last(Message.Confirm.class).orElseThrow().round();
+
+    probe.tell(proposer, 1, new Message.Confirmed(ballot, round));
+    probe.tell(proposer, 2, new Message.Confirmed(ballot, round));
+
+    assertEquals(List.of(new Message.ReadIndex(1, 1, 150)), probe.only(Message.ReadIndex.class));
+  }
+
+  @Test
+  void atALevelWithoutTimesOfReadsAReadFindsNoKeyThatIsLongOver() {
+    clock.applied(1, LogTime.ZERO, Level.RUNS - 1);
     givenSeldomHeartbeats();
     proposer.tick(90, probe.outbox());
     probe.tell(proposer, 3, new Message.Read(1));

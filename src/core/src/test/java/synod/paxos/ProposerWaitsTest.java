@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Bytes;
 import synod.fixtures.Clocks;
 import synod.memory.MemoryJournal;
 import synod.paxos.ProposerSettings.Sizes;
@@ -27,7 +28,7 @@ class ProposerWaitsTest {
           1, new MemoryJournal(new Incarnation(11, 6), DiskStatus.of(DiskStatus.Kind.RETURNING)));
 
   private Proposer givenADiskThatMayNotAnswer() {
-    Proposer proposer = new Proposer(returning.journal(), SETTINGS, Clocks.standing());
+    Proposer proposer = new Proposer(returning.journal(), SETTINGS, Probe.caughtUp());
     proposer.tick(1_000, returning.outbox());
     returning.tell(proposer, 1, new Message.Lead(4, 7));
     return proposer;
@@ -67,7 +68,7 @@ class ProposerWaitsTest {
   // ---------------------------------------------------------------- for slots that are truncated
 
   private final Probe probe = new Probe(1);
-  private final Proposer proposer = new Proposer(probe.journal(), SETTINGS, Clocks.standing());
+  private final Proposer proposer = new Proposer(probe.journal(), SETTINGS, Probe.caughtUp());
 
   private void promises(long chosen, long truncated) {
     probe.tell(proposer, 1, new Message.Promise(OURS, 3, List.of(), 0, chosen, 0));
@@ -103,5 +104,59 @@ class ProposerWaitsTest {
     List<Message.Accept> accepts = probe.only(Message.Accept.class);
     assertEquals(5, accepts.get(0).slot());
     assertTrue(accepts.get(0).batch().noOp());
+  }
+
+  // ---------------------------------------------------------------- for its learner
+
+  private final LogClock clock = Clocks.standing();
+
+  /** The adopted slot 1 is chosen, and not applied here. A command waits. */
+  private Proposer givenALearnerThatLags() {
+    Proposer waiting = new Proposer(probe.journal(), SETTINGS, clock);
+    var adopted = List.of(new Acceptance(1, ballot(1, 2), Probe.batch("old")));
+    probe.tell(waiting, 1, new Message.Lead(4, 0));
+    probe.tell(waiting, 1, new Message.Promise(OURS, 1, adopted, 0, 0, 0));
+    probe.tell(waiting, 2, new Message.Promise(OURS, 1, adopted, 0, 0, 0));
+    probe.all();
+    probe.tell(waiting, 3, new Message.Submit(Probe.batch("new").commands()));
+    probe.tell(waiting, 1, Probe.slotChosen(OURS, 1));
+    return waiting;
+  }
+
+  private List<Run> proposedRuns() {
+    return probe.only(Message.Accept.class).stream()
+        .map(accept -> accept.batch().run())
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void neitherACommandNorAHeartbeatTakesTheSlotOfItsOwnNoOp() {
+    Proposer waiting = givenALearnerThatLags();
+
+    waiting.tick(400, probe.outbox());
+    probe.tell(waiting, 3, new Message.Submit(Bytes.EMPTY));
+
+    assertEquals(List.of(), proposedRuns());
+  }
+
+  @Test
+  void opensItsRunWhenTheLearnerRingsAndProposesCommandsAtOnce() {
+    Proposer waiting = givenALearnerThatLags();
+
+    Probe.applied(clock, 1);
+    probe.tell(waiting, 1, new Message.Alarm(0));
+
+    assertEquals(List.of(new Run(OURS, true), new Run(OURS, false)), proposedRuns());
+  }
+
+  @Test
+  void opensItsRunAtTheNextTickIfTheAlarmIsLost() {
+    Proposer waiting = givenALearnerThatLags();
+
+    Probe.applied(clock, 1);
+    waiting.tick(10, probe.outbox());
+
+    assertEquals(List.of(new Run(OURS, true), new Run(OURS, false)), proposedRuns());
   }
 }

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
-import synod.fixtures.Clocks;
 import synod.paxos.ProposerSettings.Sizes;
 import synod.paxos.ProposerSettings.Timing;
 
@@ -31,7 +30,7 @@ class QuorumSelectorTest {
               Quorums.majority(5),
               new Timing(5_000, 250, 300, 2_000, PATIENCE, 0, 0),
               new Sizes(8, BATCH_BYTES, 10_000)),
-          Clocks.standing());
+          Probe.caughtUp());
   private long slot = 1;
 
   @BeforeEach

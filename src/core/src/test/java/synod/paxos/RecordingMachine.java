@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import synod.base.Level;
 import synod.fixtures.Batches;
 import synod.memory.MemorySnapshots;
 
@@ -12,6 +13,7 @@ public final class RecordingMachine implements StateMachine {
   private final List<Batch> batches = new ArrayList<>();
   private final MemorySnapshots snapshots = new MemorySnapshots(this::made);
   private final BiConsumer<Long, Batch> watcher;
+  private LogTime time = LogTime.ZERO;
   private Optional<Epoch> epoch = Optional.empty();
 
   public RecordingMachine(BiConsumer<Long, Batch> watcher) {
@@ -24,19 +26,15 @@ public final class RecordingMachine implements StateMachine {
   }
 
   @Override
-  public long time() {
-    return batches.isEmpty() ? 0 : batches.get(batches.size() - 1).time();
-  }
-
-  @Override
-  public long timeOfDay() {
-    return batches.isEmpty() ? 0 : batches.get(batches.size() - 1).timeOfDay();
+  public LogTime logTime() {
+    return time;
   }
 
   @Override
   public List<CommandResult> apply(long slot, Batch batch) {
     Invariant.check(slot == applied() + 1, "%s applied after %s", slot, applied());
     batches.add(batch);
+    time = time.after(batch, Level.NEWEST);
     if (batch.endsEpoch()) {
       epoch = Optional.of(Epoch.decode(batch.commands()).after(slot));
     }
@@ -60,6 +58,7 @@ public final class RecordingMachine implements StateMachine {
     List<Batch> taken = Batches.of(snapshots.take());
     batches.clear();
     batches.addAll(taken);
+    recount();
   }
 
   private MemorySnapshots.Made made() {
@@ -77,5 +76,11 @@ public final class RecordingMachine implements StateMachine {
   /** A new process has applied the slots that are applied in the log, and no more. */
   public void goBackTo(long slot) {
     batches.subList(Math.toIntExact(slot), batches.size()).clear();
+    recount();
+  }
+
+  private void recount() {
+    time = LogTime.ZERO;
+    batches.forEach(batch -> time = time.after(batch, Level.NEWEST));
   }
 }

@@ -15,6 +15,7 @@ import synod.paxos.LogClock;
 import synod.paxos.Outbox;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.paxos.TimeOfDay;
 
 class WallClocksTest {
   private static final long DAY = 1_800_000_000_000L;
@@ -118,7 +119,7 @@ class WallClocksTest {
     ahead = HOUR;
 
     assertEquals(List.of(), answer(0, 0));
-    elapsed += LogClock.TOLERANCE_MS;
+    elapsed += TimeOfDay.TOLERANCE_MS;
     assertEquals(List.of("DISPUTED 0"), answer(0, 0));
     answer(0);
 
@@ -128,8 +129,8 @@ class WallClocksTest {
   /** It says little of the moment at which the other clock was read. */
   @Test
   void anAnswerThatTookLongIsNotBelieved() {
-    clocks.answered(ALL.get(1), elapsed - LogClock.TOLERANCE_MS, DAY + HOUR);
-    clocks.answered(ALL.get(2), elapsed - LogClock.TOLERANCE_MS, DAY + HOUR);
+    clocks.answered(ALL.get(1), elapsed - TimeOfDay.TOLERANCE_MS, DAY + HOUR);
+    clocks.answered(ALL.get(2), elapsed - TimeOfDay.TOLERANCE_MS, DAY + HOUR);
 
     clocks.compare(ALL, out);
 

@@ -1,5 +1,6 @@
 package synod.backup;
 
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 import synod.base.Level;
 import synod.paxos.Batch;
+import synod.paxos.Run;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
 import synod.store.tables.MalformedException;
@@ -16,7 +18,7 @@ import synod.store.tables.MalformedException;
  *
  * <pre>
  *   level (1 byte), time of the log (8), time of day in the batch (8), time of the slot (8),
- *   length of the commands (4), the commands as in the log of a replica
+ *   the {@link Run}, length of the commands (4), the commands as in the log of a replica
  * </pre>
  */
 public record LogBlock(BlockHeader header, List<ChosenSlot> slots) {
@@ -49,8 +51,10 @@ public record LogBlock(BlockHeader header, List<ChosenSlot> slots) {
     List<byte[]> pieces = new ArrayList<>();
     for (ChosenSlot slot : slots) {
       Batch batch = slot.batch();
-      ByteWriter head = new ByteWriter(SLOT_HEADER).putByte(batch.level());
+      ByteWriter head = new ByteWriter(SLOT_HEADER + Run.size(batch.level()));
+      head.putByte(batch.level());
       head.putLong(batch.time()).putLong(batch.timeOfDay()).putLong(slot.time().toEpochMilli());
+      head.raw(batch.run().encode(batch.level()));
       pieces.add(head.putInt(batch.commands().size()).done().array());
       pieces.add(batch.commands().array());
     }
@@ -83,8 +87,17 @@ public record LogBlock(BlockHeader header, List<ChosenSlot> slots) {
     if (level < Level.FIRST) {
       throw new MalformedException("slot " + slot + " has no level");
     }
+    Run run = readRun(level, from);
     var commands = from.readBytes(Integer.toUnsignedLong(from.readInt()));
-    return new ChosenSlot(slot, at, new Batch(level, time, timeOfDay, commands), checksum);
+    return new ChosenSlot(slot, at, new Batch(level, time, timeOfDay, run, commands), checksum);
+  }
+
+  private static Run readRun(int level, ByteReader from) {
+    try {
+      return Run.decode(level, ByteBuffer.wrap(from.readBytes(Run.size(level)).array()));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedException(String.valueOf(e.getMessage()));
+    }
   }
 
   /** The chain after a slot of this block, or after the one before the block. */

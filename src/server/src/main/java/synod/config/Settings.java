@@ -16,6 +16,7 @@ import synod.base.TextInput;
 import synod.base.UserText;
 import synod.paxos.Epoch;
 import synod.paxos.Members;
+import synod.paxos.ProposerSettings;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.store.log.Command.SessionRequest;
@@ -31,6 +32,7 @@ import synod.store.log.Command.SessionRequest;
  *   <li>Every queue has room for the requests that one connection has in flight.
  * </ol>
  *
+ * @param downtime whether times to live count the time in which all replicas were down
  * @param effective every key with its value, as the file would have it, in a fixed order
  * @param warnings a line for each setting that has no effect any more, or probably another one than
  *     it seems to have
@@ -41,6 +43,7 @@ public record Settings(
     Quorums quorums,
     Liveness liveness,
     Ring ring,
+    ProposerSettings.Downtime downtime,
     Proposing proposing,
     Gateway gateway,
     Sessions sessions,
@@ -404,6 +407,7 @@ public record Settings(
         epoch.quorums(),
         liveness,
         ring,
+        downtime,
         proposing,
         gateway,
         sessions,

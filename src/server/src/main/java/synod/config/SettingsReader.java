@@ -85,6 +85,7 @@ final class SettingsReader {
             quorums(configured),
             liveness(),
             ring(),
+            downtime(),
             proposing(),
             gateway(),
             sessions(),
@@ -213,6 +214,13 @@ final class SettingsReader {
         keys.duration("ring.hop-timeout", "100 ms", "5 ms", "60 s"),
         keys.duration("ring.ping-interval", "500 ms", "5 ms", "60 s"),
         keys.duration("ring.takeover-time", "500 ms", "5 ms", "600 s"));
+  }
+
+  private ProposerSettings.Downtime downtime() {
+    String word =
+        keys.text(
+            "clocks.count-downtime", "auto", "(?i)auto|always|never", "auto, always or never");
+    return ProposerSettings.Downtime.valueOf(word.toUpperCase(Locale.ROOT));
   }
 
   private Proposing proposing() {

@@ -54,6 +54,7 @@ public final class EventText {
               Event.Retransmitted.class,
               debug("sent the accept of slot {slot} at ballot {ballot} again"),
               e -> List.of(e.slot(), e.ballot())),
+          row(Event.Downtime.class, EventText::downtime),
           row(
               Event.Led.class,
               notice("leads at ballot {ballot}: its no-op is chosen in slot {slot}"),
@@ -265,6 +266,16 @@ public final class EventText {
                 "suspects replica {leader}, the leader at ballot {ballot}: silent for {silent_ms}"
                     + " ms")
             .fill(e.leader().replica(), e.leader(), e.silentMs());
+  }
+
+  private static Sentence downtime(Event.Downtime e) {
+    String text =
+        e.counted()
+            ? "by the wall clocks, the store did not serve for {ms} ms: times to live are shorter by"
+                + " that (clocks.count-downtime)"
+            : "by the wall clock, the store did not serve for {ms} ms: times to live do not count"
+                + " that (clocks.count-downtime)";
+    return notice(text).fill(e.ms()).with("counted", e.counted());
   }
 
   private static Sentence clock(Event.ClockCompared e) {

@@ -58,6 +58,7 @@ final class History {
         || event instanceof Event.CaughtUp
         || event instanceof Event.EpochBegan
         || event instanceof Event.ClockCompared
+        || event instanceof Event.Downtime
         || (event instanceof Event.LeaderChanged e && !e.ballot().equals(Ballot.NONE));
   }
 

@@ -94,8 +94,10 @@ public final class MessageText {
       return new Route(message, "gateway", "proposer").says("a person wants other members");
     }
     if (message instanceof Message.Alarm m) {
-      return new Route(message, "proposer", "proposer")
-          .says("commands have gathered for " + m.afterMs() + " ms more");
+      return m.afterMs() == 0
+          ? new Route(message, "learner", "proposer").says("the slots before its no-op are applied")
+          : new Route(message, "proposer", "proposer")
+              .says("commands have gathered for " + m.afterMs() + " ms more");
     }
     return acceptorToProposer(message);
   }

@@ -56,6 +56,7 @@ final class RoleEnvironment implements Environment, MemberView {
             sizes(settings.proposing()),
             elections(settings),
             retain,
+            settings.downtime(),
             clients(settings)),
         this);
   }

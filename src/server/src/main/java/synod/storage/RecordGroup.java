@@ -12,6 +12,7 @@ import synod.base.StoreException;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
+import synod.paxos.Run;
 import synod.storage.Segments.Segment;
 
 /**
@@ -23,7 +24,7 @@ import synod.storage.Segments.Segment;
  *   accepted  4, level (1), slot (8), ballot (12), batch
  *   learned   5, level (1), slot (8), batch
  *   state     3, see {@link LogState}: the last record of each group
- *   batch     time (8), time of day (8), length (4), commands
+ *   batch     time (8), time of day (8), length of the rest (4), {@link Run}, commands
  * </pre>
  *
  * <p>Logs without levels have the kinds 1 for accepted and 2 for learned batches, without the
@@ -99,7 +100,7 @@ final class RecordGroup {
     }
 
     private static BatchLocation inMemory(Header header, Batch batch, int offset, int checksum) {
-      int size = BATCH_HEADER + batch.commands().size();
+      int size = BATCH_HEADER + length(batch);
       BatchLocation location = new BatchLocation(header, offset, size, checksum);
       location.batch = batch;
       return location;
@@ -123,7 +124,7 @@ final class RecordGroup {
 
     /** See {@link Batch#size}. */
     int size() {
-      return size - Integer.BYTES;
+      return size - Integer.BYTES - Run.size(level);
     }
 
     private void written(Segment where, long groupOffset) {
@@ -160,10 +161,16 @@ final class RecordGroup {
     private Batch decode(ByteBuffer from) {
       long time = from.getLong();
       long timeOfDay = from.getLong();
-      byte[] commands = new byte[from.getInt()];
+      byte[] commands = new byte[from.getInt() - Run.size(level)];
+      Run run = Run.decode(level, from);
       from.get(commands);
-      return new Batch(level, time, timeOfDay, Bytes.of(commands));
+      return new Batch(level, time, timeOfDay, run, Bytes.of(commands));
     }
+  }
+
+  /** It includes the run, so an earlier version finds the next record, and refuses the level. */
+  private static int length(Batch batch) {
+    return Run.size(batch.level()) + batch.commands().size();
   }
 
   private static ByteBuffer empty(int capacity) {
@@ -192,12 +199,13 @@ final class RecordGroup {
   }
 
   private BatchLocation put(long slot, Ballot ballot, Batch batch) {
-    ensureRoom(2 + Long.BYTES + LogState.BALLOT_SIZE + BATCH_HEADER + batch.commands().size());
+    ensureRoom(2 + Long.BYTES + LogState.BALLOT_SIZE + BATCH_HEADER + length(batch));
     Header header = new Header(slot, ballot, (byte) batch.level());
     header.put(bytes);
     int offset = bytes.position();
     bytes.putLong(batch.time()).putLong(batch.timeOfDay());
-    bytes.putInt(batch.commands().size()).put(batch.commands().array());
+    bytes.putInt(length(batch)).put(batch.run().encode(batch.level()).array());
+    bytes.put(batch.commands().array());
     highest = Math.max(highest, slot);
     BatchLocation location =
         BatchLocation.inMemory(header, batch, offset, checksum(bytes, offset, bytes.position()));

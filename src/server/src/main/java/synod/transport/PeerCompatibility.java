@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.base.Level;
+import synod.base.Levels;
 import synod.paxos.Epoch;
-import synod.paxos.LogClock;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 
@@ -60,7 +60,7 @@ final class PeerCompatibility {
         new Greeting.Sender(
             settings.self(),
             settings.cluster(),
-            LogClock.Levels.SPOKEN,
+            Levels.SPOKEN,
             Epoch.UNKNOWN,
             Members.of(List.of(to)),
             settings.address());
@@ -72,7 +72,7 @@ final class PeerCompatibility {
     return new Greeting.Sender(
         settings.self(),
         settings.cluster(),
-        LogClock.Levels.SPOKEN,
+        Levels.SPOKEN,
         epoch.number(),
         new Members(epoch.ids(), epoch.quorums()),
         settings.address());

@@ -39,6 +39,7 @@ class EventTextTest {
         .forEach(state -> events.add(new Event.ClockCompared(state, 12_000)));
     events.add(new Event.ClockCompared(Event.ClockState.WRONG, -12_000));
     events.addAll(withEachReason());
+    events.add(new Event.Downtime(12_000, false));
     return events;
   }
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import synod.base.Levels;
 import synod.paxos.Epoch;
-import synod.paxos.LogClock;
 import synod.paxos.Members;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
@@ -25,7 +25,7 @@ class GreetingTest {
           new Greeting.Sender(
               new ReplicaId(1),
               "synod-ä",
-              new LogClock.Levels(4, 255),
+              new Levels(4, 255),
               Epoch.UNKNOWN,
               MEMBERS,
               new Epoch.Address("::1", 2551, 65_535, 7001)),
@@ -68,7 +68,7 @@ class GreetingTest {
         new Greeting.Sender(
             new ReplicaId(1),
             "ä".repeat(1000),
-            new LogClock.Levels(4, 5),
+            new Levels(4, 5),
             Integer.MAX_VALUE,
             Members.of(most),
             address);
@@ -113,13 +113,13 @@ class GreetingTest {
 
   @Test
   void levelsOverlapInOneOfThem() {
-    LogClock.Levels levels = new LogClock.Levels(5, 6);
+    Levels levels = new Levels(5, 6);
 
-    assertTrue(levels.overlap(new LogClock.Levels(6, 7)));
-    assertTrue(levels.overlap(new LogClock.Levels(4, 5)));
-    assertTrue(levels.overlap(new LogClock.Levels(1, 9)));
-    assertFalse(levels.overlap(new LogClock.Levels(7, 8)));
-    assertFalse(levels.overlap(new LogClock.Levels(4, 4)));
+    assertTrue(levels.overlap(new Levels(6, 7)));
+    assertTrue(levels.overlap(new Levels(4, 5)));
+    assertTrue(levels.overlap(new Levels(1, 9)));
+    assertFalse(levels.overlap(new Levels(7, 8)));
+    assertFalse(levels.overlap(new Levels(4, 4)));
   }
 
   @Test

@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.base.Levels;
 import synod.fixtures.FreePorts;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
-import synod.paxos.LogClock;
 import synod.paxos.Members;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
@@ -190,7 +190,7 @@ abstract class NetworkFixture {
   }
 
   Greeting.Sender sender(ReplicaId id, String cluster, int epoch, Members members) {
-    LogClock.Levels levels = LogClock.Levels.SPOKEN;
+    Levels levels = Levels.SPOKEN;
     Epoch.Address address = PeerPort.address(ports.get(id.number() - 1));
     return new Greeting.Sender(id, cluster, levels, epoch, members, address);
   }

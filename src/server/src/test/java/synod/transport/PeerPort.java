@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import synod.base.Level;
+import synod.base.Levels;
 import synod.fixtures.FreePorts;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
-import synod.paxos.LogClock;
 import synod.paxos.Members;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
@@ -71,7 +71,7 @@ public final class PeerPort implements TcpNetwork.Listener {
     ByteBuf out = Unpooled.buffer();
     List<ReplicaId> replicas = IntStream.rangeClosed(1, size).mapToObj(ReplicaId::new).toList();
     Members members = new Members(replicas, Quorums.majority(size));
-    LogClock.Levels levels = LogClock.Levels.SPOKEN;
+    Levels levels = Levels.SPOKEN;
     new Greeting(new Greeting.Sender(TWO, cluster, levels, 0, members, address(2)), ONE, 7)
         .write(out);
     return ByteBufUtil.getBytes(out);

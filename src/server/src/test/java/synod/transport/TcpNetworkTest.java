@@ -22,9 +22,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import synod.base.Level;
+import synod.base.Levels;
 import synod.fixtures.FreePorts;
 import synod.paxos.Envelope;
-import synod.paxos.LogClock;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 
@@ -239,7 +239,7 @@ class TcpNetworkTest extends NetworkFixture {
   void refusesAReplicaWithoutACommonLevel() throws Exception {
     TcpNetwork one = open(1, "c", new Recorder());
     Greeting.Sender known = sender(TWO, "c", 3, MEMBERS);
-    LogClock.Levels later = new LogClock.Levels(Level.NEWEST + 1, Level.NEWEST + 2);
+    Levels later = new Levels(Level.NEWEST + 1, Level.NEWEST + 2);
     Greeting.Sender newer =
         new Greeting.Sender(TWO, "c", later, known.epoch(), MEMBERS, known.address());
 
@@ -255,7 +255,7 @@ class TcpNetworkTest extends NetworkFixture {
             "it speaks levels %d to %d of the log, this one %s: upgrade one version after the",
             Level.NEWEST + 1,
             Level.NEWEST + 2,
-            LogClock.Levels.SPOKEN));
+            Levels.SPOKEN));
   }
 
   /** An earlier version, or a replica with other settings, may have put it into the log. */

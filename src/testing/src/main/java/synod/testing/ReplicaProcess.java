@@ -65,6 +65,7 @@ final class ReplicaProcess implements Environment, MemberView {
           new ProposerSettings.Sizes(8, 64 * 1024, PENDING),
           ElectorSettings.DEFAULTS,
           new Learner.Settings.Retain(10_000, PENDING),
+          ProposerSettings.Downtime.ALWAYS,
           new RoleSettings.Clients(PENDING, new Gateway.Settings.Timing(500, 10_000), SESSIONS));
 
   private final ReplicaId self;
@@ -234,8 +235,8 @@ final class ReplicaProcess implements Environment, MemberView {
 
   /** So much time has passed since the last slot, as the next one will say. */
   void leap(long ms) {
-    clock.learned(clock.time() + ms, time.timeOfDay());
-    clock.agreed(time.timeOfDay() - time.elapsed());
+    clock.leap(ms);
+    clock.timeOfDay().agreed(time.timeOfDay() - time.elapsed(), epoch.voters().replicas());
   }
 
   /** Each pending request gets an outcome. */

@@ -37,10 +37,6 @@ public final class LeaderLease implements Lease.Holder {
   private long ownNoOp;
   private long chosen;
   private Moment end = Moment.LONG_AGO;
-
-  /** When the last slot of the chosen prefix was proposed. */
-  private Moment lastSlot = Moment.LONG_AGO;
-
   private Moment lastQuestion = Moment.LONG_AGO;
 
   /** Ends the lease of the incarnation before, whose replica may now prepare without a delay. */
@@ -58,7 +54,6 @@ public final class LeaderLease implements Lease.Holder {
     ownNoOp = noOp;
     chosen = 0;
     end = Moment.LONG_AGO;
-    lastSlot = Moment.LONG_AGO;
     slots.clear();
     rounds.clear();
     confirmations.clear();
@@ -79,7 +74,6 @@ public final class LeaderLease implements Lease.Holder {
   @Override
   public void chosen(long slot, long prefix) {
     chosen = prefix;
-    lastSlot = slots.of(prefix).orElse(lastSlot);
     slots.of(slot).ifPresent(this::extend);
     publish();
   }
@@ -102,8 +96,7 @@ public final class LeaderLease implements Lease.Holder {
 
   private void publish() {
     if (!isGivenUp && chosen >= ownNoOp) {
-      Moment last = end.orEarlier(lastSlot.plus(LeaseTimes.SLOT_MS));
-      published.publish(new ReadLease.Validity(last.orEarlier(renewal()), last, chosen));
+      published.publish(new ReadLease.Validity(end.orEarlier(renewal()), end, chosen));
     }
   }
 
@@ -117,15 +110,13 @@ public final class LeaderLease implements Lease.Holder {
   }
 
   @Override
-  public Lease.Renewal renew() {
-    Lease.Renewal how = Lease.Renewal.NONE;
-    if (renewal().left(clock) <= 0) {
+  public boolean renew() {
+    boolean isDue = renewal().left(clock) <= 0;
+    if (isDue) {
       lastQuestion = Moment.now(clock);
-      boolean isSlotRecent = lastSlot.plus(LeaseTimes.SLOT_MS).left(clock) >= LeaseTimes.USE_MS;
-      how = isSlotRecent ? Lease.Renewal.ROUND : Lease.Renewal.SLOT;
     }
     publish();
-    return how;
+    return isDue;
   }
 
   @Override

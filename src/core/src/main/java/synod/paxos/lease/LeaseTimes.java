@@ -17,11 +17,5 @@ public final class LeaseTimes {
   /** A read renews the lease if the leader has asked for none for this long. */
   static final long RENEW_MS = USE_MS / 2;
 
-  /**
-   * A lease ends this long after the last chosen slot was proposed. Keys expire by the time of the
-   * log, which is then no older than for a read without a lease.
-   */
-  static final long SLOT_MS = 150;
-
   private LeaseTimes() {}
 }

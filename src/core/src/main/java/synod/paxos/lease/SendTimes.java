@@ -17,7 +17,7 @@ final class SendTimes {
     if (times.isEmpty() || times.lastEntry().getValue().elapsed() != now.elapsed()) {
       times.put(number, now);
     }
-    while (now.elapsed() - times.firstEntry().getValue().elapsed() >= LeaseTimes.SLOT_MS) {
+    while (now.elapsed() - times.firstEntry().getValue().elapsed() >= LeaseTimes.USE_MS) {
       times.pollFirstEntry();
     }
   }

@@ -136,7 +136,7 @@ public final class Keyspace implements Database {
   }
 
   private Keyspace view(Tables stored, Helpers ofReads) {
-    Batch none = new Batch(batch.level(), batch.time(), batch.timeOfDay(), Bytes.EMPTY);
+    Batch none = new Batch(batch.level(), time.now(), time.ofDay(), Bytes.EMPTY);
     Keyspace view = new Keyspace(stored, ofReads, before.withLastTime(time.last()), none, () -> 0);
     view.isReadOnly = true;
     view.databases = new StagedDatabases(view, databases);

@@ -5,6 +5,7 @@ import java.util.function.LongSupplier;
 import synod.base.Rules;
 import synod.paxos.Batch;
 import synod.paxos.LogClock;
+import synod.paxos.LogTime;
 import synod.store.tables.LastTime;
 import synod.store.tables.StateSummary;
 
@@ -17,8 +18,9 @@ final class SlotTime {
 
   /** {@code age}: for reads, how many ms ago the last slot was applied. */
   SlotTime(StateSummary before, Batch batch, LongSupplier age) {
-    this.now = Math.max(before.time(), batch.time());
-    this.timeOfDay = batch.time() >= before.time() ? batch.timeOfDay() : before.timeOfDay();
+    LogTime time = before.timeWith(batch);
+    this.now = time.time();
+    this.timeOfDay = time.timeOfDay();
     this.age = age;
     this.last = before.lastTime();
   }

@@ -5,8 +5,10 @@ import java.util.List;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
+import synod.paxos.Ballot;
 import synod.paxos.Batch;
-import synod.paxos.LogClock;
+import synod.paxos.LogTime;
+import synod.paxos.ReplicaId;
 
 /**
  * A summary of the state at one slot. Two replicas have equal summaries at equal slots (invariants
@@ -16,8 +18,6 @@ import synod.paxos.LogClock;
  * @param chain a hash over the batches of all slots so far
  * @param keys the number of keys
  * @param digest a hash over all keys with their values and versions
- * @param time the time in the log in ms: the greatest time of a batch so far
- * @param timeOfDay the time of day at {@code time}, in ms since 1970, or {@link LogClock#UNKNOWN}
  * @param sessions a hash over the records of all sessions, scripts and users
  * @param level the highest {@link Level} of a batch so far
  * @param lastTime what {@code TIME} has answered; only since {@link Level#ARGUMENTS}
@@ -27,15 +27,17 @@ public record StateSummary(
     long chain,
     long keys,
     long digest,
-    long time,
-    long timeOfDay,
+    LogTime logTime,
     long sessions,
     int level,
     LastTime lastTime) {
   public static final StateSummary EMPTY = new StateSummary(0, 0, 0, 0, 0, 0, 0, Level.FIRST);
 
   public static final Bytes KEY = Bytes.utf8("summary");
-  private static final int FORMAT = 5;
+  private static final int FORMAT = 6;
+
+  /** Without the keeper of the time, which only logs with runs have. */
+  private static final int FORMAT_WITH_LAST_TIME = 5;
 
   /** Without the last time. */
   private static final int FORMAT_WITH_LEVEL = 4;
@@ -53,7 +55,25 @@ public record StateSummary(
       long timeOfDay,
       long sessions,
       int level) {
-    this(applied, chain, keys, digest, time, timeOfDay, sessions, level, LastTime.NONE);
+    this(
+        applied,
+        chain,
+        keys,
+        digest,
+        new LogTime(time, timeOfDay, Ballot.NONE),
+        sessions,
+        level,
+        LastTime.NONE);
+  }
+
+  /** See {@link LogTime#time}. */
+  public long time() {
+    return logTime.time();
+  }
+
+  /** See {@link LogTime#timeOfDay}. */
+  public long timeOfDay() {
+    return logTime.timeOfDay();
   }
 
   /** One hash over keys and sessions. */
@@ -74,14 +94,15 @@ public record StateSummary(
     if (batch.level() > Level.FIRST) {
       times = Hash64.mix(times, batch.level());
     }
-    boolean isLater = batch.time() >= time;
+    if (batch.level() >= Level.RUNS) {
+      times = Hash64.mix(times, batch.run().encode(batch.level()));
+    }
     return new StateSummary(
         slot,
         Hash64.mix(times, batch.commands()),
         newKeys,
         newDigest,
-        isLater ? batch.time() : time,
-        isLater ? batch.timeOfDay() : timeOfDay,
+        timeWith(batch),
         newSessions,
         levelWith(batch),
         lastTime);
@@ -90,7 +111,7 @@ public record StateSummary(
   /** The summary of the same keys at a later slot. */
   public StateSummary skipTo(long slot) {
     return new StateSummary(
-        slot, Hash64.mix(chain, slot), keys, digest, time, timeOfDay, sessions, level, lastTime);
+        slot, Hash64.mix(chain, slot), keys, digest, logTime, sessions, level, lastTime);
   }
 
   /** The rules of the level that this state has reached. */
@@ -103,32 +124,58 @@ public record StateSummary(
     return Math.max(level, batch.level());
   }
 
+  /** The time at the next slot, which contains this batch. */
+  public LogTime timeWith(Batch batch) {
+    return logTime.after(batch, level);
+  }
+
   public StateSummary withCounts(long newKeys, long newDigest, long newSessions) {
     return new StateSummary(
-        applied, chain, newKeys, newDigest, time, timeOfDay, newSessions, level, lastTime);
+        applied, chain, newKeys, newDigest, logTime, newSessions, level, lastTime);
   }
 
   /** The same with another {@link #lastTime}. */
   public StateSummary withLastTime(LastTime last) {
-    return new StateSummary(applied, chain, keys, digest, time, timeOfDay, sessions, level, last);
+    return new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last);
   }
 
   // ---------------------------------------------------------------- the record in the state
 
   public void stage(Changes changes) {
-    boolean hasLevel = level > Level.FIRST;
-    boolean hasTime = hasLevel && !lastTime.equals(LastTime.NONE);
-    ByteWriter record = new ByteWriter((hasLevel ? 2 : 1) + (hasTime ? 9 : 7) * Long.BYTES);
-    record.putByte(hasTime ? FORMAT : hasLevel ? FORMAT_WITH_LEVEL : FORMAT_WITHOUT_LEVEL);
-    record.putLong(applied).putLong(chain).putLong(keys).putLong(digest).putLong(time);
-    record.putLong(timeOfDay).putLong(sessions);
-    if (hasLevel) {
+    int format = format();
+    ByteWriter record = new ByteWriter(size(format)).putByte(format);
+    record.putLong(applied).putLong(chain).putLong(keys).putLong(digest).putLong(time());
+    record.putLong(timeOfDay()).putLong(sessions);
+    if (format >= FORMAT_WITH_LEVEL) {
       record.putByte(level);
     }
-    if (hasTime) {
+    if (format >= FORMAT_WITH_LAST_TIME) {
       record.putLong(lastTime.micros()).putLong(lastTime.at());
     }
+    if (format >= FORMAT) {
+      record.putLong(logTime.keeper().round()).putInt(logTime.keeper().replica().number());
+    }
     changes.put(Table.STATE, KEY, record.done());
+  }
+
+  /** The oldest format that holds this summary, so that the version of its level can read it. */
+  private int format() {
+    if (level >= Level.RUNS) {
+      return FORMAT;
+    }
+    if (level == Level.FIRST) {
+      return FORMAT_WITHOUT_LEVEL;
+    }
+    return lastTime.equals(LastTime.NONE) ? FORMAT_WITH_LEVEL : FORMAT_WITH_LAST_TIME;
+  }
+
+  private static int size(int format) {
+    return switch (format) {
+      case FORMAT_WITHOUT_LEVEL -> 1 + 7 * Long.BYTES;
+      case FORMAT_WITH_LEVEL -> 2 + 7 * Long.BYTES;
+      case FORMAT_WITH_LAST_TIME -> 2 + 9 * Long.BYTES;
+      default -> 2 + 10 * Long.BYTES + Integer.BYTES;
+    };
   }
 
   /**
@@ -147,19 +194,30 @@ public record StateSummary(
       throw new MalformedException(
           "the state has format " + format + "; this version reads format " + FORMAT);
     }
-    StateSummary summary =
-        new StateSummary(
-            from.readLong(),
-            from.readLong(),
-            from.readLong(),
-            from.readLong(),
-            from.readLong(),
-            from.readLong(),
-            from.readLong(),
-            format == FORMAT_WITHOUT_LEVEL ? Level.FIRST : from.readByte(),
-            format == FORMAT ? new LastTime(from.readLong(), from.readLong()) : LastTime.NONE);
+    long applied = from.readLong();
+    long chain = from.readLong();
+    long keys = from.readLong();
+    long digest = from.readLong();
+    long time = from.readLong();
+    long timeOfDay = from.readLong();
+    long sessions = from.readLong();
+    int level = format >= FORMAT_WITH_LEVEL ? from.readByte() : Level.FIRST;
+    LastTime last =
+        format >= FORMAT_WITH_LAST_TIME
+            ? new LastTime(from.readLong(), from.readLong())
+            : LastTime.NONE;
+    LogTime logTime = new LogTime(time, timeOfDay, format >= FORMAT ? keeper(from) : Ballot.NONE);
     from.expectEnd();
-    return summary;
+    return new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last);
+  }
+
+  private static Ballot keeper(ByteReader from) {
+    long round = from.readLong();
+    int replica = from.readInt();
+    if (round < 0 || replica < 0) {
+      throw new MalformedException("the keeper of the time is no ballot");
+    }
+    return new Ballot(round, new ReplicaId(replica));
   }
 
   // ---------------------------------------------------------------- the last slots

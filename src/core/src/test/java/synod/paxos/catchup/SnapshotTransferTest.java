@@ -97,7 +97,7 @@ class SnapshotTransferTest {
     assertEquals(old.machine.batches(), late.machine.batches());
     assertEquals(40, late.probe.journal().truncated());
     List<Message> said = late.probe.said(2);
-    assertTrue(late.probe.events().contains(new Event.SnapshotInstalled(40, 40 * 30_012)));
+    assertTrue(late.probe.events().contains(new Event.SnapshotInstalled(40, 40 * 30_033)));
     assertTrue(said.contains(new Message.Applied(40, List.of())), said::toString);
   }
 

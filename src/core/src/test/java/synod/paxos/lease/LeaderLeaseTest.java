@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.paxos.lease.LeaseTimes.RENEW_MS;
-import static synod.paxos.lease.LeaseTimes.SLOT_MS;
 import static synod.paxos.lease.LeaseTimes.USE_MS;
 
 import java.util.List;
@@ -39,6 +38,7 @@ class LeaderLeaseTest {
           VOTERS.replicas(), VOTERS.quorums(), new Timing(5000, 300, 2000), new Sizes(4, 8, 64));
 
   private final SetClock clock = new SetClock();
+  private final LogClock logClock = new LogClock(clock);
   private final Probe probe = new Probe(1);
   private long applied;
   private long begun;
@@ -55,6 +55,7 @@ class LeaderLeaseTest {
     probe.tell(proposer, 2, new Message.Promise(ballot, 1, List.of(adopted), 0, 0, 0));
     probe.tell(proposer, 3, new Message.Promise(ballot, 1, List.of(), 0, 0, 0));
 
+    Probe.applied(logClock, 1);
     choose(1);
     assertFalse(lease.allowsRead());
 
@@ -174,18 +175,6 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void aKeepAliveGivesNoLeaseOnAStateWhoseTimeIsOld() {
-    choose(1);
-    clock.pass(SLOT_MS);
-    read();
-    long round = probe.last(Message.Confirm.class).orElseThrow().round();
-
-    Stream.of(1, 2, 3, 4).forEach(acceptor -> confirmed(acceptor, round));
-
-    assertEquals(0, lease.remainingMs());
-  }
-
-  @Test
   void readsInARowNeverWaitAndCostSomeTwentyQuestionsASecond() {
     choose(1);
     probe.all();
@@ -209,7 +198,7 @@ class LeaderLeaseTest {
       }
     }
 
-    assertEquals(List.of(11, 11), List.of(slots, rounds));
+    assertEquals(List.of(0, 22), List.of(slots, rounds));
   }
 
   @Test
@@ -287,7 +276,7 @@ class LeaderLeaseTest {
 
   private Proposer newProposer() {
     var holder = new LeaderLease(lease, VOTERS);
-    return new Proposer(probe.journal(), SETTINGS, new LogClock(clock), () -> 0, holder);
+    return new Proposer(probe.journal(), SETTINGS, logClock, () -> 0, holder);
   }
 
   /** Completes phase 1. The own no-op is then proposed in slot 1. */

@@ -6,13 +6,16 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import java.io.IOException;
 import synod.base.Bytes;
 import synod.paxos.Ballot;
+import synod.paxos.Batch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 
@@ -34,6 +37,8 @@ public final class CborModule extends SimpleModule {
       }
     }
     setMixInAnnotation(Ballot.class, AsArray.class);
+    addSerializer(Batch.class, new StdDelegatingSerializer(new CborBatch.Writer()));
+    addDeserializer(Batch.class, new StdDelegatingDeserializer<>(new CborBatch.Reader()));
     addSerializer(new BytesWriter());
     addDeserializer(Bytes.class, new BytesReader());
     addSerializer(new IdWriter());

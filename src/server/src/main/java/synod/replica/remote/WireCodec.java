@@ -16,6 +16,7 @@ import synod.paxos.Batch;
 import synod.paxos.Invariant;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.Run;
 import synod.transport.TcpNetwork;
 
 /**
@@ -44,6 +45,9 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   private static final int PING = 9;
   private static final int PONG = 10;
   private static final int CHECKED_PING = 11;
+
+  /** Earlier versions know only the form without a time. */
+  private static final int TIMED_READ_INDEX = 12;
 
   private static final int BALLOT = Long.BYTES + Integer.BYTES;
 
@@ -84,7 +88,7 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   @Override
   public Message decode(byte[] bytes) {
     try {
-      boolean compact = bytes.length > 0 && bytes[0] >= ACCEPT && bytes[0] <= CHECKED_PING;
+      boolean compact = bytes.length > 0 && bytes[0] >= ACCEPT && bytes[0] <= TIMED_READ_INDEX;
       return compact ? decodeCompact(bytes) : decodeCbor(bytes);
     } catch (IllegalArgumentException e) {
       throw new UncheckedIOException("not a message", new IOException(e));
@@ -106,11 +110,13 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   private static Optional<byte[]> encodeCompact(Message message) {
     if (message instanceof Message.Accept accept) {
       Bytes commands = accept.batch().commands();
-      ByteBuffer to = begin(ACCEPT, 2 + BALLOT + 4 * Long.BYTES + Integer.BYTES + commands.size());
+      Bytes run = accept.batch().run().encode(accept.batch().level());
+      int size = 2 + BALLOT + 4 * Long.BYTES + run.size() + Integer.BYTES + commands.size();
+      ByteBuffer to = begin(ACCEPT, size);
       to.put((byte) (accept.pressing() ? 1 : 0));
       put(to, accept.ballot()).putLong(accept.slot()).putLong(accept.chosen());
       to.put((byte) accept.batch().level());
-      to.putLong(accept.batch().time()).putLong(accept.batch().timeOfDay());
+      to.putLong(accept.batch().time()).putLong(accept.batch().timeOfDay()).put(run.array());
       return done(put(to, commands));
     }
     if (message instanceof Message.Accepted accepted) {
@@ -131,7 +137,12 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
       return done(begin(READ, Long.BYTES).putLong(read.id()));
     }
     if (message instanceof Message.ReadIndex index) {
-      return done(begin(READ_INDEX, 2 * Long.BYTES).putLong(index.id()).putLong(index.slot()));
+      ByteBuffer to =
+          index.time() == 0
+              ? begin(READ_INDEX, 2 * Long.BYTES)
+              : begin(TIMED_READ_INDEX, 3 * Long.BYTES);
+      to.putLong(index.id()).putLong(index.slot());
+      return done(to.hasRemaining() ? to.putLong(index.time()) : to);
     }
     if (message instanceof Message.Confirm confirm) {
       return done(ballotAndNumber(CONFIRM, confirm.ballot(), confirm.round()));
@@ -198,6 +209,8 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
       case SUBMIT -> new Message.Submit(bytes(from));
       case READ -> new Message.Read(from.getLong());
       case READ_INDEX -> new Message.ReadIndex(from.getLong(), from.getLong());
+      case TIMED_READ_INDEX ->
+          new Message.ReadIndex(from.getLong(), from.getLong(), from.getLong());
       case CONFIRM -> new Message.Confirm(ballot(from), from.getLong());
       case CONFIRMED -> new Message.Confirmed(ballot(from), from.getLong());
       case PING -> new Message.Ping(from.getLong());
@@ -209,7 +222,9 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
 
   private static Message accept(boolean pressing, Ballot ballot, long slot, ByteBuffer from) {
     long chosen = from.getLong();
-    Batch batch = new Batch(from.get(), from.getLong(), from.getLong(), bytes(from));
+    int level = from.get();
+    Batch batch =
+        new Batch(level, from.getLong(), from.getLong(), Run.decode(level, from), bytes(from));
     return new Message.Accept(ballot, slot, batch, chosen, pressing);
   }
 

@@ -7,10 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import synod.base.Bytes;
+import synod.base.Level;
 import synod.fixtures.Samples;
+import synod.paxos.Batch;
 import synod.paxos.Message;
 
 /**
@@ -33,13 +37,14 @@ class FieldNamesTest {
       HandOver ballot
       Hello as history history.earlier history.latest history.latest.directory \
       history.latest.number
-      Learned batches batches.commands batches.level batches.time batches.timeOfDay chosen \
-      from
+      Learned batches batches.commands batches.level batches.run batches.run.opens \
+      batches.run.stamper batches.time batches.timeOfDay chosen from
       Met as incarnation incarnation.directory incarnation.number opinion
       NotLeading promised
       Prepare ballot from
       Promise accepted accepted.ballot accepted.batch accepted.batch.commands \
-      accepted.batch.level accepted.batch.time accepted.batch.timeOfDay accepted.slot ballot \
+      accepted.batch.level accepted.batch.run accepted.batch.run.opens \
+      accepted.batch.run.stamper accepted.batch.time accepted.batch.timeOfDay accepted.slot ballot \
       chosen from next truncated
       Rejected ballot promised
       Release ballot
@@ -61,7 +66,7 @@ class FieldNamesTest {
     Arrays.stream(Message.class.getPermittedSubclasses())
         .flatMap(group -> Arrays.stream(group.getPermittedSubclasses()))
         .filter(type -> !Message.Local.class.isAssignableFrom(type))
-        .map(this::names)
+        .map(type -> names(Samples.of(type)))
         .filter(names -> !names.isEmpty())
         .sorted()
         .forEach(names -> found.append(names).append('\n'));
@@ -69,9 +74,20 @@ class FieldNamesTest {
     assertEquals(NAMES, found.toString());
   }
 
+  @Test
+  void aBatchWithoutRunsHasTheNamesThatEarlierVersionsKnow() {
+    var learned = new Message.Learned(1, List.of(new Batch(Level.RUNS - 1, 2, 3, Bytes.EMPTY)), 4);
+    WireCodec codec = new WireCodec();
+
+    assertEquals(
+        "Learned batches batches.commands batches.level batches.time batches.timeOfDay chosen from",
+        names(learned));
+    assertEquals(learned, codec.decode(codec.encode(learned)));
+  }
+
   /** Nothing for a message in the compact form, which has no names. */
-  private String names(Class<?> type) {
-    byte[] bytes = new WireCodec().encode(Samples.of(type));
+  private String names(Message sample) {
+    byte[] bytes = new WireCodec().encode(sample);
     if (bytes[0] > 0 && bytes[0] < 32) {
       return "";
     }

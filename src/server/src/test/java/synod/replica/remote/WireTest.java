@@ -96,7 +96,7 @@ class WireTest {
   void anAcceptIsSmall() {
     int size = new WireCodec().encode(Samples.of(Message.Accept.class)).length;
 
-    assertEquals(true, size <= 64, "an accept of a small batch takes " + size + " bytes");
+    assertEquals(true, size <= 80, "an accept of a small batch takes " + size + " bytes");
   }
 
   private static byte[] rename(byte[] bytes, String from, String to) {

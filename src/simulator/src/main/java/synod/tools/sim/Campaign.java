@@ -101,12 +101,13 @@ final class Campaign {
   public synchronized String toString() {
     return String.format(
         Locale.ROOT,
-        "%d histories (%d empty, %d excused), %d slots chosen, %d requests done",
+        "%d histories (%d empty, %d excused), %d slots chosen, %d requests done, %d strays",
         runs,
         empty,
         excused,
         chosen,
-        answered);
+        answered,
+        events.getOrDefault(Run.STRAY, 0L));
   }
 
   /** The commit in the working directory, and whether files have changed since. */

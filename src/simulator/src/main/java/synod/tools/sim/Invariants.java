@@ -40,7 +40,6 @@ import synod.store.tables.StateSummary;
  *   <li>I9, I10: see also {@link SlotOrderCheck} and the history of {@link Clients}.
  *   <li>I15: a leader has no more open slots than its window.
  *   <li>I16: see {@link VoterCheck}.
- *   <li>I18: see {@link LogTimeCheck}.
  *   <li>I23: no replica with the right state takes it for wrong. See also {@link HistoryCheck}.
  * </ol>
  */
@@ -84,7 +83,6 @@ final class Invariants implements Observer {
   private boolean hadLeases;
   private final AdoptionCheck adoption;
   private final VoterCheck voters = new VoterCheck();
-  private final LogTimeCheck logTime = new LogTimeCheck();
 
   Invariants(WorldSettings settings) {
     this.epochs = new Epochs(settings);
@@ -111,7 +109,6 @@ final class Invariants implements Observer {
 
   @Override
   public void sent(SimulatedReplica from, Envelope<?> envelope, long number) {
-    logTime.sent(envelope);
     voters.sent(from, envelope, number);
     Message message = envelope.message();
     if (message instanceof Message.Prepare prepare) {
@@ -239,7 +236,6 @@ final class Invariants implements Observer {
   @Override
   public void worldStarts(World world) {
     voters.worldStarts(world);
-    logTime.worldStarts(world);
   }
 
   @Override
@@ -324,7 +320,6 @@ final class Invariants implements Observer {
     List<CommandResult> before = answers.putIfAbsent(slot, results);
     Invariant.check(
         before == null || before.equals(results), "I7: %s answers slot %s so", at.self(), slot);
-    logTime.applied(slot, batch);
     checkOrder(at, slot);
     checkState(at);
   }

@@ -122,6 +122,8 @@ enum Knob {
   SYNC(500),
   /** How much clocks may run too fast or too slowly, in a thousand. */
   SKEW(0),
+  /** 1: a sole voter counts downtime by its wall clock too. */
+  SOLE_DOWNTIME(0),
 
   /**
    * The round trip from which a leader takes its quorum for distant, 2 in a server; 0: it never

@@ -1,90 +1,147 @@
 package synod.tools.sim;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import synod.base.Level;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
+import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
+import synod.paxos.Event;
 import synod.paxos.Invariant;
 import synod.paxos.Message;
+import synod.paxos.ReplicaId;
 
 /**
- * I18: the time of the log runs as real time does, even if wall clocks are wrong.
+ * Checks the time of the log. It reads the time of the state, and finds runs by what the leaders
+ * have sent, not by what their batches say.
  *
  * <ol>
- *   <li>Not early: between the moment at which a leader stamps a slot and the moment at which a
- *       later slot is applied, the time of the log advances no more than real time. Otherwise a key
- *       would expire too soon.
- *   <li>Not late: under one leader the time of the log does not stand still.
+ *   <li>I18, not early: between the stamp of a slot with commands and the moment at which a later
+ *       slot is applied, the time of the log advances no more than the fastest clock. Below {@link
+ *       Level#RUNS} the step of a stray batch is excused.
+ *   <li>I29, not late: within a run the time advances as the leader's clock does. An opening adds
+ *       the time since its replica has applied the slot before it.
  * </ol>
- *
- * <p>Runs in which monotonic clocks jump or run at a wrong rate are not checked.
  */
-final class LogTimeCheck {
+final class LogTimeCheck implements Observer {
   /** In ms: the leader rounds once, and this class does too. */
   private static final long ROUNDING = 2;
 
-  /** In ms: how much wall clocks may differ, and how late messages may be. */
-  private static final long MOST_LAG = 4_500;
+  /**
+   * A batch as it was proposed first.
+   *
+   * @param fastest {@link #fastest} at that moment
+   * @param clock that of the leader
+   * @param sinceApplied by the same clock, since the state of its replica has last changed
+   */
+  private record Stamp(Batch batch, Ballot by, long fastest, long clock, long sinceApplied) {}
 
-  private record Slot(long slot, Batch batch) implements Comparable<Slot> {
-    @Override
-    public int compareTo(Slot that) {
-      int bySlot = Long.compare(slot, that.slot);
-      int byTime = Long.compare(batch.time(), that.batch.time());
-      return bySlot != 0 ? bySlot : byTime;
-    }
-  }
+  private final TreeMap<Long, List<Stamp>> stamps = new TreeMap<>();
+  private final TreeMap<Ballot, Long> ownNoOps = new TreeMap<>();
+  private final TreeMap<ReplicaId, Long> appliedAt = new TreeMap<>();
 
-  /** The leader that stamped a slot, and the real time in ms. */
-  private record Stamp(Ballot by, long real) {}
+  /** The readings of {@link #fastest}, in microseconds. */
+  private final TreeMap<ReplicaId, Long> readings = new TreeMap<>();
 
-  private final TreeMap<Slot, Stamp> stamps = new TreeMap<>();
-
-  /** How far the time of the log was ahead of real time at the first slot of each ballot. */
-  private final TreeMap<Ballot, Long> aheadAtFirst = new TreeMap<>();
+  private long readAt;
+  private long fastestMicros;
 
   private Optional<World> world = Optional.empty();
   private long lastApplied;
   private long time;
 
-  /** How far the time of the log was ahead of real time, at the slot where that was least. */
-  private long leastAhead = Long.MAX_VALUE;
+  /** The stamp of the last slot, if that is in an unbroken run. */
+  private Optional<Stamp> lastOfRun = Optional.empty();
 
-  void worldStarts(World started) {
+  /**
+   * How far the time of the log was ahead of the fastest clock, at the slot where that was least.
+   */
+  private long leastAhead = Long.MAX_VALUE / 2;
+
+  private long strays;
+
+  /** How many stray batches were chosen. */
+  long strays() {
+    return strays;
+  }
+
+  @Override
+  public void worldStarts(World started) {
     world = Optional.of(started);
   }
 
-  void sent(Envelope<?> envelope) {
-    if (envelope.message() instanceof Message.Accept accept) {
-      Slot slot = new Slot(accept.slot(), accept.batch());
-      stamps.putIfAbsent(slot, new Stamp(accept.ballot(), real()));
+  /** A clock in ms that has always run as fast as the fastest one, and as real time at least. */
+  private long fastest() {
+    long now = world.orElseThrow().timeline().now();
+    long most = now - readAt;
+    for (SimulatedReplica one : world.orElseThrow().replicas()) {
+      long reading = one.clockMicros();
+      most = Math.max(most, reading - readings.getOrDefault(one.self(), reading));
+      readings.put(one.self(), reading);
+    }
+    readAt = now;
+    fastestMicros += most;
+    return fastestMicros / 1_000;
+  }
+
+  @Override
+  public void happened(SimulatedReplica at, Event event) {
+    if (event instanceof Event.Recovered e) {
+      ownNoOps.put(e.ballot(), e.from() + e.adopted() + e.gaps());
+    } else if (event instanceof Event.Applied) {
+      appliedAt.put(at.self(), at.clock());
     }
   }
 
-  private long real() {
-    return world.orElseThrow().timeline().now() / 1_000;
+  @Override
+  public void sent(SimulatedReplica from, Envelope<?> envelope, long number) {
+    if (envelope.message() instanceof Message.Accept accept
+        && accept.slot() > lastApplied
+        && stamp(accept.slot(), accept.batch()).isEmpty()) {
+      long since = from.clock() - appliedAt.getOrDefault(from.self(), from.clock());
+      stamps
+          .computeIfAbsent(accept.slot(), slot -> new ArrayList<>())
+          .add(new Stamp(accept.batch(), accept.ballot(), fastest(), from.clock(), since));
+    }
   }
 
-  void applied(long slot, Batch batch) {
-    Stamp stamp = stamps.get(new Slot(slot, batch));
-    if (slot <= lastApplied || stamp == null) {
-      return;
+  private Optional<Stamp> stamp(long slot, Batch batch) {
+    return stamps.getOrDefault(slot, List.of()).stream()
+        .filter(stamp -> stamp.batch().equals(batch))
+        .findFirst();
+  }
+
+  @Override
+  public void applied(SimulatedReplica at, long slot, Batch batch, List<CommandResult> results) {
+    Optional<Stamp> stamp = stamp(slot, batch);
+    if (stamp.isPresent()) {
+      stamps.headMap(slot, true).clear();
+      lastApplied = slot;
+      long step = at.state().logTime().time() - time;
+      time += step;
+      check(slot, stamp.get(), step, at.state().level() >= Level.RUNS);
     }
-    lastApplied = slot;
-    time = Math.max(time, batch.time());
-    if (!world.orElseThrow().clocksAreExact()) {
-      return;
+  }
+
+  private void check(long slot, Stamp stamp, long step, boolean hasRuns) {
+    long own = ownNoOps.getOrDefault(stamp.by(), 0L);
+    Optional<Stamp> before = lastOfRun.filter(last -> last.by().equals(stamp.by()));
+    boolean counts = slot == own || before.isPresent();
+    boolean isStray = !counts && slot > own;
+    lastOfRun = counts ? Optional.of(stamp) : Optional.empty();
+    strays += isStray ? 1 : 0;
+    leastAhead += isStray && !hasRuns ? step : 0;
+    if (counts || !stamp.batch().noOp()) {
+      leastAhead = Math.min(leastAhead, time - stamp.fastest());
     }
-    long ahead = time - stamp.real();
-    leastAhead = Math.min(leastAhead, ahead);
-    long early = time - real() - leastAhead;
-    Invariant.check(early <= ROUNDING, "I18: early: slot %s ends keys %s ms too soon", slot, early);
-    long late = aheadAtFirst.computeIfAbsent(stamp.by(), ballot -> ahead) - ahead;
-    Invariant.check(
-        late <= MOST_LAG,
-        "I18: late: at slot %s the time of the log has stood still for %s ms",
-        slot,
-        late);
+    long early = time - fastest() - leastAhead;
+    Invariant.check(early <= ROUNDING, "I18: slot %s ends keys %s ms too soon", slot, early);
+    if (counts) {
+      long due = before.map(last -> stamp.clock() - last.clock()).orElse(stamp.sinceApplied());
+      Invariant.check(step >= due - ROUNDING, "I29: slot %s adds %s of %s ms", slot, step, due);
+    }
   }
 }

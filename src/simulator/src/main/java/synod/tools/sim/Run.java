@@ -12,6 +12,9 @@ import synod.paxos.Invariant;
 
 /** Runs a {@link Script}: first its faults, and then the {@link LivenessCheck}. */
 final class Run {
+  /** Among the {@link Result#events}: a batch was chosen outside the run of its stamper. */
+  static final String STRAY = "stray batch";
+
   private final Script script;
   private final Host.Factory hosts;
   private final List<Observer> observers;
@@ -99,9 +102,10 @@ final class Run {
     }
     Invariants invariants = new Invariants(settings);
     SlotOrderCheck order = new SlotOrderCheck();
+    LogTimeCheck time = new LogTimeCheck();
     EventCounter events = new EventCounter();
     List<Observer> all = new ArrayList<>(observers);
-    all.addAll(List.of(invariants, order, events));
+    all.addAll(List.of(invariants, time, order, events));
     if (settings.is(Knob.MEMORY)) {
       all.add(new LimitCheck());
     }
@@ -125,6 +129,7 @@ final class Run {
           invariants.isExcused() && !found.name().equals("I16") && !found.name().equals("I14");
       failure = excused ? Optional.empty() : Optional.of(found);
     }
+    events.counts.put(STRAY, time.strays());
     return new Result(
         failure,
         invariants.chosen(),

@@ -89,7 +89,7 @@ final class RunWithoutAdoption {
       return new Acceptance(
           reported.slot(),
           reported.ballot(),
-          new Batch(batch.level(), batch.time(), batch.timeOfDay(), own.get()));
+          new Batch(batch.level(), batch.time(), batch.timeOfDay(), batch.run(), own.get()));
     }
   }
 

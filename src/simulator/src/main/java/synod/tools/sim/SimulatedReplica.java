@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import synod.base.Bytes;
+import synod.base.Levels;
 import synod.diagnostics.RoleName;
 import synod.gateway.MemberView;
 import synod.paxos.Acceptance;
@@ -50,7 +51,7 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
   private LogClock logClock;
   private ReadLease readLease;
   private Optional<SimulatedProcess> process = Optional.empty();
-  private LogClock.Levels levels = LogClock.Levels.SPOKEN;
+  private Levels levels = Levels.SPOKEN;
   private Members members;
   private EpochGate gate;
   private PeerChecks checks;
@@ -222,7 +223,7 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
     checks.applied(1);
     leadsNext = false;
     levels = world.versions().next(starts++);
-    logClock = new LogClock(clock, levels);
+    logClock = new LogClock(clock);
     readLease = newReadLease();
     world.publish(observer -> observer.processStarted(this));
     SimulatedProcess started = new SimulatedProcess(this, world, random);
@@ -444,6 +445,10 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
     return clock.ms();
   }
 
+  long clockMicros() {
+    return clock.micros();
+  }
+
   /** The time between two ticks of the roles, in microseconds of the world. */
   long tickMicros() {
     return clock.tick();
@@ -458,7 +463,7 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
   }
 
   /** The levels that the version of the process speaks. */
-  LogClock.Levels levels() {
+  Levels levels() {
     return levels;
   }
 
@@ -477,11 +482,6 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
 
   void setWallAhead(long ms) {
     clock.setWallAhead(ms);
-  }
-
-  /** Whether the monotonic clock has never jumped and runs at the right rate. */
-  boolean clockIsExact() {
-    return clock.isExact();
   }
 
   // ---------------------------------------------------------------- events of the storage

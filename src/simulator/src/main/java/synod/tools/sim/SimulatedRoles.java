@@ -5,6 +5,7 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import synod.base.Levels;
 import synod.diagnostics.RoleName;
 import synod.gateway.Capacities;
 import synod.gateway.Gateway;
@@ -153,8 +154,8 @@ final class SimulatedRoles implements Environment {
   }
 
   @Override
-  public int newestLevel() {
-    return replica.levels().newest();
+  public Levels levels() {
+    return replica.levels();
   }
 
   /** A role crashed in the middle of a step. */

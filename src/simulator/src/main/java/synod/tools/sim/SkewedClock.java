@@ -23,7 +23,6 @@ final class SkewedClock implements LogClock.Source {
   private long wallRate = 1_000;
   private long offset;
   private long wallOffset;
-  private boolean wasDisturbed;
   private long wallAhead;
 
   SkewedClock(Timeline timeline, WorldSettings settings, SplittableRandom random) {
@@ -36,7 +35,11 @@ final class SkewedClock implements LogClock.Source {
 
   /** In whole ms. */
   long ms() {
-    return (timeline.now() * rate / 1_000 + offset) / 1_000;
+    return micros() / 1_000;
+  }
+
+  long micros() {
+    return timeline.now() * rate / 1_000 + offset;
   }
 
   /** The microseconds that pass while this clock advances by one tick. */
@@ -46,7 +49,6 @@ final class SkewedClock implements LogClock.Source {
 
   void jump(long ms) {
     offset += ms * 1_000;
-    wasDisturbed |= ms != 0;
   }
 
   /** From now on both clocks run too fast by so many parts in a thousand; negative: too slowly. */
@@ -57,12 +59,6 @@ final class SkewedClock implements LogClock.Source {
     wallOffset += now * wallRate / 1_000 - now * next / 1_000;
     rate = next;
     wallRate = next;
-    wasDisturbed |= perThousand != 0;
-  }
-
-  /** Whether the monotonic clock has always run at the right rate and has never jumped. */
-  boolean isExact() {
-    return rate == 1_000 && !wasDisturbed;
   }
 
   @Override

@@ -10,6 +10,7 @@ import synod.memory.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Epoch;
+import synod.paxos.LogTime;
 import synod.paxos.Snapshots;
 import synod.paxos.StateMachine;
 import synod.store.InterimState;
@@ -117,20 +118,16 @@ final class State implements StateMachine {
   }
 
   @Override
-  public long time() {
-    return machine.time();
-  }
-
-  @Override
-  public long timeOfDay() {
-    return machine.timeOfDay();
+  public LogTime logTime() {
+    return machine.logTime();
   }
 
   @Override
   public List<CommandResult> apply(long slot, Batch batch) {
     Batch taken =
         slot == misapplied
-            ? new Batch(batch.level(), batch.time() + 1, batch.timeOfDay(), Bytes.EMPTY)
+            ? new Batch(
+                batch.level(), batch.time() + 1, batch.timeOfDay(), batch.run(), Bytes.EMPTY)
             : batch;
     List<CommandResult> results = locale.call(() -> machine.apply(slot, taken));
     listener.applied(slot, batch, results);

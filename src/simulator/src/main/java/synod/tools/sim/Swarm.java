@@ -13,7 +13,7 @@ final class Swarm {
   /** Tests and bugs name seeds up to this one, so these keep their worlds. */
   private static final long LAST_RECORDED = 100_000;
 
-  /** Most bugs name seeds up to this one, so these have neither pipelines nor leases. */
+  /** Most bugs name seeds up to this one, so these have no pipelines, leases or directed strays. */
   private static final long LAST_PLAIN = 250;
 
   private final SplittableRandom random;
@@ -41,6 +41,7 @@ final class Swarm {
       case 0, 1 -> withPipelines(script);
       case 2 -> LeaseFaults.addTo(withPipelines(script));
       case 3 -> LeaseFaults.addTo(script);
+      case 4 -> StrayFaults.draw(seed);
       default -> script;
     };
   }

@@ -3,11 +3,11 @@ package synod.tools.sim;
 import java.util.List;
 import java.util.SplittableRandom;
 import synod.base.Level;
+import synod.base.Levels;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
 import synod.paxos.Invariant;
-import synod.paxos.LogClock;
 import synod.paxos.Message;
 
 /**
@@ -17,11 +17,9 @@ import synod.paxos.Message;
  * <p>I19: no level that a running process does not know gets into the log.
  */
 final class Versions implements Observer {
-  private static final LogClock.Levels BEFORE =
-      new LogClock.Levels(Level.NEWEST - 1, Level.NEWEST - 1);
-  private static final LogClock.Levels THIS = new LogClock.Levels(Level.NEWEST - 1, Level.NEWEST);
-  private static final LogClock.Levels WITHOUT_LEVELS =
-      new LogClock.Levels(Level.FIRST, Level.FIRST);
+  private static final Levels BEFORE = new Levels(Level.NEWEST - 1, Level.NEWEST - 1);
+  private static final Levels THIS = new Levels(Level.NEWEST - 1, Level.NEWEST);
+  private static final Levels WITHOUT_LEVELS = new Levels(Level.FIRST, Level.FIRST);
 
   private final WorldSettings settings;
   private final SplittableRandom random;
@@ -38,12 +36,12 @@ final class Versions implements Observer {
   }
 
   /** For the next process of a replica. {@code starts}: how many it had before. */
-  LogClock.Levels next(int starts) {
+  Levels next(int starts) {
     if (settings.is(Knob.MIXED)) {
       boolean isOld = !isRaised && (!hasBegun || random.nextInt(3) == 0);
       return isOld ? BEFORE : THIS;
     }
-    return starts == 0 && settings.is(Knob.UPGRADE) ? WITHOUT_LEVELS : LogClock.Levels.SPOKEN;
+    return starts == 0 && settings.is(Knob.UPGRADE) ? WITHOUT_LEVELS : Levels.SPOKEN;
   }
 
   /** All faults are over, and the operator upgrades the rest. */

@@ -233,11 +233,6 @@ final class World {
     return incarnations.add(next) ? next : incarnationAbove(last);
   }
 
-  /** Whether the monotonic clocks of all replicas run as time does. */
-  boolean clocksAreExact() {
-    return replicas.values().stream().allMatch(SimulatedReplica::clockIsExact);
-  }
-
   /** Ends all faults: from now on the network loses nothing, and every disk works. */
   void calm() {
     isCalm = true;

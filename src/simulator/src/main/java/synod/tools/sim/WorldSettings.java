@@ -178,6 +178,7 @@ public final class WorldSettings {
         new ProposerSettings.Sizes(number(Knob.WINDOW), batch, 4 * batch),
         ElectorSettings.DEFAULTS,
         retain,
+        is(Knob.SOLE_DOWNTIME) ? ProposerSettings.Downtime.ALWAYS : ProposerSettings.Downtime.AUTO,
         new RoleSettings.Clients(
             number(Knob.PENDING_BYTES), new Gateway.Settings.Timing(500, 1_500), sessions()));
   }

@@ -1,0 +1,32 @@
+package synod.base;
+
+/**
+ * The {@link Level}s of the log that a version writes. Levels below the oldest are only read.
+ *
+ * @param oldest that of the version before, or a lower one
+ */
+public record Levels(int oldest, int newest) {
+  /** Those of this version. */
+  public static final Levels SPOKEN = new Levels(Level.OLDEST_SPOKEN, Level.NEWEST);
+
+  /** Whether replicas of the two versions can work together. */
+  public boolean overlap(Levels others) {
+    return oldest <= others.newest && others.oldest <= newest;
+  }
+
+  /**
+   * The level at which this version continues a log. A new log begins with the newest. An old one
+   * keeps its level until an operator raises it, since replicas of the version before may still
+   * run.
+   *
+   * @param reached the level of the log; 0 if it is empty
+   */
+  public int after(int reached) {
+    return reached == 0 ? newest : Math.max(oldest, reached);
+  }
+
+  @Override
+  public String toString() {
+    return oldest == newest ? "" + newest : oldest + " to " + newest;
+  }
+}

@@ -1,0 +1,55 @@
+package synod.paxos;
+
+import java.nio.ByteBuffer;
+import synod.base.Bytes;
+import synod.base.Level;
+
+/**
+ * The place of a batch in a run: the consecutive slots that one ballot has stamped, from its own
+ * no-op on. {@link LogTime} counts the time of a batch only within an unbroken run.
+ *
+ * @param stamper the ballot that has stamped the batch. A leader that adopts it leaves that alone
+ * @param opens whether the batch is the first of the run
+ */
+public record Run(Ballot stamper, boolean opens) {
+  /** Of a gap, and of every batch below {@link Level#RUNS}. */
+  public static final Run NONE = new Run(Ballot.NONE, false);
+
+  /** A run of one batch, for a program that writes a log alone. */
+  public static final Run ALONE = new Run(Ballot.NONE, true);
+
+  private static final int SIZE = Long.BYTES + Integer.BYTES + 1;
+
+  /** The bytes that a batch of this level has for its run, on a disk or a wire. */
+  public static int size(int level) {
+    return level < Level.RUNS ? 0 : SIZE;
+  }
+
+  /** Round (8 bytes), replica (4), whether it opens (1); nothing at a level without runs. */
+  public Bytes encode(int level) {
+    byte[] bytes = new byte[size(level)];
+    if (bytes.length > 0) {
+      ByteBuffer to = ByteBuffer.wrap(bytes).putLong(stamper.round());
+      to.putInt(stamper.replica().number()).put((byte) (opens ? 1 : 0));
+    }
+    return Bytes.of(bytes);
+  }
+
+  /**
+   * Reads what {@link #encode} has written.
+   *
+   * @throws IllegalArgumentException if the bytes are no run
+   */
+  public static Run decode(int level, ByteBuffer from) {
+    if (size(level) == 0) {
+      return NONE;
+    }
+    long round = from.getLong();
+    int replica = from.getInt();
+    int opens = from.get();
+    if (round < 0 || replica < 0 || (opens != 0 && opens != 1)) {
+      throw new IllegalArgumentException("not a run: " + round + " " + replica + " " + opens);
+    }
+    return new Run(new Ballot(round, new ReplicaId(replica)), opens == 1);
+  }
+}
