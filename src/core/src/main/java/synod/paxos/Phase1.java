@@ -31,6 +31,7 @@ final class Phase1 {
   private final long from;
   private long first;
   private long truncated;
+  private boolean isRepeated;
 
   Phase1(Ballot ballot, long from, Quorums quorums) {
     this.ballot = ballot;
@@ -83,9 +84,15 @@ final class Phase1 {
     return quorums.isPhase1(finished);
   }
 
-  /** The first slot that was asked for. */
-  long from() {
-    return from;
+  /** The same question to the acceptors, without their answers so far. */
+  Phase1 repeated() {
+    Phase1 again = new Phase1(ballot, from, quorums);
+    again.isRepeated = true;
+    return again;
+  }
+
+  boolean isRepeated() {
+    return isRepeated;
   }
 
   /** The longest prefix that an acceptor has truncated. All of it is chosen. */

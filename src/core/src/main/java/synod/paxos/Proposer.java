@@ -204,7 +204,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     if (phase1.complete()) {
       recover(out);
     } else {
-      lastProgress = now;
+      lastProgress = phase1.isRepeated() ? lastProgress : now;
       requestPage(acceptor, out);
     }
   }
@@ -213,12 +213,13 @@ public final class Proposer implements Role<Message.ToProposer> {
    * Slots that are truncated at an acceptor are chosen, and only a snapshot still holds their
    * effect. Nothing may be proposed there. So the learner here catches up first, and phase 1 is
    * repeated. If the replicas with that snapshot die meanwhile, the repeated phase 1 does without
-   * them.
+   * them. Repeated promises are no progress: a candidate that cannot catch up must give up, or its
+   * prepares would keep the others from electing.
    */
   private void recover(Outbox out) {
     if (phase1.truncated() >= phase1.first()) {
       out.sendSelf(new Message.Chosen(Ballot.NONE, phase1.truncated()));
-      phase1 = new Phase1(ballot, phase1.from(), settings.quorums());
+      phase1 = phase1.repeated();
       lastSent = now;
       return;
     }

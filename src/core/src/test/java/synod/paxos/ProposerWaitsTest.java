@@ -106,6 +106,22 @@ class ProposerWaitsTest {
     assertTrue(accepts.get(0).batch().noOp());
   }
 
+  @Test
+  void givesUpIfItCannotCatchUpHoweverOftenAcceptorsPromiseAgain() {
+    probe.tell(proposer, 1, new Message.Lead(4, 2));
+    for (long now = 50; now < 500; now += 50) {
+      promises(2, 4);
+      proposer.tick(now, probe.outbox());
+    }
+    assertEquals(List.of(), probe.only(Message.StoodDown.class));
+
+    promises(2, 4);
+    proposer.tick(500, probe.outbox());
+
+    assertEquals(
+        List.of(new Message.StoodDown(OURS, Ballot.NONE)), probe.only(Message.StoodDown.class));
+  }
+
   // ---------------------------------------------------------------- for its learner
 
   private final LogClock clock = Clocks.standing();
