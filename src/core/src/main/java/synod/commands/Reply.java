@@ -16,6 +16,12 @@ public sealed interface Reply {
   /** There is nothing, where else an array would be. RESP2 has two kinds of nil. */
   Reply NO_ARRAY = new NoArray();
 
+  /**
+   * A read has met a key that is due, and that no slot has ended yet. The read has to run again
+   * after the next slot. No client gets this reply.
+   */
+  Reply NEEDS_SLOT = new NeedsSlot();
+
   record Simple(String text) implements Reply {}
 
   /** An error. The text begins with its code, such as ERR. */
@@ -52,6 +58,8 @@ public sealed interface Reply {
   record Nil() implements Reply {}
 
   record NoArray() implements Reply {}
+
+  record NeedsSlot() implements Reply {}
 
   record Array(List<Reply> items) implements Reply {}
 

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import synod.commands.Reply;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
@@ -16,7 +17,6 @@ import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.store.InterimState;
-import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
@@ -37,7 +37,7 @@ import synod.store.log.Outcome.NotDone;
  *   |<---------------|<-----------------------------------------------------|
  *   | read           | Read                        |                        |
  *   |--------------->|---------------------------->|                        |
- *   |                |        ReadIndex (slot)     |                        |
+ *   |                |    ReadIndex (slot, time)   |                        |
  *   |                |<----------------------------|                        |
  *   |<---------------| the local state has the slot: the client reads it
  * }</pre>
@@ -51,7 +51,8 @@ import synod.store.log.Outcome.NotDone;
  * continues until the log has settled and saved the outcome.
  *
  * <p><b>Reads.</b> If no slot arrives for a read, the gateway sends an empty command in its place
- * and answers the read once that command is applied.
+ * and answers the read once that command is applied. It does the same for a read that has met a key
+ * that is due at the leader's time, since only a slot may end a key.
  *
  * <p><b>Limits.</b> Every command enters the log here, so the gateway refuses one that no link
  * carries. It also announces what its replica can hold, ahead of the commands of its clients.
@@ -71,9 +72,6 @@ public final class Gateway implements Role<Message.ToGateway> {
   /** The outcome of a command or read that was not sent before its replica stopped. */
   public static final Outcome STOPPED = NotDone.of(Cause.STOPPING);
 
-  /** The outcome of a read that the state of this replica may serve. */
-  public static final Outcome CONFIRMED = new Outcome.Done(new Answer.Replied(Reply.OK));
-
   private static final int MAX_DOUBLINGS = 3;
   private static final int READ_BYTES = 256;
 
@@ -92,6 +90,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   private final CongestionWindow window = new CongestionWindow();
   private BusyReplicas busy = BusyReplicas.NONE;
   private BooleanSupplier leaseAllowsRead = () -> false;
+  private LongSupplier timeUnderLease = () -> 0;
   private Ballot leader = Ballot.NONE;
   private long applied;
   private long now;
@@ -164,8 +163,13 @@ public final class Gateway implements Role<Message.ToGateway> {
     return commands.riders();
   }
 
-  /** From now on it answers a read at once if a lease of this replica allows it. */
-  public Gateway readingUnder(BooleanSupplier lease) {
+  /**
+   * From now on it answers a read at once if a lease of this replica allows it.
+   *
+   * @param time that of the log, while this replica leads
+   */
+  public Gateway readingUnder(BooleanSupplier lease, LongSupplier time) {
+    timeUnderLease = time;
     leaseAllowsRead = lease;
     return this;
   }
@@ -211,11 +215,11 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   /**
    * Accepts a read of a client. The next {@link #flush} asks the leader for its slot. Once the
-   * outcome is {@link Outcome.Done}, the state of this replica is recent enough.
+   * outcome is a {@link Confirmation}, the state of this replica is recent enough.
    */
   public void read(Consumer<Outcome> then) {
     if (leaseAllowsRead.getAsBoolean()) {
-      then.accept(CONFIRMED);
+      then.accept(Confirmation.at(timeUnderLease.getAsLong()));
       return;
     }
     if (isFull()) {
@@ -223,6 +227,18 @@ public final class Gateway implements Role<Message.ToGateway> {
       return;
     }
     reads.add(now + settings.timing().timeoutMs(), then);
+  }
+
+  /**
+   * Accepts a read that has got {@link Reply#NEEDS_SLOT}. The next {@link #flush} sends one empty
+   * command for all such reads. Its slot is stamped after they have arrived.
+   */
+  public void readAfterSlot(Consumer<Outcome> then) {
+    if (isFull()) {
+      then.accept(overload());
+      return;
+    }
+    reads.addForSlot(now + settings.timing().timeoutMs(), then);
   }
 
   /**
@@ -259,6 +275,9 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
     announce(out);
     reads.ask().ifPresent(id -> out.send(leader.replica(), new Message.Read(id)));
+    if (reads.needSlot()) {
+      addEmptyCommand(reads.takeForSlot());
+    }
     while (commands.hasUnsent() && window.maySend()) {
       out.send(leader.replica(), new Message.Submit(commands.takeUnsent(settings.submitBytes())));
       window.sent(commands.lastSent());
@@ -294,7 +313,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (message instanceof Message.Applied slot) {
       applied(slot, out);
     } else if (message instanceof Message.ReadIndex index) {
-      lastReadIndex = reads.index(index.id(), index.slot(), applied) ? now : lastReadIndex;
+      lastReadIndex = reads.index(index, applied) ? now : lastReadIndex;
     } else if (message instanceof Message.DiskIs disk) {
       members.answered(envelope.from(), disk);
     } else if (message instanceof Message.Leader changed) {
@@ -394,7 +413,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       return;
     }
     if (commands.isEmpty() && commands.hasLargeAnswers() && isMember(out)) {
-      commands.add(PendingCommands.EMPTY, now + settings.timing().timeoutMs(), outcome -> {});
+      addEmptyCommand(outcome -> {});
       flush(out);
     } else if (announce(out)) {
       flush(out);
@@ -437,8 +456,12 @@ public final class Gateway implements Role<Message.ToGateway> {
    */
   private void readThroughTheLog() {
     if (reads.isAsking() && !leader.equals(Ballot.NONE)) {
-      commands.add(PendingCommands.EMPTY, now + settings.timing().timeoutMs(), reads.takeAsked());
+      addEmptyCommand(reads.takeAsked());
     }
+  }
+
+  private void addEmptyCommand(Consumer<Outcome> then) {
+    commands.add(PendingCommands.EMPTY, now + settings.timing().timeoutMs(), then);
   }
 
   private void sendAgain(Outbox out) {

@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import synod.paxos.Message;
 import synod.store.log.Outcome;
 
 /**
  * The reads of one gateway that have no answer yet. A read waits until the leader is asked for its
- * slot, then for that slot, then until this replica has applied it.
+ * slot, then for that slot, then until this replica has applied it. A read that needs a slot of its
+ * own waits for an empty command instead.
  */
 final class PendingReads {
   private static final Outcome NO_QUORUM = Outcome.NotDone.of(Outcome.Cause.NO_QUORUM);
@@ -21,6 +23,7 @@ final class PendingReads {
   private static final int ID_BITS = 23;
 
   private List<Pending> unasked = new ArrayList<>();
+  private final List<Pending> forSlot = new ArrayList<>();
   private final TreeMap<Long, List<Pending>> asked = new TreeMap<>();
   private final TreeMap<Long, List<Pending>> waitingForSlot = new TreeMap<>();
   private long lastId;
@@ -38,15 +41,32 @@ final class PendingReads {
     return session << ID_BITS;
   }
 
-  private record Pending(long deadline, Consumer<Outcome> then) {}
+  /** {@code confirmation}: the outcome once the slot of the read is applied. */
+  private record Pending(long deadline, Consumer<Outcome> then, Outcome confirmation) {}
 
   int size() {
     return size;
   }
 
   void add(long deadline, Consumer<Outcome> then) {
-    unasked.add(new Pending(deadline, then));
+    unasked.add(new Pending(deadline, then, Confirmation.BY_SLOT));
     size++;
+  }
+
+  void addForSlot(long deadline, Consumer<Outcome> then) {
+    forSlot.add(new Pending(deadline, then, Confirmation.BY_SLOT));
+    size++;
+  }
+
+  boolean needSlot() {
+    return !forSlot.isEmpty();
+  }
+
+  /** As {@link #takeAsked}, for the reads that need a slot of their own. */
+  Consumer<Outcome> takeForSlot() {
+    List<Pending> taken = List.copyOf(forSlot);
+    forSlot.clear();
+    return outcome -> taken.forEach(read -> conclude(read, outcome));
   }
 
   /** Returns the id of a question for all new reads, or empty if there are none. */
@@ -90,16 +110,18 @@ final class PendingReads {
   }
 
   /** The leader has named the slot for a question. Returns whether it was the oldest question. */
-  boolean index(long id, long slot, long applied) {
-    boolean isOldest = !asked.isEmpty() && asked.firstKey() == id;
-    List<Pending> reads = asked.remove(id);
+  boolean index(Message.ReadIndex index, long applied) {
+    boolean isOldest = !asked.isEmpty() && asked.firstKey() == index.id();
+    List<Pending> reads = asked.remove(index.id());
     if (reads == null) {
       return false;
     }
-    if (slot <= applied) {
+    Outcome confirmation = Confirmation.at(index.time());
+    reads.replaceAll(read -> new Pending(read.deadline(), read.then(), confirmation));
+    if (index.slot() <= applied) {
       reads.forEach(this::answer);
     } else {
-      waitingForSlot.computeIfAbsent(slot, s -> new ArrayList<>()).addAll(reads);
+      waitingForSlot.computeIfAbsent(index.slot(), s -> new ArrayList<>()).addAll(reads);
     }
     return isOldest;
   }
@@ -113,7 +135,7 @@ final class PendingReads {
 
   private void answer(Pending read) {
     size--;
-    read.then().accept(Gateway.CONFIRMED);
+    read.then().accept(read.confirmation());
   }
 
   /** Ends all reads past their deadline. */
@@ -128,6 +150,7 @@ final class PendingReads {
 
   private void expire(long now, Outcome outcome) {
     expire(unasked, now, outcome);
+    expire(forSlot, now, outcome);
     asked.values().removeIf(reads -> expire(reads, now, outcome));
     waitingForSlot.values().removeIf(reads -> expire(reads, now, outcome));
   }

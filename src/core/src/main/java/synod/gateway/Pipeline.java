@@ -36,13 +36,15 @@ import synod.store.log.Outcome.NotDone;
  *       gateway's commands take effect in order.
  *   <li>Every read also asks for a confirmation, as if it did not ride. So it never depends on the
  *       outcome of a write, and gets exactly one outcome: the first of the two.
+ *   <li>A read needs a slot at most once. A riding read never does: the slot of its write was
+ *       stamped after it had arrived.
  *   <li>A read whose place in the log has passed without an answer is refused. It never gets a
  *       later state.
  *   <li>A write passes only reads that fit into the {@link RidingBudget}.
  * </ol>
  *
- * <p>One thread uses the public methods. The gateway and the state machine may run on others. No
- * lock is held while the state is read.
+ * <p>One thread uses the public methods, except for {@link Read#again}. The gateway and the state
+ * machine may run on others. No lock is held while the state is read.
  */
 public final class Pipeline {
   private static final Result SKIPPED = refusal(Cause.READ_SKIPPED);
@@ -200,7 +202,7 @@ public final class Pipeline {
   /** Gives the reads up to this one their outcome, if they have a reply. Runs in the gateway. */
   void report(long last) {
     for (Read read = nextArrived(last); read != null; read = nextArrived(last)) {
-      read.accept(Gateway.CONFIRMED);
+      read.accept(Confirmation.BY_SLOT);
     }
   }
 
@@ -221,6 +223,7 @@ public final class Pipeline {
     private long heldBytes;
     private boolean hasOutcome;
     private boolean hasEnded;
+    private volatile long time;
     private volatile @Nullable Result atItsPlace;
 
     private Read(long number, List<Bytes> arguments, CallLimits limits, Consumer<Outcome> then) {
@@ -249,15 +252,28 @@ public final class Pipeline {
         }
         hasOutcome = true;
       }
+      time = Confirmation.timeOf(outcome);
       then.accept(outcome);
     }
 
     /**
+     * The reply was {@link Reply#NEEDS_SLOT}, so the read gets a second outcome. It keeps its place
+     * among the requests. The caller passes the result to {@link Gateway#readAfterSlot}.
+     */
+    public Consumer<Outcome> again() {
+      synchronized (Pipeline.this) {
+        hasOutcome = false;
+      }
+      return this;
+    }
+
+    /**
      * The reply from the read's place in the log, or else from the present state. It may be a
-     * {@link Reply.Slow}, and may be asked for again until {@link #end}.
+     * {@link Reply.Slow}, and may be asked for again until {@link #end}. After {@link
+     * Reply#NEEDS_SLOT}, also from a slow read, call {@link #again}.
      */
     public Reply reply(StoreReader state) {
-      Reply present = atItsPlace == null ? state.readBriefly(arguments, limits) : Reply.NIL;
+      Reply present = atItsPlace == null ? state.readBriefly(arguments, limits, time) : Reply.NIL;
       // Another thread may have applied the next write meanwhile. It has then answered before.
       Result result = atItsPlace;
       if (result instanceof Later later) {

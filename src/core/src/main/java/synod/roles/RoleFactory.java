@@ -150,7 +150,7 @@ public final class RoleFactory {
             clients.sessions());
     return new Gateway(options, members, capacities)
         .excusing(replica.busyReplicas())
-        .readingUnder(replica.readLease()::allowsRead);
+        .readingUnder(replica.readLease()::allowsRead, replica.logClock()::time);
   }
 
   /** In the order of the ring. */

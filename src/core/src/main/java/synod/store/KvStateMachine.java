@@ -403,8 +403,13 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
-  public Reply readBriefly(List<Bytes> arguments, CallLimits limits) {
-    return reads.readBriefly(arguments, limits);
+  public Reply readBriefly(List<Bytes> arguments, CallLimits limits, long time) {
+    return reads.readBriefly(arguments, limits, time);
+  }
+
+  @Override
+  public boolean hasDueKey(int database, List<Bytes> keys, long time) {
+    return reads.hasDueKey(database, keys, time);
   }
 
   @Override

@@ -17,10 +17,18 @@ public interface StoreReader {
   /** Runs a command that only reads. An error is a reply, too. */
   Reply read(List<Bytes> arguments, CallLimits limits);
 
-  /** The same, but a read that takes more than a few ms gives a {@link Reply.Slow}. */
-  Reply readBriefly(List<Bytes> arguments, CallLimits limits);
+  /**
+   * The same, but a read that takes more than a few ms gives a {@link Reply.Slow}.
+   *
+   * @param time of the log. If the state is older, remaining times count from then, and a read that
+   *     meets a key or a field that has become due since gives {@link Reply#NEEDS_SLOT}
+   */
+  Reply readBriefly(List<Bytes> arguments, CallLimits limits, long time);
 
-  /** The same with its cost. Empty if it would search and copy for more than so many steps. */
+  /** Whether one of these keys, or a field of it, has become due between the state and a time. */
+  boolean hasDueKey(int database, List<Bytes> keys, long time);
+
+  /** A {@link #read} with its cost. Empty if it would work for more than so many steps. */
   Optional<MeasuredRead> measure(List<Bytes> arguments, CallLimits limits, long steps);
 
   /** Looks at the keys of one moment. The function keeps none of them, and changes nothing. */

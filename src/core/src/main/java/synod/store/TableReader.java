@@ -22,6 +22,7 @@ import synod.store.keys.StoredSubscribers;
 import synod.store.keys.StoredUsers;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
+import synod.store.tables.SlotNeeded;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.store.tables.TooLongForLock;
@@ -41,20 +42,26 @@ final class TableReader implements StoreReader {
 
   @Override
   public Reply read(List<Bytes> arguments, CallLimits limits) {
-    return inspect(
-        keys -> Calls.read(new Arguments(arguments), keys),
-        limits,
-        () -> age.applyAsLong(machine.summary()));
+    return read(new Arguments(arguments), limits, 0);
+  }
+
+  private Reply read(Arguments request, CallLimits limits, long time) {
+    return inspect(keys -> Calls.read(request, keys), limits, time);
   }
 
   @Override
   public <T> T inspect(int database, Function<Database, T> look) {
-    return inspect(look, CallLimits.NONE.in(database), () -> 0);
+    return inspect(look, CallLimits.NONE.in(database), 0);
   }
 
-  private <T> T inspect(
-      Function<? super Keyspace, T> look, CallLimits limits, LongSupplier ageNow) {
-    Keyspace.Reading reading = new Keyspace.Reading(cursors.nextSeed(), ageNow, false);
+  /** At the time of the state, or at a later one. */
+  private Keyspace.Reading reading(long time) {
+    LongSupplier ageNow = () -> age.applyAsLong(machine.summary());
+    return new Keyspace.Reading(cursors.nextSeed(), time, ageNow, false);
+  }
+
+  private <T> T inspect(Function<? super Keyspace, T> look, CallLimits limits, long time) {
+    Keyspace.Reading reading = reading(time);
     return machine.tables().readAtomically(state -> look.apply(keyspace(state, limits, reading)));
   }
 
@@ -65,15 +72,14 @@ final class TableReader implements StoreReader {
   }
 
   @Override
-  public Reply readBriefly(List<Bytes> arguments, CallLimits limits) {
+  public Reply readBriefly(List<Bytes> arguments, CallLimits limits, long time) {
     Arguments request = new Arguments(arguments);
-    LongSupplier ageNow = () -> age.applyAsLong(machine.summary());
-    var reading = new Keyspace.Reading(cursors.nextSeed(), ageNow, false);
+    Keyspace.Reading reading = reading(time);
     Tables tables = machine.tables();
     try {
       return tables.readBriefly(state -> Calls.read(request, keyspace(state, limits, reading)));
     } catch (TooLongForLock tooLong) {
-      return isScript(request) ? read(arguments, limits) : slow(request, limits, tables);
+      return isScript(request) ? read(request, limits, time) : slow(request, limits, tables, time);
     }
   }
 
@@ -84,7 +90,7 @@ final class TableReader implements StoreReader {
 
   @Override
   public Optional<MeasuredRead> measure(List<Bytes> arguments, CallLimits limits, long steps) {
-    var reading = new Keyspace.Reading(cursors.nextSeed(), () -> 0, false);
+    Keyspace.Reading reading = reading(0);
     Arguments request = new Arguments(arguments);
     return machine
         .tables()
@@ -110,11 +116,11 @@ final class TableReader implements StoreReader {
     return () -> isOutdated(tables, unshared);
   }
 
-  private Reply slow(Arguments request, CallLimits limits, Tables tables) {
+  private Reply slow(Arguments request, CallLimits limits, Tables tables, long time) {
     long unshared = tables.unshared();
     Tables frozen = tables.freeze();
     long ageNow = age.applyAsLong(StateSummary.read(frozen));
-    var reading = new Keyspace.Reading(cursors.nextSeed(), () -> ageNow, true);
+    var reading = new Keyspace.Reading(cursors.nextSeed(), time, () -> ageNow, true);
     Keyspace keys = keyspace(frozen, limits, reading);
     return new Reply.Slow(() -> Calls.read(request, keys), () -> isOutdated(tables, unshared));
   }
@@ -133,10 +139,26 @@ final class TableReader implements StoreReader {
 
   @Override
   public List<Long> versions(int database, List<Bytes> names) {
+    return versions(database, names, 0);
+  }
+
+  private List<Long> versions(int database, List<Bytes> names, long time) {
     return inspect(
         keys -> names.stream().map(name -> keys.versionOf(database, name)).toList(),
         CallLimits.NONE,
-        () -> 0);
+        time);
+  }
+
+  @Override
+  public boolean hasDueKey(int database, List<Bytes> names, long time) {
+    try {
+      if (machine.nextExpiry() < time) {
+        versions(database, names, time);
+      }
+      return false;
+    } catch (SlotNeeded due) {
+      return true;
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import synod.base.DatabaseKey;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
+import synod.gateway.Confirmation;
 import synod.gateway.Gateway;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Outcome;
@@ -72,7 +73,7 @@ public final class Waiters {
   public void begin(WaitingClient client, Wait request) {
     if (request.onlyReads()) {
       // The meaning of $ needs a confirmed state.
-      read(() -> enter(client, request).ifPresent(this::confirm), client::answer);
+      read(request, () -> enter(client, request).ifPresent(this::confirm), client::answer);
     } else {
       enter(client, request).ifPresent(this::tryOrConfirm);
     }
@@ -82,17 +83,27 @@ public final class Waiters {
     attempts.offerKeysOf(waiter);
     attempts.serve();
     if (open.isIdle(waiter)) {
-      read(() -> confirm(waiter), error -> open.stop(waiter, error));
+      read(waiter.request(), () -> confirm(waiter), error -> open.stop(waiter, error));
     }
   }
 
-  private void read(Runnable then, Consumer<Reply> ifFailed) {
-    host.read(
+  /** Goes on when the state is recent enough, and has none of the keys that were due by now. */
+  private void read(Wait request, Runnable then, Consumer<Reply> ifFailed) {
+    Consumer<Outcome> end =
         outcome -> {
           if (outcome instanceof Outcome.Done) {
             then.run();
           } else {
             ifFailed.accept(host.replyOf(outcome));
+          }
+        };
+    host.read(
+        outcome -> {
+          long time = Confirmation.timeOf(outcome);
+          if (host.state().hasDueKey(request.database(), request.keys(), time)) {
+            host.readAfterSlot(end);
+          } else {
+            end.accept(outcome);
           }
         });
   }

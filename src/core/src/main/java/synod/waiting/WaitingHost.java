@@ -33,6 +33,9 @@ public interface WaitingHost {
   /** Calls back when the local state has all that was acknowledged before this call. */
   void read(Consumer<Outcome> then);
 
+  /** Calls back when the local state has a slot that was stamped after this call. */
+  void readAfterSlot(Consumer<Outcome> then);
+
   /** The reply that a client gets for this outcome. */
   Reply replyOf(Outcome outcome);
 

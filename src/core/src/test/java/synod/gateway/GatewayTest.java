@@ -278,11 +278,11 @@ class GatewayTest extends GatewayFixture {
     read();
     assertEquals(List.of("1 read 1", "1 read 2"), sent());
 
-    receive(index(1, 5));
+    receive(new Message.ReadIndex(FIRST_READ + 1, 5, 7_000));
     applied(4);
     assertEquals(List.of(), outcomes);
     applied(5);
-    assertEquals(List.of(new Outcome.Done(Answers.OK)), outcomes);
+    assertEquals(List.of(Confirmation.at(7_000)), outcomes);
     receive(index(2, 5));
 
     assertEquals(2, outcomes.size());
@@ -344,7 +344,7 @@ class GatewayTest extends GatewayFixture {
     assertEquals(List.of("1 submit [1]"), sent());
     applied(9, 1);
 
-    assertEquals(List.of(new Outcome.Done(Answers.OK)), outcomes);
+    assertEquals(List.of(Confirmation.BY_SLOT), outcomes);
   }
 
   @Test

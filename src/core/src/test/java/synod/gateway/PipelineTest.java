@@ -21,6 +21,7 @@ import synod.paxos.Outbox;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
@@ -48,6 +49,7 @@ class PipelineTest {
   private final RidingBudget budget = new RidingBudget(4 * MIB);
   private final Pipeline pipeline = new Pipeline(budget);
   private final List<Outcome> ofWrites = new ArrayList<>();
+  private long time = 1000;
 
   private record Started(Pipeline.Read read, List<Outcome> outcomes) {}
 
@@ -257,6 +259,64 @@ class PipelineTest {
     assertEquals(List.of(new Reply.Bulk(Bytes.utf8("1")), slot), seen.get(1));
   }
 
+  // ---------------------------------------------------------------- due keys
+
+  @Test
+  void readsThatMeetADueKeyShareOneCommandAndThenGoByItsSlotAlone() {
+    List<Started> reads = readsOfADueKey(3);
+
+    Bytes commands = submitted();
+    choose(commands); // by a leader whose time lags
+
+    assertEquals(1, CommandCodec.decode(commands).size());
+    reads.forEach(read -> assertEquals(Reply.text("old"), reply(read)));
+  }
+
+  @Test
+  void aReadThatWaitsForASlotSeesNoLaterWriteOfItsConnection() {
+    Started read = readsOfADueKey(1).get(0);
+    write("set k new");
+    time += 30;
+
+    choose(submitted());
+
+    assertEquals(Reply.NIL, reply(read));
+  }
+
+  @Test
+  void aReadThatWaitsForASlotEndsAfterItsTimeout() {
+    Started read = readsOfADueKey(1).get(0);
+
+    gateway.tick(TIMEOUT, out);
+
+    assertEquals(List.of(NotDone.of(Cause.NO_QUORUM)), read.outcomes());
+  }
+
+  @Test
+  void aReadUnderALeaseHasTheTimeOfThisReplica() {
+    write("set k old px 10");
+    choose(submitted());
+    gateway.readingUnder(() -> true, () -> time + 4);
+
+    assertEquals(new Reply.Int(6), read("pttl k").read().reply(machine));
+  }
+
+  /** The leader has confirmed them, and they wait for a slot. */
+  private List<Started> readsOfADueKey(int count) {
+    write("set k old px 10");
+    choose(submitted());
+    List<Started> reads = Stream.generate(() -> read("get k")).limit(count).toList();
+    gateway.flush(out);
+    out.release();
+    confirmReads(time + 30);
+    for (Started read : reads) {
+      assertEquals(Reply.NEEDS_SLOT, read.read().reply(machine));
+      read.outcomes().clear();
+      gateway.readAfterSlot(read.read().again());
+    }
+    return reads;
+  }
+
   // ---------------------------------------------------------------- the connection
 
   private static List<Bytes> arguments(String command) {
@@ -285,7 +345,7 @@ class PipelineTest {
   }
 
   private Reply reply(Started read) {
-    assertEquals(List.of(Gateway.CONFIRMED), read.outcomes());
+    assertEquals(List.of(Confirmation.BY_SLOT), read.outcomes());
     return read.read().reply(machine);
   }
 
@@ -304,7 +364,7 @@ class PipelineTest {
   }
 
   private List<CommandResult> apply(Bytes commands) {
-    return machine.apply(machine.applied() + 1, new Batch(1000, commands));
+    return machine.apply(machine.applied() + 1, new Batch(time, commands));
   }
 
   private void choose(Bytes commands) {
@@ -313,9 +373,13 @@ class PipelineTest {
   }
 
   private void confirmReads() {
+    confirmReads(0);
+  }
+
+  private void confirmReads(long at) {
     for (Message message : List.copyOf(sent)) {
       if (message instanceof Message.Read read) {
-        receive(new Message.ReadIndex(read.id(), machine.applied()));
+        receive(new Message.ReadIndex(read.id(), machine.applied(), at));
       }
     }
   }

@@ -36,7 +36,7 @@ final class SlowReadsTest {
   }
 
   private Reply readBriefly(List<Bytes> request) {
-    return state.machine().readBriefly(request, StateMachineFixture.LIMITS);
+    return state.machine().readBriefly(request, StateMachineFixture.LIMITS, 0);
   }
 
   private static List<Reply> items(Reply reply) {

@@ -22,7 +22,7 @@ import synod.diagnostics.Subscription;
 import synod.diagnostics.TakeoverOutcome;
 import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
-import synod.gateway.Gateway;
+import synod.gateway.Confirmation;
 import synod.gateway.Riders;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
@@ -158,11 +158,19 @@ final class ReplicaService implements Replica, AutoCloseable {
       return;
     }
     if (parts.lease().allowsRead()) {
-      then.accept(Gateway.CONFIRMED);
+      then.accept(Confirmation.at(storage.clock().time()));
       return;
     }
     ticker.wake();
     requests.add(new ControlMessage.Read(then));
+  }
+
+  @Override
+  public void readAfterSlot(Consumer<Outcome> then) {
+    if (!refusesAll(then)) {
+      ticker.wake();
+      requests.add(new ControlMessage.ReadAfterSlot(then));
+    }
   }
 
   @Override

@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import synod.base.Level;
-import synod.commands.Reply;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
@@ -28,6 +27,7 @@ import synod.diagnostics.Subscription;
 import synod.diagnostics.TakeoverOutcome;
 import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
+import synod.gateway.Confirmation;
 import synod.gateway.Riders;
 import synod.memory.MemoryState;
 import synod.paxos.Ballot;
@@ -44,7 +44,6 @@ import synod.store.InterimState;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
 import synod.store.keys.ChangeHistory;
-import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
@@ -115,7 +114,17 @@ public final class MemoryReplica implements Replica {
 
   @Override
   public synchronized void read(Consumer<Outcome> then) {
-    settle(() -> then.accept(outcome.orElse(new Outcome.Done(new Answer.Replied(Reply.OK)))));
+    settle(() -> then.accept(outcome.orElse(Confirmation.at(time - 1))));
+  }
+
+  @Override
+  public synchronized void readAfterSlot(Consumer<Outcome> then) {
+    settle(() -> then.accept(outcome.orElseGet(this::confirmBySlot)));
+  }
+
+  private Outcome confirmBySlot() {
+    apply(Command.Call.of("ping"));
+    return Confirmation.BY_SLOT;
   }
 
   @Override
@@ -279,6 +288,11 @@ public final class MemoryReplica implements Replica {
   public synchronized void advance(long ms) {
     time += ms;
     apply(Command.Call.of("ping"));
+  }
+
+  /** Lets time pass at the leader, without a slot. */
+  public synchronized void idle(long ms) {
+    time += ms;
   }
 
   /** Sets the time of day of the next slot. The time of the log does not go back. */

@@ -217,6 +217,11 @@ final class WaitersTest {
     }
 
     @Override
+    public void readAfterSlot(Consumer<Outcome> then) {
+      steps.add(() -> replica.readAfterSlot(then));
+    }
+
+    @Override
     public Reply replyOf(Outcome outcome) {
       return ((Answer.Replied) ((Outcome.Done) outcome).answer()).reply();
     }

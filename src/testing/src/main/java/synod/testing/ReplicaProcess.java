@@ -256,6 +256,11 @@ final class ReplicaProcess implements Environment, MemberView {
     flushSoon();
   }
 
+  void readAfterSlot(Consumer<Outcome> then) {
+    gateway.readAfterSlot(then);
+    flushSoon();
+  }
+
   /** What has gathered until then leaves together. */
   private void flushSoon() {
     if (!flushing) {

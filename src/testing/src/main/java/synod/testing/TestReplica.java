@@ -81,6 +81,11 @@ final class TestReplica implements Replica {
   }
 
   @Override
+  public void readAfterSlot(Consumer<Outcome> then) {
+    network.now(() -> process.readAfterSlot(then));
+  }
+
+  @Override
   public SessionRequest.Limits sessionLimits() {
     return ReplicaProcess.SESSIONS;
   }

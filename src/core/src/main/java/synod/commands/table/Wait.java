@@ -98,7 +98,7 @@ public final class Wait {
   }
 
   /** The keys that the client waits for. */
-  List<Bytes> keys() {
+  public List<Bytes> keys() {
     return keys == Keys.FIRST_TWO ? List.of(arguments.get(1)) : keys.of(arguments);
   }
 

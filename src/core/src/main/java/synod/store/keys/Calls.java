@@ -30,6 +30,7 @@ import synod.store.log.ReplyCodec;
 import synod.store.tables.ByteSink;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.MalformedException;
+import synod.store.tables.SlotNeeded;
 import synod.store.tables.TooLongForLock;
 
 /** Runs commands that come as arguments: single ones, transactions, and those that scripts call. */
@@ -163,6 +164,8 @@ public final class Calls {
       return error.reply();
     } catch (LimitExceeded limit) {
       return new Reply.Failure(limit.text());
+    } catch (SlotNeeded due) {
+      return Reply.NEEDS_SLOT;
     } catch (TooLongForLock again) {
       throw again;
     } catch (RuntimeException fault) {

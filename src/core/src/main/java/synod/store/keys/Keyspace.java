@@ -96,10 +96,11 @@ public final class Keyspace implements Database {
    * What differs between two reads of one state.
    *
    * @param seed of random numbers
+   * @param time of the log at which the read runs, unless the last slot has a later one
    * @param age how many ms ago the last slot was applied
    * @param isFrozen see {@link Database#isFrozen}
    */
-  public record Reading(long seed, LongSupplier age, boolean isFrozen) {}
+  public record Reading(long seed, long time, LongSupplier age, boolean isFrozen) {}
 
   /** The keys after a slot, for reads only. */
   public static Keyspace readOnly(
@@ -113,6 +114,7 @@ public final class Keyspace implements Database {
     keys.isFrozen = reading.isFrozen() && keys.rules.takesLargeCommands();
     keys.begin(limits);
     keys.random = reading.seed();
+    keys.time.advanceTo(reading.time());
     return keys;
   }
 
@@ -235,6 +237,10 @@ public final class Keyspace implements Database {
     return time.now();
   }
 
+  SlotTime time() {
+    return time;
+  }
+
   @Override
   public Rules rules() {
     return rules;
@@ -331,8 +337,10 @@ public final class Keyspace implements Database {
     return databases.of(database).versionOf(name);
   }
 
+  /** A count meets all keys. The index does not tell quickly in which database one is due. */
   @Override
   public long count() {
+    time.requireSlotIf(now() > time.ofSlot() && ExpiryIndex.next(tables()) < now());
     return databases.current().count();
   }
 

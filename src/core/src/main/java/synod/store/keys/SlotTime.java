@@ -2,19 +2,30 @@ package synod.store.keys;
 
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import synod.base.Bytes;
 import synod.base.Rules;
 import synod.paxos.Batch;
 import synod.paxos.LogClock;
 import synod.paxos.LogTime;
 import synod.store.tables.LastTime;
+import synod.store.tables.SlotNeeded;
 import synod.store.tables.StateSummary;
+import synod.store.tables.StoredValue;
 
-/** The time as the commands of a slot see it. */
+/**
+ * The time as the commands of a slot see it, or a read after that slot.
+ *
+ * <p>A read may be ahead of its slot. Yet only a slot may end a key: the time of the next leader
+ * may lag behind that of the read, and the key would return.
+ */
 final class SlotTime {
   private final long now;
   private final long timeOfDay;
   private final LongSupplier age;
   private LastTime last;
+
+  /** By how many ms a read is ahead of its slot. */
+  private long ahead;
 
   /** {@code age}: for reads, how many ms ago the last slot was applied. */
   SlotTime(StateSummary before, Batch batch, LongSupplier age) {
@@ -25,25 +36,57 @@ final class SlotTime {
     this.last = before.lastTime();
   }
 
+  /** A read runs at this time of the log, unless its slot has a later one. */
+  void advanceTo(long time) {
+    ahead = Math.max(0, time - now);
+  }
+
   /** The time in the log, in ms. */
   long now() {
+    return now + ahead;
+  }
+
+  /** The time by which keys have ended for good. */
+  long ofSlot() {
     return now;
   }
 
-  /** The time of day or {@link LogClock#UNKNOWN}. */
+  /** Ends a read that is ahead of its slot if the two times would give different replies. */
+  void requireSlotIf(boolean differs) {
+    if (differs && ahead > 0) {
+      throw new SlotNeeded();
+    }
+  }
+
+  /** Whether the key of a record exists now. */
+  boolean isAlive(Bytes record) {
+    boolean isAlive = StoredValue.isAlive(record, now());
+    requireSlotIf(!isAlive && StoredValue.isAlive(record, now));
+    return isAlive;
+  }
+
+  /** Whether an expiry is over now. */
+  boolean hasPassed(long expiresAt) {
+    boolean hasPassed = expiresAt < now();
+    requireSlotIf(hasPassed && expiresAt >= now);
+    return hasPassed;
+  }
+
+  /** The time of day or {@link LogClock#UNKNOWN}. A later slot may know it. */
   long ofDay() {
-    return timeOfDay;
+    requireSlotIf(timeOfDay == LogClock.UNKNOWN);
+    return timeOfDay == LogClock.UNKNOWN ? timeOfDay : timeOfDay + ahead;
   }
 
   /** The answer of {@code TIME} in microseconds: each command gets a later one. */
   OptionalLong next(Rules rules) {
-    if (timeOfDay == LogClock.UNKNOWN) {
+    if (ofDay() == LogClock.UNKNOWN) {
       return OptionalLong.empty();
     }
     if (!rules.advancesTimeInSlot()) {
       return OptionalLong.of(1000 * timeOfDay);
     }
-    long elapsed = age.getAsLong();
+    long elapsed = Math.max(ahead, age.getAsLong());
     last = last.next(now + elapsed, timeOfDay + elapsed);
     return OptionalLong.of(last.micros());
   }

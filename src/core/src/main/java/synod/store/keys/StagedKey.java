@@ -81,12 +81,12 @@ final class StagedKey implements Database.Key {
   }
 
   boolean exists() {
-    return record.isPresent() && StoredValue.isAlive(record.get(), keys.now());
+    return record.isPresent() && keys.time().isAlive(record.get());
   }
 
   /** Whether the record has fields that have expired, while the key's own time has not passed. */
   boolean hasExpiredFields() {
-    return firstFieldExpiry(record) < keys.now() && expiresAt(record) >= keys.now();
+    return keys.time().hasPassed(firstFieldExpiry(record)) && expiresAt(record) >= keys.now();
   }
 
   Optional<Bytes> value() {
@@ -330,7 +330,7 @@ final class StagedKey implements Database.Key {
 
   @Override
   public HashFields fields() {
-    return new StoredHash(keys.elements(), owner(), elementsOf(DataType.HASH), keys.now());
+    return new StoredHash(keys.elements(), owner(), elementsOf(DataType.HASH), keys.time());
   }
 
   @Override

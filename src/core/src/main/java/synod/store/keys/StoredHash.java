@@ -26,6 +26,7 @@ import synod.store.tables.StoredValue.ElementsInfo;
  */
 final class StoredHash implements HashFields, StoredElements.Owner {
   private final StoredElements.Owner key;
+  private final SlotTime time;
   private final long now;
   private final StoredElements elements;
   private final StoredFieldTimes times;
@@ -33,9 +34,10 @@ final class StoredHash implements HashFields, StoredElements.Owner {
   /** Of each expired field in order: how many living fields precede it. Null until it is needed. */
   private long @Nullable [] gaps;
 
-  StoredHash(ElementTables tables, StoredElements.Owner key, ElementsInfo before, long now) {
+  StoredHash(ElementTables tables, StoredElements.Owner key, ElementsInfo before, SlotTime time) {
     this.key = key;
-    this.now = now;
+    this.time = time;
+    this.now = time.now();
     this.elements = new StoredElements(tables, this, before);
     this.times = new StoredFieldTimes(tables.order(), elements, before.times());
   }
@@ -60,12 +62,19 @@ final class StoredHash implements HashFields, StoredElements.Owner {
 
   @Override
   public boolean hasExpired(Bytes field) {
-    return hasExpiredFields() && times.of(field).at() < now;
+    return hasExpiredFields() && time.hasPassed(times.of(field).at());
   }
 
   @Override
   public long size() {
+    requireSlotIfAnyIsDue();
     return elements.size() - times.countBefore(now);
+  }
+
+  /** A size or a rank meets all fields. */
+  private void requireSlotIfAnyIsDue() {
+    long ended = time.ofSlot();
+    time.requireSlotIf(now > ended && times.countBefore(now) > times.countBefore(ended));
   }
 
   @Override
@@ -108,6 +117,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
 
   private long[] gaps() {
     if (gaps == null) {
+      requireSlotIfAnyIsDue();
       LongStream.Builder ranks = LongStream.builder();
       times.scanBefore(
           now,

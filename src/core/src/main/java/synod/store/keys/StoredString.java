@@ -23,7 +23,7 @@ final class StoredString implements StringParts {
 
   StoredString(Source source, Keyspace slot) {
     Optional<Part> header =
-        header(source).filter(part -> StoredValue.isAlive(Bytes.of(part.bytes()), slot.now()));
+        header(source).filter(part -> slot.time().isAlive(Bytes.of(part.bytes())));
     this.source = source;
     this.slot = slot;
     this.exists = header.isPresent();

@@ -80,7 +80,7 @@ final class HostileLoops {
   private Run run(Loop loop, long rounds) {
     Keyspace.Helpers helpers =
         new Keyspace.Helpers(new ExpiryIndex(tables), new CompiledScripts(), Database.Cursors.NONE);
-    Keyspace.Reading reading = new Keyspace.Reading(1, () -> 0, false);
+    Keyspace.Reading reading = new Keyspace.Reading(1, 0, () -> 0, false);
     Keyspace keys = Keyspace.readOnly(tables, helpers, LIMITS, reading);
     Reply reply = Calls.read(new Arguments(arguments("eval", loop.script(rounds), "0")), keys);
     return new Run(keys.work(), reply);

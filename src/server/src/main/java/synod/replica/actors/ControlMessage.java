@@ -62,4 +62,6 @@ public sealed interface ControlMessage<M extends Message> extends Input<M> {
       implements ControlMessage<Message.ToGateway> {}
 
   record Read(Consumer<Outcome> then) implements ClientRequest {}
+
+  record ReadAfterSlot(Consumer<Outcome> then) implements ClientRequest {}
 }

@@ -95,6 +95,8 @@ public final class GatewayActor {
       gateway.write(write.command(), write.riders(), write.then());
     } else if (request instanceof ControlMessage.Read read) {
       gateway.read(read.then());
+    } else if (request instanceof ControlMessage.ReadAfterSlot read) {
+      gateway.readAfterSlot(read.then());
     }
   }
 

@@ -1,7 +1,9 @@
 package synod.replica.api;
 
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import synod.diagnostics.Subscription;
+import synod.gateway.Confirmation;
 import synod.gateway.Riders;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
@@ -28,9 +30,29 @@ public interface ReplicatedStore {
 
   /**
    * Confirms that {@link #state} is recent enough for a linearizable read that began before this
-   * call. The callback is called exactly once; under a lease, before this method returns.
+   * call. The callback is called exactly once; under a lease, before this method returns. A read of
+   * keys needs the time of the {@link Confirmation}.
    */
   void read(Consumer<Outcome> then);
+
+  /** The same by a slot that is stamped after this call, for a read that has met a due key. */
+  void readAfterSlot(Consumer<Outcome> then);
+
+  /**
+   * One after the other, if the read needs both.
+   *
+   * @param needsSlot gets the time of the confirmation on any thread, and must be quick
+   */
+  default void read(LongPredicate needsSlot, Consumer<Outcome> then) {
+    read(
+        outcome -> {
+          if (needsSlot.test(Confirmation.timeOf(outcome))) {
+            readAfterSlot(then);
+          } else {
+            then.accept(outcome);
+          }
+        });
+  }
 
   /** The bounds of a session that a client opens here. */
   SessionRequest.Limits sessionLimits();

@@ -23,7 +23,7 @@ import synod.store.log.CommandId;
 
 /**
  * One request, from its arrival until its reply is written. It belongs to the event loop of its
- * connection; only {@link #answer} is thread-safe.
+ * connection; only {@link #answer} and the methods that say so are thread-safe.
  *
  * <p>{@code SYNOD DO} carries another command. That command has a call of its own, with its id, and
  * passes its reply to the outer call.
@@ -317,6 +317,11 @@ public final class Call {
       reply = answer;
       connection.wake();
     }
+  }
+
+  /** A deferred read has given no reply, so the call waits for another answer. Thread-safe. */
+  public void withdrawAnswer() {
+    outermost().reply = null;
   }
 
   /** Computes the reply on another thread, because it may read the log and the disk may hang. */

@@ -153,6 +153,11 @@ final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   }
 
   @Override
+  public void readAfterSlot(Consumer<Outcome> then) {
+    replica.readAfterSlot(outcome -> run(() -> then.accept(outcome)));
+  }
+
+  @Override
   public Reply replyOf(Outcome outcome) {
     return Outcomes.ofOutcome(outcome, answer -> Outcomes.ofAnswer(answer, reply -> reply));
   }

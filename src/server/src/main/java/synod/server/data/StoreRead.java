@@ -17,7 +17,8 @@ import synod.store.log.Command.CallLimits;
 /**
  * A command that reads the store. It runs when the client can receive the reply, so that the value
  * does not wait in memory, unless it has ridden on a later write: see {@link Pipeline}. Either way
- * it is counted and tracked here, on the event loop.
+ * it is counted and tracked here, on the event loop. A read that meets a due key stays at the head
+ * of its connection, and runs again after a slot.
  */
 final class StoreRead {
   private final Call call;
@@ -65,7 +66,10 @@ final class StoreRead {
     if (reply instanceof Reply.Slow slow) {
       return new Reply.Slow(() -> counted(slow.read()), slow.isOutdated());
     }
-    if (usage.keys() == Keys.ALL && reply instanceof Reply.Array values) {
+    if (reply instanceof Reply.NeedsSlot) {
+      call.withdrawAnswer();
+      replica.readAfterSlot(read.again());
+    } else if (usage.keys() == Keys.ALL && reply instanceof Reply.Array values) {
       values.items().forEach(this::count);
     } else {
       count(reply);

@@ -3,6 +3,7 @@ package synod.server.data;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.base.Level;
@@ -16,6 +17,7 @@ import synod.commands.usage.Keys;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
+import synod.gateway.Confirmation;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
@@ -24,6 +26,7 @@ import synod.server.call.Outcomes;
 import synod.server.call.StoreEvents;
 import synod.server.call.Transaction;
 import synod.store.log.Command;
+import synod.store.log.Outcome;
 
 /**
  * {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH} and {@code UNWATCH}.
@@ -201,16 +204,24 @@ public final class TransactionCommands {
       throw CommandError.of(
           "the watched keys take too much memory (clients.max-memory); EXEC is refused until UNWATCH");
     }
-    call.divertReply(read -> events.run(() -> call.run(() -> watchAfter(read, call))));
-    replica.read(Outcomes.to(call, confirmed -> Reply.OK));
+    replica.read(thenWatch(call));
   }
 
-  private void watchAfter(Reply read, Call call) {
-    if (!read.equals(Reply.OK)) {
-      call.answer(read);
+  private Consumer<Outcome> thenWatch(Call call) {
+    return events.after(outcome -> call.run(() -> watchAfter(outcome, call)));
+  }
+
+  /** A key that is due has to end first. Otherwise its end would count as a change. */
+  private void watchAfter(Outcome read, Call call) {
+    if (!(read instanceof Outcome.Done)) {
+      call.answer(Outcomes.ofOutcome(read, confirmed -> Reply.OK));
       return;
     }
     List<Bytes> keys = call.afterName();
+    if (replica.state().hasDueKey(call.database(), keys, Confirmation.timeOf(read))) {
+      replica.readAfterSlot(thenWatch(call));
+      return;
+    }
     List<Long> versions = replica.state().versions(call.database(), keys);
     List<Bytes> missing = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {

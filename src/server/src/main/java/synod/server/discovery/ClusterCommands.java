@@ -44,6 +44,8 @@ public final class ClusterCommands {
   /** So many keys a count of the keys in a slot visits in one step. */
   private static final int PAGE = 1000;
 
+  private static final List<Bytes> COUNT = List.of(Bytes.utf8("DBSIZE"));
+
   /** Keys with one hash tag share a slot, however many they are. */
   private static final int MAX_KEYS = 10_000;
 
@@ -272,6 +274,7 @@ public final class ClusterCommands {
           }
         };
     data.read(
+        time -> data.state().readBriefly(COUNT, limits, time) instanceof Reply.NeedsSlot,
         outcome -> {
           if (outcome instanceof Outcome.Done) {
             call.answerAsync(search);

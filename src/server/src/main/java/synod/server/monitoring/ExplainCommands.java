@@ -17,6 +17,7 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.diagnostics.FlightRecorder;
+import synod.gateway.Confirmation;
 import synod.paxos.Batch;
 import synod.replica.api.Diagnostics;
 import synod.replica.api.ReplicatedStore;
@@ -25,7 +26,6 @@ import synod.server.call.CommandSpec;
 import synod.server.call.Connections;
 import synod.server.call.Outcomes;
 import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandCodec;
 
 /**
@@ -103,9 +103,13 @@ public final class ExplainCommands {
 
   private void explainKey(Call call, DatabaseKey key) {
     data.read(
+        time -> data.state().hasDueKey(key.database(), List.of(key.name()), time),
         outcome ->
             call.answerAsync(
-                () -> Outcomes.ofOutcome(outcome, confirmed -> Reply.fields(ofKey(key)))));
+                () ->
+                    Outcomes.ofOutcome(
+                        outcome,
+                        confirmed -> Reply.fields(ofKey(key, Confirmation.timeOf(outcome))))));
   }
 
   private static long slot(Bytes argument) {
@@ -118,14 +122,14 @@ public final class ExplainCommands {
 
   // ---------------------------------------------------------------- EXPLAIN KEY
 
-  private Map<String, String> ofKey(DatabaseKey key) {
+  private Map<String, String> ofKey(DatabaseKey key, long time) {
     Map<String, String> fields = new LinkedHashMap<>();
     long version = data.state().versions(key.database(), List.of(key.name())).get(0);
     fields.put("version", Long.toString(version));
     if (version > 0) {
       fields.put("slot", Long.toString(version >> PLACE_BITS));
       fields.put("place", Long.toString(version & ((1L << PLACE_BITS) - 1)));
-      fields.put("left", remaining(key));
+      fields.put("left", remaining(key, time));
       locks.find(key).ifPresent(holder -> addHolder(holder, fields));
     }
     addLastCommand(key, version > 0 ? version >> PLACE_BITS : replica.status().applied(), fields);
@@ -139,11 +143,15 @@ public final class ExplainCommands {
     fields.put("holder.connected", connected ? "yes" : "no");
   }
 
-  private String remaining(DatabaseKey key) {
-    Reply left =
-        data.state()
-            .read(List.of(Bytes.utf8("pttl"), key.name()), CallLimits.NONE.in(key.database()));
-    return Long.toString(((Reply.Int) left).value());
+  private String remaining(DatabaseKey key, long time) {
+    return data.state()
+        .inspect(
+            key.database(),
+            keys -> {
+              long left = keys.key(key.name()).timeToLive();
+              long passed = Math.max(0, time - keys.now());
+              return Long.toString(left < 0 ? left : Math.max(0, left - passed));
+            });
   }
 
   private void addLastCommand(DatabaseKey key, long newest, Map<String, String> fields) {

@@ -162,6 +162,9 @@ final class ConnectionWriter {
       if (!call.isSilent()) {
         Reply answer = call.reply().orElseThrow();
         Reply reply = answer instanceof Reply.Deferred deferred ? deferred.read().get() : answer;
+        if (reply instanceof Reply.NeedsSlot) {
+          return; // the call gets another answer
+        }
         if (reply instanceof Reply.Slow || ReplyPieces.isLarge(reply)) {
           large = new LargeReply(reply, call, slowReads);
           return;
@@ -182,18 +185,19 @@ final class ConnectionWriter {
     }
   }
 
-  /** Returns whether the reply is complete. */
+  /** Returns whether the writer is through with the reply, for now or for good. */
   private boolean writePiece(ByteBuf out, LargeReply reply, RequestQueue requests) {
     LargeReply.State state = reply.write(out, PIECE_BYTES);
     hasHadTurn = state == LargeReply.State.WRITING;
     hasPostponed = state == LargeReply.State.NO_ROOM;
     wantedBytes = hasPostponed ? reply.bytes() : 0;
     boolean isDone = state == LargeReply.State.DONE;
-    large = isDone || hasPostponed ? null : reply;
+    boolean isDropped = state == LargeReply.State.NEEDS_SLOT;
+    large = isDone || isDropped || hasPostponed ? null : reply;
     if (isDone) {
       requests.finish();
     }
-    return isDone;
+    return isDone || isDropped;
   }
 
   void writeEvents(Feed events, int protocol) {

@@ -14,7 +14,7 @@ import synod.server.call.MemoryBudget;
  *
  * <pre>
  *   READING --(another thread has read the frozen state)--> WRITING --(last piece)--> DONE
- *                                                       \-> NO_ROOM: it is read again later
+ *                                                       \-> NO_ROOM, NEEDS_SLOT: it is read again
  * </pre>
  */
 final class LargeReply {
@@ -22,6 +22,7 @@ final class LargeReply {
     READING,
     WRITING,
     NO_ROOM,
+    NEEDS_SLOT,
     DONE
   }
 
@@ -64,6 +65,9 @@ final class LargeReply {
     if (pieces == null) {
       if (!reply.isDone()) {
         return State.READING;
+      }
+      if (reply.join() instanceof Reply.NeedsSlot) {
+        return State.NEEDS_SLOT;
       }
       boolean isRead = call.reply().orElseThrow() instanceof Reply.Deferred;
       bytes = isRead ? ReplyPieces.memoryOf(reply.join()) : 0;

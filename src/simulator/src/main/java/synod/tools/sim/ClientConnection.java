@@ -61,7 +61,7 @@ final class ClientConnection {
 
   private void step() {
     while (!started.isEmpty() && started.element().outcome.isPresent()) {
-      finish(started.remove());
+      finish(started.element());
     }
     process.withGateway(
         gateway -> {
@@ -95,11 +95,19 @@ final class ClientConnection {
     process.post(this::step);
   }
 
+  /** A read that needs a slot stays at the head, without an outcome. */
   private void finish(Call call) {
     Outcome outcome = call.outcome.orElseThrow();
     if (call.read.isPresent() && outcome instanceof Outcome.Done) {
-      outcome = outcomeOf(call.read.get().reply(replica.state().reader()));
+      Reply reply = call.read.get().reply(replica.state().reader());
+      if (reply instanceof Reply.NeedsSlot) {
+        call.outcome = Optional.empty();
+        process.withGateway(gateway -> gateway.readAfterSlot(call.read.get().again()));
+        return;
+      }
+      outcome = outcomeOf(reply);
     }
+    started.remove();
     call.read.ifPresent(Pipeline.Read::end);
     call.client.accept(outcome);
   }

@@ -54,6 +54,8 @@ enum Knob {
    * then use the next one.
    */
   DATABASES(0),
+  /** Whether a client reads keys around their expiry: see {@link ExpiryClient}. */
+  EXPIRIES(0),
   /** The mean pause of a client between two requests. */
   THINK(60),
   /** Clients in a hundred that have a session. */

@@ -146,6 +146,11 @@ final class Run {
     RestoreCheck restore = new RestoreCheck(world);
     world.start();
     clients.start();
+    if (settings.is(Knob.EXPIRIES)) {
+      ExpiryClient expiries = new ExpiryClient(world, script.ms() * 1_000);
+      world.addObserver(expiries);
+      expiries.pause();
+    }
     if (settings.is(Knob.MEMORY)) {
       new GreedyClient(world, script.ms() * 1_000).start();
     }

@@ -13,7 +13,10 @@ final class Swarm {
   /** Tests and bugs name seeds up to this one, so these keep their worlds. */
   private static final long LAST_RECORDED = 100_000;
 
-  /** Most bugs name seeds up to this one, so these have no pipelines, leases or directed strays. */
+  /**
+   * Most bugs name seeds up to this one, so these have no pipelines, leases, expiries or directed
+   * strays.
+   */
   private static final long LAST_PLAIN = 250;
 
   private final SplittableRandom random;
@@ -37,13 +40,22 @@ final class Swarm {
       return drawWithDatabases(seed);
     }
     int kind = seed > LAST_PLAIN ? new SplittableRandom(seed + 99).nextInt(10) : -1;
-    return switch (kind) {
-      case 0, 1 -> withPipelines(script);
-      case 2 -> LeaseFaults.addTo(withPipelines(script));
-      case 3 -> LeaseFaults.addTo(script);
-      case 4 -> StrayFaults.draw(seed);
-      default -> script;
-    };
+    Script drawn =
+        switch (kind) {
+          case 0, 1 -> withPipelines(script);
+          case 2 -> LeaseFaults.addTo(withPipelines(script));
+          case 3 -> LeaseFaults.addTo(script);
+          case 4 -> StrayFaults.draw(seed);
+          default -> script;
+        };
+    boolean hasExpiries = seed > LAST_PLAIN && new SplittableRandom(seed + 62).nextInt(5) == 0;
+    return hasExpiries ? withExpiries(drawn) : drawn;
+  }
+
+  /** An ordeal measures how long clients wait, and another client would add to that. */
+  static Script withExpiries(Script script) {
+    WorldSettings settings = script.settings();
+    return script.with(settings.with(Knob.EXPIRIES, settings.is(Knob.ORDEAL) ? 0 : 1));
   }
 
   /** The faults of this seed, without limits, databases, pipelines and leases. */

@@ -196,6 +196,15 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
   }
 
   @Override
+  public void readAfterSlot(Consumer<Outcome> then) {
+    replica
+        .process()
+        .orElseThrow()
+        .withGateway(
+            gateway -> gateway.readAfterSlot(outcome -> post(waiters -> then.accept(outcome))));
+  }
+
+  @Override
   public Reply replyOf(Outcome outcome) {
     return outcome instanceof Outcome.Done done && done.answer() instanceof Answer.Replied replied
         ? replied.reply()

@@ -7,7 +7,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Worlds with pipelines and with leases. {@code -Dsim.reads=N} tries more seeds. */
+/** Worlds with pipelines, leases and expiries. {@code -Dsim.reads=N} tries more seeds. */
 class ReadSeedsTest {
   private static final long SEEDS = Long.getLong("sim.reads", 6);
 
@@ -31,6 +31,17 @@ class ReadSeedsTest {
   @Test
   void readsUnderLeasesAreLinearizableUnderAllFaults() {
     assertEquals(List.of(), failures(new LeasesRun()));
+  }
+
+  @Test
+  void noReadShowsADueKeyWithOrWithoutLeases() {
+    LongFunction<List<String>> run =
+        seed -> {
+          Script script = seed % 2 == 0 ? Swarm.drawWithLeases(seed) : Swarm.drawPlain(seed);
+          return PatchedLoader.failure(Run.of(Swarm.withExpiries(script)));
+        };
+
+    assertEquals(List.of(), failures(run));
   }
 
   /** A rival leads briefly, and the leader before it returns with later slots of its own. */
