@@ -14,7 +14,6 @@ import synod.paxos.CommandResult;
 import synod.paxos.Message;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.AnswerCodec;
-import synod.store.log.Answers;
 import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
@@ -68,7 +67,7 @@ class GatewayWaitsTest extends GatewayFixture {
       applied(i, i);
     }
 
-    assertEquals(List.of(new Outcome.Done(Answers.OK)), lost);
+    assertEquals(List.of(Confirmation.BY_SLOT), lost);
   }
 
   // ---------------------------------------------------------------- how much
