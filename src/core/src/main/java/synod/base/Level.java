@@ -114,6 +114,9 @@ public final class Level {
   /** An expiry keeps its time of day. */
   public static final int TIMES_OF_DAY = 9;
 
+  /** Neither the wording of a refusal nor the layout of a slot in memory decides a result. */
+  public static final int COUNTED_LIMITS = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

@@ -45,6 +45,7 @@ import java.util.stream.IntStream;
  * @param handlesExtremeIndexes a range of a list is empty if it ends before its start, even if the
  *     difference overflows
  * @param keepsTimesOfDay an expiry is stored with its time of day, which {@code EXPIRETIME} rounds
+ * @param codesRefusals sessions and scripts get a refusal as a code with fields, not as a sentence
  */
 public record Rules(
     int level,
@@ -75,7 +76,8 @@ public record Rules(
     boolean readsPartsOfStrings,
     boolean cursorsHaveBlocks,
     boolean handlesExtremeIndexes,
-    boolean keepsTimesOfDay) {
+    boolean keepsTimesOfDay,
+    boolean codesRefusals) {
 
   private static final List<Rules> BY_LEVEL =
       IntStream.rangeClosed(Level.FIRST, Level.NEWEST).mapToObj(Rules::new).toList();
@@ -113,7 +115,8 @@ public record Rules(
         /* readsPartsOfStrings= */ level >= Level.DATA_COMMANDS,
         /* cursorsHaveBlocks= */ level >= Level.RANKS,
         /* handlesExtremeIndexes= */ level >= Level.RANKS,
-        /* keepsTimesOfDay= */ level >= Level.TIMES_OF_DAY);
+        /* keepsTimesOfDay= */ level >= Level.TIMES_OF_DAY,
+        /* codesRefusals= */ level >= Level.COUNTED_LIMITS);
   }
 
   /**

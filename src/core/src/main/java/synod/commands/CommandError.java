@@ -1,5 +1,6 @@
 package synod.commands;
 
+import java.util.Optional;
 import synod.base.Rules;
 
 /** A command that cannot be done. Nothing has changed. */
@@ -7,11 +8,21 @@ public final class CommandError extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final String text;
+  private final transient Optional<Refusal> refusal;
 
   /** {@code text} begins with a code in capitals, like all errors of Redis. */
   public CommandError(String text) {
+    this(text, Optional.empty());
+  }
+
+  CommandError(Refusal refusal) {
+    this(refusal.sentence(), Optional.of(refusal));
+  }
+
+  private CommandError(String text, Optional<Refusal> refusal) {
     super(text, null, false, false);
     this.text = text;
+    this.refusal = refusal;
   }
 
   /** An error with the code {@code ERR}. */
@@ -32,12 +43,7 @@ public final class CommandError extends RuntimeException {
   }
 
   public static CommandError tooLong() {
-    return DataRefusal.LONG_STRING.error();
-  }
-
-  /** See {@link Database#isOverfull}. */
-  public static CommandError overfull(String consequence) {
-    return new CommandError("OOM used memory is far above 'maxmemory': " + consequence);
+    return RefusalCode.LONG_STRING.error();
   }
 
   /** The time of day is unknown while the clocks of the replicas disagree. */
@@ -47,16 +53,21 @@ public final class CommandError extends RuntimeException {
             + " PEXPIRE), or see 'clock' in SYNOD STATUS");
   }
 
+  /** The reply as the present version words it, for a client. */
   public Reply reply() {
     return new Reply.Failure(text);
   }
 
-  public String text() {
-    return text;
+  /** The reply within a slot. */
+  public Reply.Failure reply(Rules rules) {
+    return refusal.map(known -> known.reply(rules)).orElseGet(() -> new Reply.Failure(text));
   }
 
-  /** A command has reached the limit that a setting gives. */
-  public static CommandError ofLimit(String setting, String problem, Rules rules) {
-    return of(CommandLimits.naming(setting, problem, rules));
+  public boolean is(RefusalCode code) {
+    return refusal.isPresent() && refusal.get().code() == code;
+  }
+
+  public String text() {
+    return text;
   }
 }

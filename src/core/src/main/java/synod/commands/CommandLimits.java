@@ -3,7 +3,6 @@ package synod.commands;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
-import synod.base.Rules;
 
 /**
  * What one command may take of a replica. Each member announces its settings in the log, and the
@@ -54,11 +53,6 @@ public record CommandLimits(
             Math.max(INITIAL.maxMemory, heap / 4),
             maxCode,
             maxAnswer));
-  }
-
-  /** Adds its setting to a refusal. The refusals of older levels keep their texts. */
-  public static String naming(String setting, String refusal, Rules rules) {
-    return rules.takesLargeCommands() ? refusal + " (" + setting + ")" : refusal;
   }
 
   /** A limit as a refusal shows it. */

@@ -103,7 +103,7 @@ public final class CompiledScripts {
       keep(text, script);
       return script;
     } catch (BudgetExceeded tooLong) {
-      throw CommandError.of("the script is too long to be compiled");
+      throw RefusalCode.LONG_SCRIPT.error();
     }
   }
 

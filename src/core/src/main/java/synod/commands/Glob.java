@@ -53,7 +53,7 @@ public final class Glob {
   /** Refuses a command whose pattern has compared too much, since it may have missed matches. */
   public void check() {
     if (left <= 0) {
-      throw CommandError.ofLimit(CommandLimits.STEPS, "the pattern takes too long to match", rules);
+      throw RefusalCode.PATTERN_STEPS.error();
     }
   }
 

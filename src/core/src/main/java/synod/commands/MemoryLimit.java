@@ -1,6 +1,5 @@
 package synod.commands;
 
-import java.util.function.Supplier;
 import synod.base.Bytes;
 
 /** Limits what a command gathers in memory. The methods throw a {@link CommandError} past it. */
@@ -9,45 +8,34 @@ public final class MemoryLimit {
   public static final int ITEM = 32;
 
   private final int overhead;
-  private final Supplier<String> problem;
+  private final RefusalCode code;
+  private final long most;
   private long left;
 
-  private MemoryLimit(long bytes, int overhead, Supplier<String> problem) {
+  private MemoryLimit(long bytes, int overhead, RefusalCode code) {
     this.left = bytes;
     this.overhead = overhead;
-    this.problem = problem;
+    this.code = code;
+    this.most = bytes;
   }
 
   /** For a reply that waits in memory as a whole. */
   public static MemoryLimit ofReply(Database database) {
-    return ofReply(
-        database,
-        overhead(database),
-        "the reply is",
-        "ask for less at once, or use a SCAN command");
+    return ofReply(database, overhead(database), RefusalCode.LARGE_REPLY);
   }
 
   /** The same for the entries of a stream. */
   public static MemoryLimit ofEntries(Database database) {
-    return ofReply(database, overhead(database), "the reply is", "give a smaller count");
+    return ofReply(database, overhead(database), RefusalCode.LARGE_ENTRIES);
   }
 
   /** The same for the values of several keys. The request has paid for what surrounds them. */
   public static MemoryLimit ofValues(Database database) {
-    return ofReply(database, 0, "the values are", "ask for fewer at once");
+    return ofReply(database, 0, RefusalCode.LARGE_VALUES);
   }
 
-  private static MemoryLimit ofReply(
-      Database database, int overhead, String subject, String advice) {
-    long bytes = database.limits().maxReply();
-    return new MemoryLimit(
-        bytes,
-        overhead,
-        () ->
-            CommandLimits.naming(
-                CommandLimits.REPLY,
-                subject + " larger than " + CommandLimits.size(bytes) + ": " + advice,
-                database.rules()));
+  private static MemoryLimit ofReply(Database database, int overhead, RefusalCode code) {
+    return new MemoryLimit(database.limits().maxReply(), overhead, code);
   }
 
   private static int overhead(Database database) {
@@ -55,29 +43,19 @@ public final class MemoryLimit {
   }
 
   public static MemoryLimit none() {
-    return new MemoryLimit(Integer.MAX_VALUE, 0, () -> "");
+    return new MemoryLimit(Integer.MAX_VALUE, 0, RefusalCode.COMMAND_MEMORY);
   }
 
   /** For what a command needs until it ends. */
   public static MemoryLimit ofWork(Database database) {
-    long bytes = database.limits().maxMemory();
-    return new MemoryLimit(
-        bytes,
-        64,
-        () ->
-            CommandLimits.naming(
-                CommandLimits.MEMORY,
-                "the command needs more than "
-                    + CommandLimits.size(bytes)
-                    + " of memory: do it in parts",
-                database.rules()));
+    return new MemoryLimit(database.limits().maxMemory(), 64, RefusalCode.COMMAND_MEMORY);
   }
 
   /** Counts an item, and returns true. */
   public boolean add(int size) {
     left -= overhead + size;
     if (left < 0) {
-      throw CommandError.of(problem.get());
+      throw code.error(most);
     }
     return true;
   }

@@ -24,8 +24,17 @@ public sealed interface Reply {
 
   record Simple(String text) implements Reply {}
 
-  /** An error. The text begins with its code, such as ERR. */
-  record Failure(String text) implements Reply {
+  /**
+   * An error.
+   *
+   * @param text begins with its code, such as ERR
+   * @param refusal is stored in place of the text, and scripts see it
+   */
+  record Failure(String text, Optional<Refusal> refusal) implements Reply {
+    public Failure(String text) {
+      this(text, Optional.empty());
+    }
+
     /** Whether the error begins with this code, such as {@code OOM}. */
     public boolean hasCode(String code) {
       return text.startsWith(code + " ");

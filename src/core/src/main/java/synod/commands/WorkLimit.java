@@ -20,10 +20,7 @@ public final class WorkLimit {
   /** Pays for work that the database does not see, before it is done. Returns true. */
   public boolean spend(long steps) {
     if (steps > end - database.work()) {
-      throw CommandError.ofLimit(
-          CommandLimits.STEPS,
-          "the command needs more than " + database.limits().maxSteps() + " steps: do it in parts",
-          database.rules());
+      throw RefusalCode.COMMAND_STEPS.error(database.limits().maxSteps());
     }
     database.addWork(steps);
     return true;

@@ -85,7 +85,7 @@ final class WaitersTest {
   @Test
   void aWorkerWhosePopMeetsAFullSlotGetsTheJobInTheNext() {
     Worker worker = waiting("brpop", "jobs", "0");
-    refusals.add(new Reply.Failure(LimitExceeded.ofSlot().text()));
+    refusals.add(new Reply.Failure(LimitExceeded.ofSlot().getMessage()));
 
     push("a");
     finishSteps();
@@ -103,7 +103,7 @@ final class WaitersTest {
     Worker worker = waiting("brpop", "jobs", "0");
     push("a");
     worker.presence = Presence.GONE;
-    refusals.add(new Reply.Failure(limit.text()));
+    refusals.add(new Reply.Failure(limit.getMessage()));
     finishSteps();
     assertEquals(Reply.texts(List.of()), queue());
 

@@ -6,8 +6,8 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
-import synod.commands.DataRefusal;
 import synod.commands.Database;
+import synod.commands.RefusalCode;
 import synod.commands.stream.StreamEntry;
 
 /**
@@ -64,13 +64,9 @@ final class Input {
     void unpack(long size) {
       left -= size;
       if (size < 0 || left < 0) {
-        throw tooLarge(CommandLimits.MEMORY);
+        throw RefusalCode.PAYLOAD_MEMORY.error();
       }
       work.accept(size / BYTES_PER_STEP);
-    }
-
-    private CommandError tooLarge(String setting) {
-      return CommandError.ofLimit(setting, DataRefusal.LARGE_DUMP.reason(), rules);
     }
 
     void check(StreamEntry entry) {
@@ -91,7 +87,7 @@ final class Input {
       elements += more;
       work.accept((long) WORK_PER_ELEMENT * more);
       if (elements > limits.maxSteps() / STEPS_PER_ELEMENT) {
-        throw tooLarge(CommandLimits.STEPS);
+        throw RefusalCode.PAYLOAD_STEPS.error();
       }
     }
   }
@@ -112,7 +108,7 @@ final class Input {
   }
 
   static CommandError malformed() {
-    return DataRefusal.BAD_FORMAT.error();
+    return RefusalCode.BAD_FORMAT.error();
   }
 
   static void check(boolean isSound) {

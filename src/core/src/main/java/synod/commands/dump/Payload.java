@@ -5,8 +5,8 @@ import java.util.function.LongConsumer;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.CommandError;
-import synod.commands.DataRefusal;
 import synod.commands.Database;
+import synod.commands.RefusalCode;
 
 /**
  * Turns values into payloads of {@code DUMP}, and back.
@@ -69,7 +69,7 @@ public final class Payload {
     byte[] bytes = payload.array();
     int end = bytes.length - FOOTER;
     if (end < 0 || !isKnown(versionOf(bytes)) || !isWhole(bytes)) {
-      throw DataRefusal.DUMP_VERSION.error();
+      throw RefusalCode.DUMP_VERSION.error();
     }
     return new Input(bytes, end, budget);
   }

@@ -14,8 +14,8 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
-import synod.commands.DataRefusal;
 import synod.commands.Decimal;
+import synod.commands.RefusalCode;
 import synod.commands.dump.RdbItem.Parts;
 
 /**
@@ -176,7 +176,7 @@ final class RdbValues {
           .map(bytes -> elements.apply(new Input(bytes.array(), bytes.size(), budget)))
           .orElse(List.of());
     } catch (CommandError e) {
-      check(!DataRefusal.of(e.text()).equals(Optional.of(DataRefusal.BAD_FORMAT)));
+      check(!e.is(RefusalCode.BAD_FORMAT));
       isTooLong = true;
       return List.of();
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import synod.base.Bytes;
-import synod.commands.DataRefusal;
+import synod.commands.RefusalCode;
 import synod.commands.dump.DumpedStream.Consumer;
 import synod.commands.dump.DumpedStream.Group;
 import synod.commands.stream.ConsumerGroup;
@@ -185,7 +185,7 @@ final class StreamReader {
   /** Reads a list that must be empty. */
   private void refuseAny(String items) {
     if (values.length() > 0) {
-      throw DataRefusal.NEWER_STREAM.error(items);
+      throw RefusalCode.NEWER_STREAM.error(items);
     }
   }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Function;
 import synod.base.Bytes;
 import synod.commands.CommandError;
-import synod.commands.DataRefusal;
 import synod.commands.Reals;
+import synod.commands.RefusalCode;
 
 /** Reads a value after its type, in any encoding of {@code rdb.c} of Redis. */
 final class ValueReader {
@@ -56,7 +56,7 @@ final class ValueReader {
   }
 
   private static CommandError unknown(String what) {
-    return DataRefusal.UNKNOWN_KIND.error(what);
+    return RefusalCode.UNKNOWN_KIND.error(what);
   }
 
   // ---------------------------------------------------------------- types

@@ -20,6 +20,7 @@ import synod.commands.Glob;
 import synod.commands.Libraries;
 import synod.commands.Libraries.Library;
 import synod.commands.MemoryLimit;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.ScriptFlag;
 import synod.commands.dump.LibraryPayload;
@@ -137,7 +138,7 @@ public final class FunctionCommands {
       throw CommandError.of("Can not execute a script with write flag using *_ro command.");
     }
     if (!isReadOnly && !flags.contains(ScriptFlag.ALLOW_OOM) && !database.scripts().hasRoom()) {
-      throw new CommandError("OOM command not allowed when used memory > 'maxmemory'.");
+      throw RefusalCode.NO_ROOM.error();
     }
     return database.atomically(
         () ->

@@ -3,10 +3,10 @@ package synod.commands.script;
 import java.util.List;
 import synod.base.Bytes;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
 import synod.commands.CompiledLibraries;
 import synod.commands.Database;
 import synod.commands.Libraries;
+import synod.commands.RefusalCode;
 import synod.lua.Budget;
 import synod.lua.BudgetExceeded;
 import synod.lua.LuaException;
@@ -54,12 +54,7 @@ final class LibraryLoader {
     LuaScript code = compile(text);
     long most = database.limits().maxCode();
     if (libraries.memory() + code.memory() > most) {
-      throw CommandError.ofLimit(
-          CommandLimits.CODE,
-          "the compiled libraries would take more than "
-              + CommandLimits.size(most)
-              + ": delete one with FUNCTION DELETE",
-          database.rules());
+      throw RefusalCode.MANY_LIBRARIES.error(most);
     }
     List<Libraries.Function> functions =
         ScriptRun.ofLibrary(database, true, stepsLeft()).load(code);
@@ -79,8 +74,7 @@ final class LibraryLoader {
     } catch (LuaException error) {
       throw CommandError.of("Error compiling function: " + error.getMessage());
     } catch (BudgetExceeded tooLong) {
-      throw CommandError.ofLimit(
-          CommandLimits.STEPS, "the library is too long to be compiled", database.rules());
+      throw RefusalCode.LONG_LIBRARY.error();
     } finally {
       database.addWork(budget.steps());
     }

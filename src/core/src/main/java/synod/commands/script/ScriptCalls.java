@@ -99,7 +99,7 @@ final class ScriptCalls {
       database.scripts().checkRights(arguments);
       return command.function().run(arguments, database);
     } catch (CommandError error) {
-      return error.reply();
+      return error.reply(database.rules());
     }
   }
 

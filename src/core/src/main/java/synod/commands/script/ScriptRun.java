@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
 import synod.commands.CompiledLibraries;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Libraries;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.lua.BudgetExceeded;
 import synod.lua.Lua;
@@ -129,10 +129,8 @@ final class ScriptRun {
     } catch (LuaException error) {
       throw CommandError.of("Error registering functions: " + text(error));
     } catch (BudgetExceeded limit) {
-      throw CommandError.ofLimit(
-          limit.isOfMemory() ? CommandLimits.MEMORY : CommandLimits.STEPS,
-          "Error registering functions: ERR " + limit.getMessage(),
-          database.rules());
+      throw (limit.isOfMemory() ? RefusalCode.REGISTRATION_MEMORY : RefusalCode.REGISTRATION_STEPS)
+          .error();
     } finally {
       database.addWork(run.steps());
     }
@@ -151,12 +149,10 @@ final class ScriptRun {
       return values.toReply(result.get());
     } catch (LuaException error) {
       String line = error.line() == 0 ? "" : ", on " + chunk + ":" + error.line() + ".";
-      return new Reply.Failure(text(error) + " script: " + name.utf8() + line);
+      return values.failure(text(error), " script: " + name.utf8() + line);
     } catch (BudgetExceeded limit) {
-      throw CommandError.ofLimit(
-          limit.isOfMemory() ? CommandLimits.MEMORY : CommandLimits.STEPS,
-          limit.getMessage() + ", so nothing has changed: do less at once, script: " + name.utf8(),
-          database.rules());
+      throw (limit.isOfMemory() ? RefusalCode.SCRIPT_MEMORY : RefusalCode.SCRIPT_STEPS)
+          .error(name.utf8());
     } finally {
       database.addWork(run.steps() - calls.steps());
     }

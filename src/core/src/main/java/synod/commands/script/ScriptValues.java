@@ -3,13 +3,15 @@ package synod.commands.script;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
 import synod.commands.Database;
 import synod.commands.Reals;
+import synod.commands.Refusal;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.lua.Lua;
 import synod.lua.LuaException;
@@ -36,6 +38,9 @@ final class ScriptValues {
   private final boolean hasAllTypes;
   private boolean isResp3;
   private long replyBytes;
+
+  /** The last refusal that the script was shown. It becomes one again if the script returns it. */
+  private Optional<Refusal> shown = Optional.empty();
 
   ScriptValues(LuaRun run, Database database) {
     this.rules = database.rules();
@@ -96,6 +101,15 @@ final class ScriptValues {
         : Optional.empty();
   }
 
+  /** The reply for an error that a script returns, or that ends it at a place. */
+  Reply failure(String text, String place) {
+    return Stream.concat(shown.stream(), Stream.of(RefusalCode.NO_ROOM.with()))
+        .filter(refusal -> rules.codesRefusals() && refusal.forScript().equals(text))
+        .findFirst()
+        .map(refusal -> refusal.at(place).reply(rules))
+        .orElseGet(() -> new Reply.Failure(text + place));
+  }
+
   /** As {@link #toLua}, but an error ends the script unless the script catches it. */
   Object raised(Reply reply) {
     Object value = toLua(reply);
@@ -120,7 +134,8 @@ final class ScriptValues {
       return field("ok", Bytes.utf8(status.text()));
     }
     if (reply instanceof Reply.Failure error) {
-      return field("err", Bytes.utf8(error.text()));
+      shown = error.refusal().or(() -> shown);
+      return field("err", Bytes.utf8(error.refusal().map(Refusal::forScript).orElse(error.text())));
     }
     if (reply instanceof Reply.RealText real) {
       return isResp3
@@ -227,12 +242,7 @@ final class ScriptValues {
   private void count(int bytes) {
     replyBytes += OVERHEAD + bytes;
     if (replyBytes > maxReplyBytes) {
-      throw CommandError.ofLimit(
-          CommandLimits.REPLY,
-          "the script's reply is larger than "
-              + CommandLimits.size(maxReplyBytes)
-              + ", so nothing has changed",
-          rules);
+      throw RefusalCode.SCRIPT_REPLY.error(maxReplyBytes);
     }
   }
 
@@ -247,7 +257,7 @@ final class ScriptValues {
     Optional<String> error = error(table);
     if (error.isPresent()) {
       countLine(error.get().length());
-      return new Reply.Failure(error.get());
+      return failure(error.get(), "");
     }
     if (table.get("ok") instanceof Bytes status) {
       countLine(status.size());

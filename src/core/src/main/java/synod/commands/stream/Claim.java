@@ -6,8 +6,8 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
 import synod.commands.Database;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.stream.ConsumerGroup.Pending;
 import synod.commands.stream.ConsumerGroup.Position;
@@ -88,8 +88,7 @@ final class Claim {
   /** Takes an entry if it has been idle for long enough. A deleted one is no longer pending. */
   void take(ConsumerGroup group, EntryId id) {
     if (database.work() > mostWork) {
-      throw CommandError.ofLimit(
-          CommandLimits.STEPS, "too much to claim at once: give fewer ids", database.rules());
+      throw RefusalCode.MANY_CLAIMS.error();
     }
     Optional<StreamEntry> entry = group.stream().get(id);
     if (entry.isEmpty()) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import synod.base.Bytes;
-import synod.commands.CommandError;
+import synod.commands.RefusalCode;
 
 /**
  * A group of consumers that share the entries of a stream. An entry is pending from its delivery
@@ -221,7 +221,7 @@ public final class ConsumerGroup {
   private Consumer create(Bytes consumer) {
     stream.checkName(consumer);
     if (stream.isStoreOverfull()) {
-      throw CommandError.overfull("a group gets no new consumer");
+      throw RefusalCode.NO_NEW_CONSUMER.error();
     }
     consumerCount++;
     save();
@@ -314,8 +314,7 @@ public final class ConsumerGroup {
   private void own(Pending entry) {
     Consumer before = consumer(entry.consumer()).orElseThrow();
     if (roomOf(before) == 0) {
-      throw CommandError.overfull(
-          "a consumer gets at most " + MOST_PENDING_IF_OVERFULL + " pending entries; XACK some");
+      throw RefusalCode.NO_MORE_PENDING.error(MOST_PENDING_IF_OVERFULL);
     }
     Consumer owner = put(before.withMore(1));
     owned(owner).put(entry.id().bytes(), Bytes.EMPTY);

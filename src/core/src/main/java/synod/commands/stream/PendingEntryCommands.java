@@ -12,10 +12,10 @@ import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
 import synod.commands.Database;
 import synod.commands.Decimal;
 import synod.commands.MemoryLimit;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.stream.ConsumerGroup.Pending;
 import synod.commands.usage.Category;
@@ -124,10 +124,7 @@ public final class PendingEntryCommands {
     Predicate<Pending> gather =
         pending -> {
           if (database.work() > mostWork) {
-            throw CommandError.ofLimit(
-                CommandLimits.STEPS,
-                "too many pending entries to search at once: give a smaller range",
-                database.rules());
+            throw RefusalCode.MANY_PENDING.error();
           }
           boolean isWanted = found.size() < count && !pending.id().isAfter(end);
           if (isWanted && pending.idle(database.now()) >= leastIdle) {

@@ -7,8 +7,8 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
-import synod.commands.DataRefusal;
 import synod.commands.MemoryLimit;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 
 /**
@@ -30,7 +30,7 @@ public record StreamEntry(EntryId id, List<Bytes> fields) {
   public void checkSize(CommandLimits limits, Rules rules) {
     long most = rules.takesLargeCommands() ? limits.maxReply() - MemoryLimit.ITEM : OLD_MAX_BYTES;
     if (replyBytes() > most) {
-      throw DataRefusal.LARGE_ENTRY.error(rules, CommandLimits.size(most));
+      throw RefusalCode.LARGE_ENTRY.error(most);
     }
   }
 

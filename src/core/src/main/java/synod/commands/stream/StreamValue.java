@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import synod.base.Bytes;
-import synod.commands.DataRefusal;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
+import synod.commands.RefusalCode;
 
 /**
  * The stream of one key. Each method stores its change at once. An object holds a copy of the
@@ -247,7 +247,7 @@ public final class StreamValue {
   void checkName(Bytes name) {
     int most = database.rules().takesLargeCommands() ? database.maxKeyBytes() : OLD_MAX_NAME_BYTES;
     if (name.size() > most) {
-      throw DataRefusal.LONG_GROUP_NAME.error(database.rules(), most);
+      throw RefusalCode.LONG_GROUP_NAME.error(most);
     }
   }
 

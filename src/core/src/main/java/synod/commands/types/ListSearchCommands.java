@@ -11,11 +11,11 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
 import synod.commands.Database;
 import synod.commands.Database.Items;
 import synod.commands.Database.Items.End;
 import synod.commands.Decimal;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -85,10 +85,7 @@ public final class ListSearchCommands {
 
     private boolean visit(long place, Bytes item, Database database) {
       if (searched == database.limits().maxSteps() / STEPS_PER_ITEM) {
-        throw CommandError.ofLimit(
-            CommandLimits.STEPS,
-            "the first " + searched + " items are searched, and the list is longer",
-            database.rules());
+        throw RefusalCode.LONG_SEARCH.error(searched);
       }
       if (item.equals(wanted) && skipped-- <= 0) {
         places.add(place);

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
 import synod.commands.Database;
 import synod.commands.Database.Names;
 import synod.commands.MemoryLimit;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 
 /** Draws elements of a set, a hash or a sorted set. All replicas draw the same ones. */
@@ -112,10 +112,7 @@ final class RandomElements {
             ? database.limits().maxReply() / MemoryLimit.ITEM
             : OLD_MAX_CHOSEN;
     if (count > most) {
-      throw CommandError.ofLimit(
-          CommandLimits.REPLY,
-          "value is out of range: at most " + most + " members at once",
-          database.rules());
+      throw RefusalCode.MANY_MEMBERS.error(most);
     }
     if (database.rules().chargesForActualWork()) {
       database.addWork(WORK_PER_PLACE * count);

@@ -5,10 +5,9 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
-import synod.commands.DataRefusal;
+import synod.commands.RefusalCode;
 
 /**
  * All that is known about a command without running it.
@@ -170,26 +169,21 @@ public record Usage(
 
   /** Checks the number of the arguments and the length of the keys. */
   public void check(Arguments arguments, int maxKeyBytes) {
-    check(arguments, maxKeyBytes, Rules.NEWEST);
-  }
-
-  /** The same with the refusals of a level of the log. */
-  public void check(Arguments arguments, int maxKeyBytes, Rules rules) {
     if (!accepts(arguments.size())) {
       throw wrongArity();
     }
     int last = keys.lastOf(arguments);
     for (int i = keys.first(); i > 0 && i <= last; i += keys.step()) {
-      checkKey(arguments.get(i), maxKeyBytes, rules);
+      checkKey(arguments.get(i), maxKeyBytes);
     }
     if (keys.haveMovableTarget()) {
-      keys.of(arguments).forEach(key -> checkKey(key, maxKeyBytes, rules));
+      keys.of(arguments).forEach(key -> checkKey(key, maxKeyBytes));
     }
   }
 
-  private static void checkKey(Bytes key, int maxBytes, Rules rules) {
+  private static void checkKey(Bytes key, int maxBytes) {
     if (key.size() > maxBytes) {
-      throw DataRefusal.LONG_KEY.error(rules, key.size(), maxBytes);
+      throw RefusalCode.LONG_KEY.error(key.size(), maxBytes);
     }
   }
 

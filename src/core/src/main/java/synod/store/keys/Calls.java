@@ -11,8 +11,7 @@ import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
-import synod.commands.DataRefusal;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
@@ -21,7 +20,6 @@ import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.store.legacy.OldAnswer;
 import synod.store.legacy.OldCommands;
-import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -42,10 +40,6 @@ public final class Calls {
   /** A transaction may do so much for each argument, as its commands could do without it. */
   private static final int ALLOWED_PER_ARGUMENT = 200;
 
-  private static final String NO_ROOM = "OOM command not allowed when used memory > 'maxmemory'.";
-
-  private static final Reply NO_ROOM_REPLY = new Reply.Failure(NO_ROOM);
-
   private Calls() {}
 
   /** Returns the encoded answer. */
@@ -53,9 +47,9 @@ public final class Calls {
     try {
       return answer(command, keys);
     } catch (CommandError error) {
-      return AnswerCodec.encode(new Answer.Refused(error.text()));
+      return AnswerCodec.refused(error.reply(keys.rules()));
     } catch (LimitExceeded limit) {
-      return AnswerCodec.encode(new Answer.Refused(limit.text()));
+      return AnswerCodec.refused(limit.refusal().reply(keys.rules()));
     }
   }
 
@@ -161,9 +155,9 @@ public final class Calls {
     try {
       return run(arguments, keys);
     } catch (CommandError error) {
-      return error.reply();
+      return new Reply.Failure(error.reply(keys.rules()).text());
     } catch (LimitExceeded limit) {
-      return new Reply.Failure(limit.text());
+      return new Reply.Failure(limit.refusal().reply(keys.rules()).text());
     } catch (SlotNeeded due) {
       return Reply.NEEDS_SLOT;
     } catch (TooLongForLock again) {
@@ -192,7 +186,7 @@ public final class Calls {
       throw command.usage().wrongArity();
     }
     if (command.usage().kind() == Kind.ADD && keys.limit().room() != Command.Room.FREE) {
-      throw new CommandError(NO_ROOM);
+      throw RefusalCode.NO_ROOM.error();
     }
     return run(command, arguments, keys);
   }
@@ -238,27 +232,24 @@ public final class Calls {
       Reply reply =
           keys.rights().refusalOfQueued(call, keys.rules()).orElseGet(() -> keys.call(call, false));
       // As in Redis. Otherwise a move of a job could remove it without having added it.
-      if (reply.equals(NO_ROOM_REPLY) && keys.rules().abortsWithoutRoom()) {
-        throw new CommandError(NO_ROOM);
+      if (keys.rules().abortsWithoutRoom() && isNoRoom(reply, keys)) {
+        throw RefusalCode.NO_ROOM.error();
       }
       bytes += sizeOf(reply);
       if (bytes > mostBytes) {
-        throw CommandError.ofLimit(
-            CommandLimits.REPLY,
-            "the replies are larger than "
-                + CommandLimits.size(mostBytes)
-                + ", so nothing has changed",
-            keys.rules());
+        throw RefusalCode.TRANSACTION_REPLIES.error(mostBytes);
       }
       if (keys.work() > mostWork) {
-        throw CommandError.ofLimit(
-            CommandLimits.STEPS,
-            "the transaction does too much at once, so nothing has changed",
-            keys.rules());
+        throw RefusalCode.TRANSACTION_STEPS.error();
       }
       replies.add(reply);
     }
     return new Reply.Array(replies);
+  }
+
+  private static boolean isNoRoom(Reply reply, Keyspace keys) {
+    return reply instanceof Reply.Failure
+        && reply.equals(RefusalCode.NO_ROOM.with().reply(keys.rules()));
   }
 
   /** Runs any command of the store within another one. An error is a reply too. */
@@ -267,7 +258,7 @@ public final class Calls {
     try {
       return keys.atomically(() -> runNested(arguments, readOnly, keys));
     } catch (CommandError error) {
-      return error.reply();
+      return error.reply(keys.rules());
     }
   }
 
@@ -310,20 +301,19 @@ public final class Calls {
   private static void check(Usage usage, Arguments arguments, boolean readOnly, Keyspace keys) {
     CallRights rights = keys.rights();
     CallLimits limits = rights.limits();
-    usage.check(arguments, limits.maxKeyBytes(), keys.rules());
+    usage.check(arguments, limits.maxKeyBytes());
     if (readOnly && usage.kind() != Kind.READ) {
       throw CommandError.of("Write commands are not allowed from read-only scripts.");
     }
     if (usage.kind() == Kind.ADD && !rights.mayGrow()) {
-      throw new CommandError(NO_ROOM);
+      throw RefusalCode.NO_ROOM.error();
     }
     if (usage.has(Trait.TAKES_PAYLOAD) && keys.rules().takesLargeCommands()) {
       return;
     }
     for (Bytes argument : arguments.all()) {
       if (argument.size() > limits.maxValueBytes()) {
-        throw DataRefusal.LONG_ARGUMENT.error(
-            keys.rules(), argument.size(), limits.maxValueBytes());
+        throw RefusalCode.LONG_ARGUMENT.error(argument.size(), limits.maxValueBytes());
       }
     }
   }

@@ -17,6 +17,7 @@ import synod.store.tables.MalformedException;
  *     0 to 3          see {@link OldAnswer}
  *     4 refused       reason, in UTF-8
  *     5 replied       see {@link ReplyCodec}
+ *     6 refusal       code, fields and place, as in a reply
  *   100 of session    then a second kind:
  *         1 alive           session (8 bytes), timeout in ms (8), next number (varint)
  *         2 applied         answer
@@ -31,6 +32,7 @@ public final class AnswerCodec {
 
   private static final int REFUSED = 4;
   private static final int REPLIED = 5;
+  private static final int REFUSED_WITH_CODE = 6;
   private static final int OF_SESSION = 100;
 
   private static final int ALIVE = 1;
@@ -55,6 +57,18 @@ public final class AnswerCodec {
       return encode(replied.reply());
     }
     return tagged(OF_SESSION, encodeOfSession((SessionAnswer) answer));
+  }
+
+  /** Encodes {@link Answer.Refused}: by its code, if the error has one. */
+  public static Bytes refused(Reply.Failure error) {
+    if (error.refusal().isEmpty()) {
+      return encode(new Answer.Refused(error.text()));
+    }
+    ByteSink.Counter counter = new ByteSink.Counter();
+    ReplyCodec.encode(error.refusal().get(), counter);
+    ByteWriter to = new ByteWriter(1 + counter.size()).putByte(REFUSED_WITH_CODE);
+    ReplyCodec.encode(error.refusal().get(), to);
+    return to.done();
   }
 
   /** Encodes {@link Answer.Replied}. */
@@ -113,6 +127,7 @@ public final class AnswerCodec {
     Answer answer =
         switch (kind) {
           case REFUSED -> new Answer.Refused(from.readRest().utf8());
+          case REFUSED_WITH_CODE -> new Answer.Refused(ReplyCodec.sentence(from));
           case REPLIED -> new Answer.Replied(ReplyCodec.decode(from));
           case OF_SESSION -> decodeOfSession(from);
           default -> {

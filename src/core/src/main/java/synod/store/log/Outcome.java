@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;
 import synod.base.Clearing;
-import synod.commands.DataRefusal;
+import synod.commands.RefusalCode;
 import synod.store.log.Command.SessionRequest;
 
 /**
@@ -100,16 +100,16 @@ public sealed interface Outcome {
         "the command takes %d bytes in the log, with its watched keys, and at most %d are"
             + " sent (links.max-message); nothing has changed"),
     /** Amounts: the bytes of the argument, and the limit. */
-    LONG_ARGUMENT(Code.ERR, DataRefusal.LONG_ARGUMENT.format()),
-    LONG_ARGUMENT_BEFORE_UPGRADE(Code.ERR, DataRefusal.LONG_ARGUMENT.format(Cause.UPGRADE)),
+    LONG_ARGUMENT(Code.ERR, RefusalCode.LONG_ARGUMENT.format()),
+    LONG_ARGUMENT_BEFORE_UPGRADE(Code.ERR, RefusalCode.LONG_ARGUMENT.format(Cause.UPGRADE)),
     /** Amount: the limit in bytes. */
-    LONG_REQUEST(Code.ERR, DataRefusal.LONG_REQUEST.format()),
-    LONG_REQUEST_BEFORE_UPGRADE(Code.ERR, DataRefusal.LONG_REQUEST.format(Cause.UPGRADE)),
+    LONG_REQUEST(Code.ERR, RefusalCode.LONG_REQUEST.format()),
+    LONG_REQUEST_BEFORE_UPGRADE(Code.ERR, RefusalCode.LONG_REQUEST.format(Cause.UPGRADE)),
     LONG_REQUEST_FOR_HEAP(
-        Code.ERR, DataRefusal.LONG_REQUEST.format("a tenth of the smallest heap, -Xmx")),
+        Code.ERR, RefusalCode.LONG_REQUEST.format("a tenth of the smallest heap, -Xmx")),
     /** Amounts: the number of arguments, and the limit. */
-    MANY_ARGUMENTS(Code.ERR, DataRefusal.MANY_ARGUMENTS.format()),
-    MANY_ARGUMENTS_BEFORE_UPGRADE(Code.ERR, DataRefusal.MANY_ARGUMENTS.format(Cause.UPGRADE)),
+    MANY_ARGUMENTS(Code.ERR, RefusalCode.MANY_ARGUMENTS.format()),
+    MANY_ARGUMENTS_BEFORE_UPGRADE(Code.ERR, RefusalCode.MANY_ARGUMENTS.format(Cause.UPGRADE)),
     RULED_OUT(Code.ERR, "a question about the outcome arrived before the command and ruled it out"),
     READ_SKIPPED(
         Code.BUSY, "this replica caught up past the place of this read in its pipeline; try again"),

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import synod.base.Bytes;
+import synod.commands.Refusal;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteSink;
@@ -18,7 +20,7 @@ import synod.store.tables.MalformedException;
  *   3 integer   8 bytes         6 array   items          9 tuples    items
  *  10 real      8 bytes         11 boolean 1 byte         12 big number bytes
  *  13 verbatim  format, bytes    14 no array               15 by key    items
- *  16 real as text  bytes
+ *  16 real as text  bytes   17 refusal   code, fields, place
  * </pre>
  *
  * Texts and bytes begin with their length, items with their count.
@@ -29,6 +31,8 @@ public final class ReplyCodec {
   public static void encode(Reply reply, ByteSink to) {
     if (reply instanceof Reply.Simple status) {
       to.putByte(1).bytes(Bytes.utf8(status.text()));
+    } else if (reply instanceof Reply.Failure error && error.refusal().isPresent()) {
+      encode(error.refusal().get(), to.putByte(17));
     } else if (reply instanceof Reply.Failure error) {
       to.putByte(2).bytes(Bytes.utf8(error.text()));
     } else if (reply instanceof Reply.Int integer) {
@@ -90,8 +94,26 @@ public final class ReplyCodec {
       case 14 -> Reply.NO_ARRAY;
       case 15 -> items(Reply.ByKey::new, from);
       case 16 -> new Reply.RealText(from.readBytes());
+      case 17 -> new Reply.Failure(sentence(from));
       default -> throw new MalformedException("unknown kind of reply: " + kind);
     };
+  }
+
+  static void encode(Refusal refusal, ByteSink to) {
+    to.bytes(Bytes.utf8(refusal.code().name()));
+    to.list(refusal.fields(), (field, sink) -> sink.bytes(Bytes.utf8(field)));
+    to.bytes(Bytes.utf8(refusal.place()));
+  }
+
+  /** Decodes a refusal, and words it for its client. */
+  static String sentence(ByteReader from) {
+    try {
+      RefusalCode code = RefusalCode.valueOf(from.readBytes().utf8());
+      List<String> fields = from.readList(1, field -> field.readBytes().utf8());
+      return new Refusal(code, fields, from.readBytes().utf8()).sentence();
+    } catch (IllegalArgumentException e) {
+      throw new MalformedException("unknown refusal: " + e.getMessage());
+    }
   }
 
   private static Reply items(Function<List<Reply>, Reply> constructor, ByteReader from) {

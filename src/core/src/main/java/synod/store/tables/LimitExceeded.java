@@ -1,58 +1,40 @@
 package synod.store.tables;
 
-import synod.commands.CommandLimits;
+import synod.commands.Refusal;
+import synod.commands.RefusalCode;
 
 /** A command needs more memory than it may have, and changes nothing. No script can catch this. */
 public final class LimitExceeded extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  private final String text;
+  private final transient Refusal refusal;
 
-  /** {@code text} begins with a code in capitals, like all errors of Redis. */
-  private LimitExceeded(String text) {
-    super(text, null, false, false);
-    this.text = text;
+  private LimitExceeded(Refusal refusal) {
+    super(refusal.sentence(), null, false, false);
+    this.refusal = refusal;
   }
 
   /** The command is too large, whenever it comes. */
-  static LimitExceeded ofCommand() {
-    return new LimitExceeded(
-        "ERR the command changes more than 64 MiB at once, so nothing has changed: do it in parts");
-  }
-
-  /** The same since that limit is a setting. */
   static LimitExceeded ofMemory(long maxBytes) {
-    return new LimitExceeded(
-        "ERR the command changes more than "
-            + CommandLimits.size(maxBytes)
-            + " at once, so nothing has changed: do it in parts ("
-            + CommandLimits.MEMORY
-            + ")");
+    return new LimitExceeded(RefusalCode.MANY_CHANGES.with(maxBytes));
   }
 
   /** The command needs more than the heaps of the replicas have left beside the state. */
   static LimitExceeded ofHeap(long roomBytes) {
-    return new LimitExceeded(
-        "OOM the command needs more than the "
-            + (roomBytes >> 20)
-            + " MiB of heap that are left, so nothing has changed: do it in parts, or raise -Xmx");
+    return new LimitExceeded(RefusalCode.SMALL_HEAP.with(roomBytes >> 20));
   }
 
   /** The command would take the state too far beyond its limit. */
   public static LimitExceeded ofState() {
-    return new LimitExceeded(
-        "OOM command not allowed when used memory > 'maxmemory': it adds too much, so nothing has"
-            + " changed");
+    return new LimitExceeded(RefusalCode.MUCH_GROWTH.with());
   }
 
   /** The command came together with too many others. */
   public static LimitExceeded ofSlot() {
-    return new LimitExceeded(
-        "TRYAGAIN the commands of this moment need too much memory, so this one has changed"
-            + " nothing");
+    return new LimitExceeded(RefusalCode.FULL_SLOT.with());
   }
 
-  public String text() {
-    return text;
+  public Refusal refusal() {
+    return refusal;
   }
 }

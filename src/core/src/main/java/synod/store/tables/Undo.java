@@ -21,12 +21,9 @@ public final class Undo {
   /** For old values, which stay in memory until the end of the command. */
   private long maxBytes = CommandLimits.INITIAL.maxMemory();
 
-  private boolean isSetting;
-
   /** From now on the members' setting limits the memory of a command. */
   public void limitTo(long most) {
     maxBytes = most;
-    isSetting = true;
   }
 
   public long maxBytes() {
@@ -35,7 +32,7 @@ public final class Undo {
 
   /** The refusal of a command that needs more than {@link #maxBytes}. */
   public LimitExceeded tooLarge() {
-    return isSetting ? LimitExceeded.ofMemory(maxBytes) : LimitExceeded.ofCommand();
+    return LimitExceeded.ofMemory(maxBytes);
   }
 
   /** The memory of the slot. A command that exceeds it is taken back. */

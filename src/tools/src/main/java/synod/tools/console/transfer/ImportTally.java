@@ -10,7 +10,7 @@ import synod.base.Bytes;
 import synod.base.UserText;
 import synod.client.ErrorCode;
 import synod.commands.CommandError;
-import synod.commands.DataRefusal;
+import synod.commands.RefusalCode;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
@@ -104,20 +104,20 @@ public final class ImportTally {
     boolean isOfKey =
         (failure.is(ErrorCode.ERR) && !text.equals(CommandError.noTimeOfDay().text()))
             || failure.is(ErrorCode.WRONGTYPE);
-    return DataRefusal.of(text)
+    return RefusedData.codeOf(failure)
         .map(refusal -> reason(refusal, text))
         .or(() -> Optional.of(text).filter(any -> isOfKey));
   }
 
-  private static String reason(DataRefusal refusal, String text) {
+  private static String reason(RefusalCode refusal, String text) {
     return switch (refusal) {
       case LONG_KEY -> LONG_NAMES;
       case LONG_ARGUMENT, LONG_STRING -> LONG_VALUES;
       case LONG_REQUEST, MANY_ARGUMENTS -> "elements too large for one request";
       case LARGE_ENTRY -> "streams with entries larger than commands.max-reply";
       case LONG_GROUP_NAME -> "names of groups or consumers longer than clients.max-key";
-      case UNKNOWN_KIND -> DataRefusal.UNKNOWN_KIND.detail(text);
-      case DUMP_VERSION, BAD_FORMAT, NEWER_STREAM, LARGE_DUMP -> text;
+      case UNKNOWN_KIND -> text.substring(refusal.beginning().length());
+      default -> text;
     };
   }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import synod.client.ErrorCode;
-import synod.commands.DataRefusal;
+import synod.commands.RefusalCode;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.HashPieces;
 import synod.tools.console.keys.KeyReader;
@@ -24,7 +24,7 @@ final class LargeValue {
 
   /** As a store below level 8 refuses such a hash when it is small. */
   private static final RespReply.Failure FIELDS_EXPIRE =
-      new RespReply.Failure(DataRefusal.UNKNOWN_KIND.error("fields that expire").text());
+      new RespReply.Failure(RefusalCode.UNKNOWN_KIND.error("fields that expire").text());
 
   private final Pipeline store;
   private final ImportTally tally;
@@ -47,7 +47,7 @@ final class LargeValue {
     this.unfinished = KeyCopier.UNFINISHED + session;
     this.batch = new ScriptBatch(unfinished, this::gather);
     if (SmallValues.refusesName(store.callOne("EXISTS", key.name()))) {
-      failure = Optional.of(new RespReply.Failure(DataRefusal.LONG_KEY.error("", "").text()));
+      failure = Optional.of(new RespReply.Failure(RefusalCode.LONG_KEY.error("", "").text()));
     }
     send("DEL", unfinished);
   }

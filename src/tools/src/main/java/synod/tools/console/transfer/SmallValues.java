@@ -3,7 +3,7 @@ package synod.tools.console.transfer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import synod.commands.DataRefusal;
+import synod.commands.RefusalCode;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
@@ -25,9 +25,7 @@ record SmallValues(Pipeline store, ImportTally tally) {
       KeyReader.Entry key = wanted.get(i).key();
       if (!(replies.get(i) instanceof RespReply.Failure failure)) {
         tally.addCopied();
-      } else if (DataRefusal.of(failure.message())
-          .filter(why -> fitsInParts(why, key))
-          .isPresent()) {
+      } else if (RefusedData.codeOf(failure).filter(why -> fitsInParts(why, key)).isPresent()) {
         inParts.add(wanted.get(i));
       } else {
         tally.refuse(failure, key.name());
@@ -67,8 +65,7 @@ record SmallValues(Pipeline store, ImportTally tally) {
 
   /** Whether a command with no argument but a key was refused for the length of that key. */
   static boolean refusesName(RespReply reply) {
-    return reply instanceof RespReply.Failure failure
-        && DataRefusal.of(failure.message()).isPresent();
+    return reply instanceof RespReply.Failure failure && RefusedData.codeOf(failure).isPresent();
   }
 
   /**
@@ -86,9 +83,9 @@ record SmallValues(Pipeline store, ImportTally tally) {
   }
 
   /** Whether the commands for elements may store a value that RESTORE has refused. */
-  private static boolean fitsInParts(DataRefusal refusal, KeyReader.Entry key) {
+  private static boolean fitsInParts(RefusalCode refusal, KeyReader.Entry key) {
     return switch (refusal) {
-      case DUMP_VERSION, BAD_FORMAT, NEWER_STREAM, LARGE_DUMP -> true;
+      case DUMP_VERSION, BAD_FORMAT, NEWER_STREAM, PAYLOAD_MEMORY -> true;
       case LONG_ARGUMENT -> !key.type().equals("string");
       default -> false;
     };
