@@ -10,19 +10,13 @@ package synod.base;
  *
  * <table>
  *   <caption>Levels</caption>
- *   <tr><td>1</td><td>The rules of logs without levels.</td></tr>
- *   <tr><td>2</td><td>A saved outcome ends the expired session with its id first. The first slot
- *       recounts the checksums over all sessions. Scripts do not see the bits of a NaN. A session
- *       recognises the repeat of a command whatever its limits are, and can save a refusal as the
- *       answer to a number.</td></tr>
- *   <tr><td>3</td><td>Every command is in the log as the arguments of its client. Before, the most
- *       frequent ones had codes of their own.</td></tr>
- *   <tr><td>4</td><td>Scripts can return all types of RESP3, and pay for conversions and elements
- *       what these cost.</td></tr>
- *   <tr><td>5</td><td>The log can hold a change of the members.</td></tr>
- *   <tr><td>6</td><td>The log knows lists, streams, and DUMP and RESTORE.</td></tr>
- *   <tr><td>7</td><td>A store that is far above its limit of memory refuses new consumers, and
- *       long lists of pending entries.</td></tr>
+ *   <tr><td>1</td><td>The rules of logs without levels, which commit 9c92186 wrote.</td></tr>
+ *   <tr><td>5</td><td>Later versions continue such a log at this level until its upgrade is
+ *       finished. The first slot recounts the checksums over all sessions. Every command is in the
+ *       log as the arguments of its client. Scripts have all types of RESP3, and pay for copies and
+ *       conversions. The log can hold a change of the members.</td></tr>
+ *   <tr><td>7</td><td>The rules of version 0.1. The log knows lists, streams, and DUMP and
+ *       RESTORE.</td></tr>
  *   <tr><td>8</td><td>The rules of version 0.2. Ranks are searches, ranges are cut out whole, and
  *       writes delete the elements of deleted keys. A cursor tells where its scan goes on.
  *       Members announce what they can hold, and the smallest limit of memory holds where a
@@ -32,39 +26,26 @@ package synod.base;
  *   <tr><td>9</td><td>The rules of version 0.3.</td></tr>
  * </table>
  *
- * <p>To change what a slot does: add a level here and a field to {@link Rules}, and keep the old
- * behaviour where that field is false.
+ * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
+ * pin the others ({@code RecordedLogsTest}). To change what a slot does, add a rule to {@link
+ * Rules} for the level that is not released yet, and keep the old behaviour where that rule is
+ * false.
  */
 public final class Level {
   /** The level of batches without one. */
   public static final int FIRST = 1;
 
-  /** The rules of sessions have no gap that an expired session can fall through. */
-  public static final int SOUND_SESSIONS = 2;
-
-  /** Scripts do not see the bits of a NaN, which can differ between processors. */
-  public static final int PLAIN_NANS = 2;
-
-  /** The log has the arguments of all commands. */
-  public static final int ARGUMENTS = 3;
-
-  /** Scripts can return big numbers, booleans and verbatim strings. */
-  public static final int ALL_TYPES = 4;
-
-  /** No script takes much longer than others with as many steps. */
-  public static final int EVEN_COSTS = 4;
+  /** The log has the arguments of all commands, and sessions and scripts have their later rules. */
+  public static final int ARGUMENTS = 5;
 
   /** The log can change its members. */
   public static final int MEMBERS = 5;
 
   /** There are lists, and values can come and go in the format of Redis. */
-  public static final int LISTS = 6;
+  public static final int LISTS = 7;
 
   /** There are streams. */
-  public static final int STREAMS = 6;
-
-  /** The commands of workers cannot grow a full store without a bound. */
-  public static final int BOUNDED_WORKERS = 7;
+  public static final int STREAMS = 7;
 
   /** The limits that protect the replicas are decided where a command is applied. */
   public static final int APPLIED_LIMITS = 8;
@@ -125,7 +106,12 @@ public final class Level {
 
   private Level() {}
 
-  /** Ends a replica that is too old for the log: it would reach another state than the others. */
+  /** Whether this version has the rules of a level. */
+  public static boolean isKnown(int level) {
+    return level == FIRST || level == MEMBERS || (level >= LISTS && level <= NEWEST);
+  }
+
+  /** Ends a replica that lacks the rules of the log: it would reach another state than others. */
   public static void require(int level, long slot) {
     if (level > NEWEST) {
       throw new StoreException(
@@ -136,6 +122,15 @@ public final class Level {
               + " of the log, and this version of Synod knows "
               + NEWEST
               + ": start the version that the other replicas run");
+    }
+    if (!isKnown(level)) {
+      throw new StoreException(
+          "slot "
+              + slot
+              + " has level "
+              + level
+              + " of the log, which no release wrote: start version 0.2.0, type 'upgrade finish'"
+              + " and make a backup, then restore that with this version");
     }
   }
 }

@@ -83,7 +83,7 @@ class LevelTest {
     log.stampWith(Level.FIRST);
     giveUpAfterTheSavedOutcomeExpired(log);
 
-    log.stampWith(Level.SOUND_SESSIONS);
+    log.stampWith(Level.ARGUMENTS);
     log.apply(SessionFixture.increment("a"));
 
     assertTrue(log.machine().audit().isConsistent());
@@ -101,7 +101,7 @@ class LevelTest {
     for (SessionFixture one : new SessionFixture[] {log, other}) {
       one.advance(LIMITS.timeoutMs() + 1);
       applySome(one);
-      one.stampWith(Level.SOUND_SESSIONS);
+      one.stampWith(Level.ARGUMENTS);
       applySome(one);
     }
 
@@ -121,7 +121,7 @@ class LevelTest {
     other.reopen();
     for (SessionFixture one : new SessionFixture[] {log, other}) {
       applySome(one);
-      one.stampWith(Level.SOUND_SESSIONS);
+      one.stampWith(Level.ARGUMENTS);
       applySome(one);
     }
 
@@ -147,7 +147,7 @@ class LevelTest {
       for (int i = 0; i < MANY; i++) {
         one.request(new SessionRequest.Open(full));
       }
-      one.stampWith(Level.SOUND_SESSIONS);
+      one.stampWith(Level.ARGUMENTS);
       applySome(one);
     }
 
@@ -164,7 +164,7 @@ class LevelTest {
       one.advance(LIMITS.timeoutMs());
       one.apply(new SessionRequest.GiveUp(LIMITS));
       one.advance(LIMITS.timeoutMs());
-      one.stampWith(Level.SOUND_SESSIONS);
+      one.stampWith(Level.ARGUMENTS);
     }
     SessionRecount.run(
         other.machine().summary(), other.tables(), other.machine().time() + LIMITS.timeoutMs());
@@ -184,7 +184,7 @@ class LevelTest {
     applySome(log);
 
     log.reopen();
-    log.stampWith(Level.SOUND_SESSIONS);
+    log.stampWith(Level.ARGUMENTS);
     log.apply(SessionFixture.increment("a"));
 
     assertEquals(0, log.size(Table.ANSWERS));
@@ -202,7 +202,7 @@ class LevelTest {
 
     log.stampWith(Level.FIRST);
     Answer first = log.apply(bits);
-    log.stampWith(Level.PLAIN_NANS);
+    log.stampWith(Level.ARGUMENTS);
 
     assertEquals(new Answer.Replied(new Reply.Int(7)), first);
     assertEquals(new Answer.Replied(new Reply.Int(0)), log.apply(bits));
@@ -215,38 +215,38 @@ class LevelTest {
   }
 
   @Test
-  void scriptsReturnNoBigNumberBeforeTheFourthLevel() {
+  void scriptsReturnNoBigNumberBeforeLevel5() {
     Command number = eval("return {big_number = '12'}");
     Command flag = eval("redis.setresp(3) return false");
 
-    log.stampWith(Level.ARGUMENTS);
+    log.stampWith(Level.FIRST);
     assertEquals(new Answer.Replied(new Reply.Array(List.of())), log.apply(number));
     assertEquals(new Answer.Replied(Reply.NIL), log.apply(flag));
 
-    log.stampWith(Level.ALL_TYPES);
+    log.stampWith(Level.ARGUMENTS);
     assertEquals(new Answer.Replied(new Reply.BigNumber(Bytes.utf8("12"))), log.apply(number));
     assertEquals(new Answer.Replied(new Reply.Bool(false)), log.apply(flag));
   }
 
   @Test
-  void aLongStatusIsALargeReplySinceTheFourthLevel() {
+  void aLongStatusIsALargeReplySinceLevel5() {
     Command status = eval("return {ok = ('x'):rep(9e6)}");
 
-    log.stampWith(Level.ARGUMENTS);
+    log.stampWith(Level.FIRST);
     assertTrue(log.apply(status) instanceof Answer.Replied);
 
-    log.stampWith(Level.ALL_TYPES);
+    log.stampWith(Level.ARGUMENTS);
     assertTrue(log.apply(status) instanceof Answer.Refused);
   }
 
   @Test
-  void conversionsCostMoreSinceTheFourthLevel() {
+  void conversionsCostMoreSinceLevel5() {
     Command numbers = eval("for i = 1, 400000 do local x = '1.5' + 1 end return 1");
 
-    log.stampWith(Level.ARGUMENTS);
+    log.stampWith(Level.FIRST);
     assertEquals(new Answer.Replied(new Reply.Int(1)), log.apply(numbers));
 
-    log.stampWith(Level.EVEN_COSTS);
+    log.stampWith(Level.ARGUMENTS);
     assertTrue(log.apply(numbers) instanceof Answer.Refused);
   }
 
@@ -255,7 +255,7 @@ class LevelTest {
   void aNewCommandIsUnknownBelowItsLevel() {
     Command push = Command.Call.of("rpush", "list", "a");
 
-    log.stampWith(Level.LISTS - 1);
+    log.stampWith(Level.MEMBERS);
     assertEquals(new Answer.Refused("ERR unknown command 'rpush'"), log.apply(push));
 
     log.stampWith(Level.LISTS);
@@ -263,29 +263,22 @@ class LevelTest {
   }
 
   @Test
-  void anOverfullStoreStopsWorkersOnlyFromItsLevelOn() {
-    var overfull = new Command.CallLimits(1000, 1000, Command.Room.OVERFULL, Bytes.EMPTY);
-    log.stampWith(Level.BOUNDED_WORKERS - 1);
-    log.apply(Command.Call.of("xgroup", "create", "s", "g", "0", "mkstream"));
+  void aLevelThatNoReleaseWroteIsRefused() {
+    for (int level : new int[] {2, 3, 4, 6}) {
+      KvStateMachine machine = KvStateMachine.open(new MemoryState());
+      Batch batch = new Batch(level, 1, 1, Bytes.EMPTY);
 
-    Answer first = log.apply(readAs("ann", overfull));
-    assertTrue(first instanceof Answer.Replied, first::toString);
+      StoreException refusal = assertThrows(StoreException.class, () -> machine.apply(1, batch));
 
-    log.stampWith(Level.BOUNDED_WORKERS);
-    Answer second = log.apply(readAs("bob", overfull));
-    assertTrue(second instanceof Answer.Refused no && no.reason().startsWith("OOM "));
-  }
-
-  private static Command readAs(String consumer, Command.CallLimits limits) {
-    Command.Call read = Command.Call.of("xreadgroup", "group", "g", consumer, "streams", "s", "0");
-    return new Command.Call(read.arguments(), limits);
+      assertTrue(refusal.getMessage().contains("level " + level + " of the log, which no release"));
+    }
   }
 
   @Test
   void scriptsDoNotHearOfCommandsThatAreNewer() {
     Command question = eval("return redis.acl_check_cmd('LPUSH', 'q', 'x') and 1 or 0");
 
-    log.stampWith(Level.LISTS - 1);
+    log.stampWith(Level.MEMBERS);
     assertTrue(log.apply(question).toString().contains("Invalid command"));
 
     log.stampWith(Level.LISTS);

@@ -18,12 +18,12 @@ import synod.store.tables.Hash64;
 import synod.store.tables.StateSummary;
 
 /**
- * Slots of an old log have the effects and the answers that they had when they were written. Commit
+ * Slots of level 1 have the effects and the answers that they had when they were written. Commit
  * 6e82e48 has made the log of random commands, with the class of this name.
  */
 class OldLogTest {
-  private static final int SLOTS = 4_000;
-  private static final String FILE = "/released/log-of-levels-1-and-2.gz";
+  private static final int SLOTS = 1_332;
+  private static final String FILE = "/released/log-of-level-1.gz";
 
   /**
    * What one slot did: the lower bits of each checksum. A difference stays in all later checksums.

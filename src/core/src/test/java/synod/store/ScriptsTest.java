@@ -114,7 +114,7 @@ class ScriptsTest {
   }
 
   private static String atLevelOfOldLogs(String request) {
-    return new ScriptsTest().atLevel(Level.PLAIN_NANS, request);
+    return new ScriptsTest().atLevel(Level.FIRST, request);
   }
 
   @Test

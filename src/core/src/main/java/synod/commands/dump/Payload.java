@@ -22,7 +22,7 @@ public final class Payload {
   private static final int WRITTEN_FOR_STREAMS = 10;
 
   /**
-   * The newest formats that level 6 of the log knows. Redis 8.8 writes 14, and Valkey from 9 on
+   * The newest formats that level 7 of the log knows. Redis 8.8 writes 14, and Valkey from 9 on
    * begins again with 80.
    */
   static final int NEWEST_OF_REDIS = 14;

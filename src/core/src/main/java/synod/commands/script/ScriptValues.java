@@ -246,7 +246,7 @@ final class ScriptValues {
     }
   }
 
-  /** A status or an error was free before {@link Level#ALL_TYPES}. */
+  /** A status or an error was free before {@link Level#ARGUMENTS}. */
   private void countLine(int size) {
     if (hasAllTypes) {
       count(size);

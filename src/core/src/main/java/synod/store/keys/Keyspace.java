@@ -430,7 +430,7 @@ public final class Keyspace implements Database {
 
   @Override
   public boolean isOverfull() {
-    return rights.room() == Command.Room.OVERFULL && rules.boundsWorkers();
+    return rights.room() == Command.Room.OVERFULL;
   }
 
   @Override

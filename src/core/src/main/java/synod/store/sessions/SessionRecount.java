@@ -16,11 +16,11 @@ import synod.store.tables.Tables;
  * gateway that gave up a command put a new session over an expired one with the same id. The
  * answers, the digest and the deadline of the old one stayed behind.
  *
- * <p>All replicas do this in the first slot of {@link Level#SOUND_SESSIONS}. Some may have replayed
- * the fault, others may have loaded its result from a snapshot. They end in the same state because
- * the records and the time of the slot alone decide. All expired sessions go, since the two kinds
- * of replicas have removed different ones. After a fault the saved outcomes go too: a replica that
- * has replayed it ended some of them early. A wrong checksum tells of the fault on both.
+ * <p>All replicas do this in the first slot of {@link Level#ARGUMENTS}. Some may have replayed the
+ * fault, others may have loaded its result from a snapshot. They end in the same state because the
+ * records and the time of the slot alone decide. All expired sessions go, since the two kinds of
+ * replicas have removed different ones. After a fault the saved outcomes go too: a replica that has
+ * replayed it ended some of them early. A wrong checksum tells of the fault on both.
  */
 public final class SessionRecount {
   private final Tables tables;

@@ -107,12 +107,11 @@ class RanksLevelTest {
     return arguments[random.nextInt(arguments.length)];
   }
 
-  /** Commit d0738522 has computed the checksums with this test. */
-  @ParameterizedTest
-  @CsvSource({"3, 8436302788302640762", "7, -101034747595340358"})
-  void anOldLevelHasItsOldAnswersChargesAndDigests(int level, long expected) {
+  /** Commit d0738522 has computed the checksum with this test. */
+  @Test
+  void level7HasItsOldAnswersChargesAndDigests() {
     List<String> all = Stream.concat(SAME_AT_ALL_LEVELS.stream(), OTHERS.stream()).toList();
-    SlotFixture slot = new SlotFixture(level);
+    SlotFixture slot = new SlotFixture(7);
     long checksum = 0;
     for (int i = 0; i < 2_000; i++) {
       Bytes answer = AnswerCodec.encode(slot.call(request(all)));
@@ -122,7 +121,7 @@ class RanksLevelTest {
       }
     }
 
-    assertEquals(expected, checksum);
+    assertEquals(-101034747595340358L, checksum);
   }
 
   @ParameterizedTest

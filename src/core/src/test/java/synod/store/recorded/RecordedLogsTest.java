@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.table.RedisCommands;
 import synod.memory.MemoryState;
@@ -30,8 +32,13 @@ import synod.store.recorded.RecordedLog.Slot;
  * the old behaviour below the newest level.
  */
 class RecordedLogsTest {
+  private static final int NEWEST_RELEASED = 8;
+
   static List<Integer> levels() {
-    return List.of(5, 7, 8);
+    return IntStream.rangeClosed(Level.OLDEST_SPOKEN, NEWEST_RELEASED)
+        .filter(Level::isKnown)
+        .boxed()
+        .toList();
   }
 
   @ParameterizedTest

@@ -323,7 +323,7 @@ class ClientSessionsTest {
     "persist k"
   })
   void aRepeatIsKnownInItsOldEncoding(String arguments) {
-    for (int level : new int[] {Level.FIRST, Level.SOUND_SESSIONS}) {
+    for (int level : new int[] {Level.FIRST, Level.ARGUMENTS}) {
       SessionFixture before = new SessionFixture();
       before.stampWith(level);
       long session = before.open();

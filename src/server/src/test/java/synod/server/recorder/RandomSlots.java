@@ -157,7 +157,7 @@ final class RandomSlots {
   }
 
   private CallLimits limits() {
-    boolean hasReserve = log.level() >= Level.BOUNDED_WORKERS;
+    boolean hasReserve = log.level() >= Level.STREAMS;
     Room room = isOneIn(20) ? (hasReserve ? oneOf(List.of(Room.values())) : Room.FULL) : Room.FREE;
     Bytes user = isOneIn(20) ? Bytes.utf8("user") : Bytes.EMPTY;
     return new CallLimits(isOneIn(30) ? 2 : 1024, isOneIn(20) ? 8 : 1 << 20, room, user)
