@@ -144,3 +144,15 @@ groups:
           description: >-
             Absolute times such as EXPIREAT may be refused. Correct the clock of the machine, and see whether its NTP
             service runs. See docs/operate/monitoring.md#alarms
+
+      - alert: SynodClockRatesApart
+        expr: |
+          synod_clock_rate_wrong == 1
+            and on (instance, cluster_name, replica_id) changes(synod_alive_timestamp_seconds[2m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The clock of replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} runs apart from another
+          description: >-
+            Locks and keys can end early. The command status names the clocks. With chrony, set maxslewrate 1000.
+            See docs/operate/monitoring.md#alarms

@@ -24,6 +24,8 @@ import synod.paxos.ReplicaId;
  * @param cut the peers to which an operator has cut the link
  * @param clock {@code right}, or a description of how the wall clock differs from those of the
  *     others
+ * @param clockRate {@code right}, or a description of how the monotonic clock runs apart from those
+ *     of others
  * @param refused the replicas that this one refuses because of their members, quorums or cluster,
  *     with the reason
  */
@@ -46,6 +48,7 @@ public record Status(
     Quorums quorums,
     List<ReplicaId> cut,
     String clock,
+    String clockRate,
     Resources resources,
     Map<ReplicaId, String> refused,
     Comparison comparison) {

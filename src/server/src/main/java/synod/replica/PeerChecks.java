@@ -5,24 +5,29 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.diagnostics.ClockRateText;
 import synod.diagnostics.Status;
 import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
+import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.admission.ClusterId;
 import synod.paxos.admission.StateComparison;
 import synod.paxos.admission.StateComparison.Divergence;
+import synod.ring.ClockRates;
 import synod.store.KvStateMachine;
 
 /**
  * Checks that this replica and its peers have one history. It connects {@link ClusterId} and {@link
- * StateComparison} to the storage and the clock, and tells an operator what they find.
+ * StateComparison} to the storage and the clock, compares the {@link ClockRates}, and tells an
+ * operator what they find.
  */
 final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   private static final Logger LOG = LoggerFactory.getLogger(PeerChecks.class);
@@ -36,12 +41,14 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   private final Membership membership;
   private final ClusterId cluster;
   private final StateComparison comparison;
+  private final ClockRates rates = new ClockRates();
   private volatile Runnable rebuildRoles = () -> {};
 
-  /** What the log has said last. Only {@link #report} uses these two. */
+  /** What the log has said last. Only {@link #report} uses these three. */
   private Map<ReplicaId, String> toldRefusals = Map.of();
 
   private List<ReplicaId> toldDiffering = List.of();
+  private boolean toldApart;
 
   PeerChecks(ReplicaId self, ReplicaParts.Storage storage, Membership membership) {
     this.self = self;
@@ -86,12 +93,25 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   Optional<Envelope<?>> hear(Envelope<?> envelope) {
     long now = millis();
     if (cluster.hear(envelope, now)) {
-      return comparison.hear(envelope, now);
+      Optional<Envelope<?>> heard = comparison.hear(envelope, now);
+      heard.ifPresent(this::compareClocks);
+      return heard;
     }
     if (cluster.showsWrongGuess(envelope)) {
       comparison.stop(new Divergence(1, List.of(envelope.from())));
     }
     return Optional.empty();
+  }
+
+  private void compareClocks(Envelope<?> heard) {
+    if (heard.message() instanceof Message.Ping || heard.message() instanceof Message.Pong) {
+      rates.hear(heard.from(), heard.message(), elapsed());
+    }
+  }
+
+  /** The clock of the roles, whose readings the pings carry. */
+  private long elapsed() {
+    return storage.clock().source().elapsed();
   }
 
   /** See {@link ClusterId#answer}. */
@@ -169,6 +189,11 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   Status.Comparison status() {
     String why = comparison.divergence().map(this::describe).orElse("");
     return new Status.Comparison(why, comparison.differing(millis()));
+  }
+
+  /** See {@link Status#clockRate}. */
+  String clockRate() {
+    return ClockRateText.of(rates.apart(elapsed()));
   }
 
   /** Only the histories of two clusters differ in the first slot. */
@@ -249,6 +274,17 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
           join(differing));
     }
     toldDiffering = differing;
+    reportClocks();
+  }
+
+  private void reportClocks() {
+    SortedMap<ReplicaId, Double> apart = rates.apart(elapsed());
+    if (!apart.isEmpty() && !toldApart) {
+      LOG.warn("{}", ClockRateText.of(apart));
+    } else if (apart.isEmpty() && toldApart) {
+      LOG.info("the monotonic clocks of the replicas no longer run apart");
+    }
+    toldApart = !apart.isEmpty();
   }
 
   private static String join(List<ReplicaId> replicas) {

@@ -248,6 +248,7 @@ final class ReplicaService implements Replica, AutoCloseable {
         parts.settings().quorums(),
         router.cutPeers(),
         board.clock(),
+        parts.checks().clockRate(),
         health.resources(),
         router.refusedPeers(),
         parts.checks().status());

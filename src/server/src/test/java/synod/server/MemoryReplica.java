@@ -387,6 +387,7 @@ public final class MemoryReplica implements Replica {
         new Quorums(2, 1),
         List.copyOf(cut),
         "right",
+        "right",
         new Status.Resources(machine.memory(), 1 << 20, "right", "", ""),
         Map.of(),
         Status.Comparison.EQUAL);

@@ -156,6 +156,7 @@ final class TestReplica implements Replica {
         members().quorums(),
         List.copyOf(process.cut()),
         board.clock(),
+        "right",
         new Status.Resources(machine().memory(), Runtime.getRuntime().maxMemory(), "right", "", ""),
         Map.of(),
         Status.Comparison.EQUAL);

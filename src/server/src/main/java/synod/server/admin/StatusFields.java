@@ -35,6 +35,7 @@ import synod.paxos.ReplicaId;
  *   quorums        3 3                          of phase 1 and of phase 2
  *   cut            3 5                          replicas that SYNOD CUT separated from it
  *   clock          right                        or the problem of the machine's wall clock
+ *   clock_rate     right                        or how its monotonic clock runs apart from others
  *   disk           right                        or the problem of the replica's disk
  *   full                                        memory or disk, if it refuses to store more
  *   pauses                                      how often and how long it did not run, if so
@@ -89,6 +90,7 @@ public final class StatusFields {
     fields.put("quorums", status.quorums().phase1() + " " + status.quorums().phase2());
     fields.put("cut", line(status.cut()));
     fields.put("clock", status.clock());
+    fields.put("clock_rate", status.clockRate());
     fields.put("memory", Long.toString(status.resources().memory()));
     fields.put("maxmemory", Long.toString(status.resources().maxMemory()));
     fields.put("disk", status.resources().disk());
@@ -155,6 +157,7 @@ public final class StatusFields {
         quorums(),
         ids(value("cut")),
         value("clock"),
+        fields.getOrDefault("clock_rate", "right"),
         new Status.Resources(
             number("memory"), number("maxmemory"), value("disk"), value("full"), value("pauses")),
         refused(),

@@ -292,6 +292,11 @@ public final class Metrics {
               "How far a wrong wall clock is ahead of the others. It is negative if the clock is"
                   + " behind, and 0 if it is right or no majority agrees",
               Reading::ahead),
+          gauge(
+              "synod_clock_rate_wrong",
+              "1 if the monotonic clocks of this replica and another run apart by more than 1 %,"
+                  + " else 0",
+              now -> flag(!now.status.clockRate().equals("right"))),
           time(
               "synod_snapshot_timestamp_seconds",
               "When the newest snapshot was written. An idle replica makes none",

@@ -49,6 +49,7 @@ class AlarmsTest {
       series.put(of("data_memory_limit_bytes", id), constant(100));
       series.put(of("certificate_expiry_timestamp_seconds", id), constant(15 * 86_400));
       series.put(of("clock_wrong", id), constant(0));
+      series.put(of("clock_rate_wrong", id), constant(0));
       series.put(of("restorable_age_seconds", id), constant(61));
       series.put(of("backup_failing", id), constant(0));
     }
@@ -163,6 +164,7 @@ class AlarmsTest {
     expect("no backups", Map.of(of("restorable_age_seconds", 2), infinite), "SynodBackupsStale");
     expect("no snapshots", Map.of(of("backup_failing", 2), constant(1)), "SynodBackupsStale");
     expect("a wrong clock", Map.of(of("clock_wrong", 3), constant(1)), "SynodClocksApart");
+    expect("a fast clock", Map.of(of("clock_rate_wrong", 3), constant(1)), "SynodClockRatesApart");
     Path file = directory.resolve("tests.yml");
     Files.writeString(
         file,

@@ -18,11 +18,13 @@ public record Problem(String kind, int replica, String text) {
   /** The problems that the replicas report, in the order of kinds and replicas. */
   public static List<Problem> of(Map<Integer, ReplicaStatus> statuses) {
     List<Problem> problems = new ArrayList<>();
-    for (String kind : List.of("state", "clock", "disk", "memory", "pauses", "busy")) {
+    for (String field :
+        List.of("state", "clock", "clock_rate", "disk", "memory", "pauses", "busy")) {
+      String kind = field.equals("clock_rate") ? "clock" : field;
       new TreeMap<>(statuses)
           .forEach(
               (id, status) -> {
-                String text = kind.equals("state") ? state(status, statuses) : text(kind, status);
+                String text = kind.equals("state") ? state(status, statuses) : text(field, status);
                 if (!List.of("", "right").contains(text)) {
                   problems.add(new Problem(kind, id, text));
                 }

@@ -222,6 +222,8 @@ final class ClusterStatusTest {
             "x",
             "clock",
             id == 2 ? "it is 3600 s ahead" : "right",
+            "clock_rate",
+            id == 1 ? "it runs 8.0 % faster" : "right",
             "role.proposer",
             id == 2 ? "leading restarts=3" : "idle restarts=0",
             "role.acceptor",
@@ -258,7 +260,8 @@ final class ClusterStatusTest {
               "ring: 1 > 2 > (3) > 1",
               "  1 does not reach 3",
               "  2 does not reach 3",
-              "clock: replica 2: it is 3600 s ahead"),
+              "clock: replica 2: it is 3600 s ahead",
+              "clock: replica 1: it runs 8.0 % faster"),
           status.ringLines());
     }
   }

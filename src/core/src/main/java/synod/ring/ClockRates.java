@@ -1,0 +1,124 @@
+package synod.ring;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import synod.base.ClockRate;
+import synod.paxos.Message;
+import synod.paxos.ReplicaId;
+
+/**
+ * Finds the replicas whose monotonic clocks run faster or slower than this one by more than {@link
+ * ClockRate#MAX_DRIFT}. It only listens to pings and pongs, and any thread may call it.
+ *
+ * <p>A ping carries a reading of its sender's clock, which is old by the ping's delay. Of each five
+ * seconds, the ping with the least delay counts. The shortest round trip of that time stands for
+ * its error. Two such readings are compared once they lie so far apart that the error cannot change
+ * the verdict. A slow network therefore delays a verdict, and does not falsify it.
+ *
+ * <p>A clock seems to jump when its process starts again. That spoils one comparison, so a report
+ * needs three in a row.
+ */
+public final class ClockRates {
+  private static final long WINDOW_MS = 5_000;
+  private static final int IN_A_ROW = 3;
+
+  /** Each of the two clocks is read twice, in whole ms. */
+  private static final long ROUNDING_MS = 2;
+
+  /** More than twice the longest interval of pings. */
+  private static final long FORGET_MS = 125_000;
+
+  private final Map<ReplicaId, Peer> peers = new TreeMap<>();
+
+  /**
+   * Takes a message of another replica. Negative times mark pings that have another purpose.
+   *
+   * @param now by the clock whose readings this replica's pings carry
+   */
+  public synchronized void hear(ReplicaId from, Message message, long now) {
+    if (message instanceof Message.Ping ping && ping.at() >= 0) {
+      peers.computeIfAbsent(from, id -> new Peer(now)).pinged(new Reading(ping.at(), now));
+    } else if (message instanceof Message.Pong pong && pong.at() >= 0 && pong.at() <= now) {
+      peers.computeIfAbsent(from, id -> new Peer(now)).answered(now - pong.at());
+    }
+  }
+
+  /** The replicas beyond the bound, with the rate of their clocks: 1.08 is 8 % faster than here. */
+  public synchronized SortedMap<ReplicaId, Double> apart(long now) {
+    peers.values().removeIf(peer -> now - peer.windowFrom > FORGET_MS);
+    SortedMap<ReplicaId, Double> apart = new TreeMap<>();
+    peers.forEach((id, peer) -> peer.wrongRate.ifPresent(rate -> apart.put(id, rate)));
+    return apart;
+  }
+
+  /** The sender's clock when a ping left, and this one when it arrived. */
+  private record Reading(long theirs, long ours) {
+    long lag() {
+      return ours - theirs;
+    }
+  }
+
+  /** The best reading of a window, and how many ms it may be old. */
+  private record Sample(Reading reading, long error) {}
+
+  private static final class Peer {
+    private long windowFrom;
+    private Optional<Reading> best = Optional.empty();
+    private long roundTrip = Long.MAX_VALUE;
+
+    /** The sample at which the last verdict ended. */
+    private Optional<Sample> last = Optional.empty();
+
+    /** The verdicts in a row: positive if the peer's clock was too fast, negative if too slow. */
+    private int row;
+
+    private Optional<Double> wrongRate = Optional.empty();
+
+    Peer(long now) {
+      windowFrom = now;
+    }
+
+    void answered(long ms) {
+      roundTrip = Math.min(roundTrip, ms);
+    }
+
+    void pinged(Reading reading) {
+      Reading least = best.filter(old -> old.lag() < reading.lag()).orElse(reading);
+      best = Optional.of(least);
+      if (reading.ours() - windowFrom >= WINDOW_MS && roundTrip != Long.MAX_VALUE) {
+        Sample sample = new Sample(least, roundTrip + ROUNDING_MS);
+        if (last.isEmpty() || judge(last.get(), sample)) {
+          last = Optional.of(sample);
+        }
+        windowFrom = reading.ours();
+        best = Optional.empty();
+        roundTrip = Long.MAX_VALUE;
+      }
+    }
+
+    /** Returns whether the samples allow a verdict. */
+    private boolean judge(Sample from, Sample to) {
+      double theirs = (double) to.reading().theirs() - from.reading().theirs();
+      double ours = (double) to.reading().ours() - from.reading().ours();
+      double shortest = ours - to.error();
+      double longest = ours + from.error();
+      double bound = 1 + ClockRate.MAX_DRIFT;
+      if (theirs > bound * longest) {
+        row = Math.max(row, 0) + 1;
+      } else if (shortest > bound * theirs) {
+        row = Math.min(row, 0) - 1;
+      } else if (theirs <= bound * shortest && longest <= bound * theirs) {
+        row = 0;
+        wrongRate = Optional.empty();
+      } else {
+        return false;
+      }
+      if (Math.abs(row) >= IN_A_ROW) {
+        wrongRate = Optional.of(theirs / ours);
+      }
+      return true;
+    }
+  }
+}
