@@ -62,6 +62,9 @@
     <!-- How long SoakIT makes trouble, and each how many-th step EveryStepIT spoils. -->
     <soak.seconds>30</soak.seconds>
     <steps.each>20</steps.each>
+    <!-- The seed of the tests with the tag "fresh", and how many simulations begin at it. -->
+    <tests.seed>sources</tests.seed>
+    <sim.fresh>50</sim.fresh>
     <trimStackTrace>false</trimStackTrace>
     <!-- -Dtest and -Dit.test name a class that only one module has. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -235,6 +238,8 @@
           <!-- Without the 0x, Maven would take it for a property of its own that is missing. -->
           <systemPropertyVariables>
             <tests.fork>0x${surefire.forkNumber}</tests.fork>
+            <tests.seed>${tests.seed}</tests.seed>
+            <sim.fresh>${sim.fresh}</sim.fresh>
           </systemPropertyVariables>
           <argLine>-Xmx1g -Xmn128m -XX:MetaspaceSize=256m -XX:+UseSerialGC ${tests.compilers}</argLine>
         </configuration>
@@ -254,6 +259,7 @@
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <tests.fork>0x${surefire.forkNumber}</tests.fork>
+            <tests.seed>${tests.seed}</tests.seed>
             <synod.home>${top}</synod.home>
             <soak.seconds>${soak.seconds}</soak.seconds>
             <steps.each>${steps.each}</steps.each>
@@ -358,6 +364,18 @@
         <tests.compilers/>
         <soak.seconds>300</soak.seconds>
         <steps.each>1</steps.each>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Searches with new seeds. All other builds of one commit use the same ones. -->
+      <id>explore</id>
+      <properties>
+        <groups>fresh</groups>
+        <excludedGroups/>
+        <tests.forks>2</tests.forks>
+        <tests.compilers/>
+        <tests.seed>new</tests.seed>
+        <sim.fresh>2000</sim.fresh>
       </properties>
     </profile>
     <profile>

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import synod.fixtures.Seed;
 import synod.tools.check.Checker;
 import synod.tools.check.HistoryFile;
 import synod.tools.check.KeyValues;
@@ -23,14 +24,15 @@ import synod.tools.check.Verdict;
 /**
  * Mixed load through all replicas, with a role crashed each second and a process killed each
  * twenty. What clients see of keys that they share is recorded, in {@code target/history}, and
- * checked. {@code -Dsoak.seconds=3600} makes an hour of it, {@code -Dsoak.seed=N} the same choices
+ * checked. {@code -Dsoak.seconds=3600} makes an hour of it, {@code -Dtests.seed=N} the same choices
  * again.
  */
 @Tag("full")
 @Tag("soak")
+@Tag("fresh")
 class SoakIT {
   private static final int SECONDS = Integer.getInteger("soak.seconds", 30);
-  private static final long SEED = Long.getLong("soak.seed", System.nanoTime());
+  private static final long SEED = Seed.ofThisRun().value();
   private static final int CLIENTS = 5;
   private static final int SHARING = 4;
 
@@ -39,7 +41,7 @@ class SoakIT {
   @Test
   void nothingIsLostAndNothingIsDoubled(@TempDir Path directory)
       throws IOException, HistoryFile.BadHistory {
-    System.out.println("soak: " + SECONDS + " s, seed " + SEED);
+    System.out.println("soak: " + SECONDS + " s; " + Seed.ofThisRun().howToRepeat());
     try (Processes processes = new Processes()) {
       processes.startIn(directory);
       Trouble trouble = new Trouble(processes, new Random(SEED));

@@ -19,7 +19,7 @@ class KvStateMachineSeedsTest {
 
   private static final List<String> ANSWERS = List.of("-", "get");
 
-  private Random random = new Random();
+  private Random random = new Random(0);
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})

@@ -11,12 +11,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.fixtures.Seed;
 import synod.paxos.Acceptance;
 import synod.paxos.DiskStatus;
 import synod.paxos.Journal;
@@ -26,10 +27,12 @@ import synod.store.tables.StateSummary;
 /**
  * Kills a {@link ShortRun}, or lets its disk fail, at a system call that syncs, renames, creates or
  * deletes a file. Everything that the run has reported must still hold, and the next run must
- * succeed. The test tries every {@code steps.each}-th call, from a random one on; with 1 all calls.
+ * succeed. The test tries every {@code steps.each}-th call, from one on that the {@link Seed}
+ * chooses; with 1 all calls.
  */
 @Tag("full")
 @Tag("soak")
+@Tag("fresh")
 class EveryStepIT {
   private static final int EACH = Integer.getInteger("steps.each", 20);
 
@@ -167,7 +170,9 @@ class EveryStepIT {
     Set<Strace.Step> chosen = new LinkedHashSet<>();
     chosen.add(
         all.stream().filter(step -> isOfTheLog(step) && !step.mayFail()).findFirst().orElseThrow());
-    for (int i = ThreadLocalRandom.current().nextInt(EACH); i < all.size(); i += EACH) {
+    for (int i = new SplittableRandom(Seed.ofThisRun().value()).nextInt(EACH);
+        i < all.size();
+        i += EACH) {
       chosen.add(all.get(i));
     }
     return chosen;
@@ -183,7 +188,8 @@ class EveryStepIT {
         check.accept(step, run);
         DirectoryState.check(data, ShortRun.Offer.in(other), run.output());
       } catch (RuntimeException | AssertionError e) {
-        throw new AssertionError(how + " at " + step + ": " + run + ": " + e.getMessage(), e);
+        String where = how + " at " + step + " (" + Seed.ofThisRun().howToRepeat() + ")";
+        throw new AssertionError(where + ": " + run + ": " + e.getMessage(), e);
       }
       Directories.delete(data);
     }

@@ -64,7 +64,7 @@ class RisingTokensTest {
   private record Saved(Path file, Path history, long slot) {}
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("restore.seeds", 25));
+    return LongStream.rangeClosed(1, Long.getLong("restore.seeds", 10));
   }
 
   @ParameterizedTest

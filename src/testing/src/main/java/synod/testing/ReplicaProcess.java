@@ -155,7 +155,7 @@ final class ReplicaProcess implements Environment, MemberView {
 
   @Override
   public RandomGenerator newRandom() {
-    return new SplittableRandom();
+    return new SplittableRandom(disk.incarnation << Integer.SIZE | self.number());
   }
 
   @Override

@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.fixtures.Seed;
 import synod.paxos.Event;
 
 /**
- * Runs a fixed set of seeds, and then fresh ones, of which it prints the first. {@code
- * -Dsim.seeds=N} sets the number of fixed seeds, {@code -Dsim.fresh=SECONDS} the time for fresh
- * ones, and {@code -Dsim.first=N} the first fresh one. {@code ./run-cluster.sh simulate --seed N
- * --transcript} shows the run of a seed.
+ * Runs a fixed set of seeds, and fresh ones that begin at the {@link Seed} of this run. {@code
+ * -Dsim.seeds=N} sets the number of fixed seeds, and {@code -Dsim.fresh=N} that of fresh ones.
+ * {@code ./run-cluster.sh simulate --seed N --transcript} shows the run of a seed.
  */
 class SeedsTest {
   private static final long SEEDS = Long.getLong("sim.seeds", 2_500);
-  private static final long FRESH_SECONDS = Long.getLong("sim.fresh", 5);
+  private static final long FRESH = Long.getLong("sim.fresh", 50);
   private static final int THREADS = 2;
 
   @Test
@@ -29,7 +29,7 @@ class SeedsTest {
   void noFaultBreaksAnInvariantAndAHealedQuorumServesAll() throws InterruptedException {
     Campaign campaign = new Campaign(1, SEEDS);
 
-    run(campaign, Long.MAX_VALUE);
+    run(campaign);
 
     assertEquals(SEEDS, campaign.runs());
     assertTrue(campaign.outcomes() > 0, "no unknown outcome was asked for");
@@ -39,19 +39,22 @@ class SeedsTest {
   }
 
   @Test
+  @Tag("fresh")
   void noFaultDoesSoWithFreshSeeds() throws InterruptedException {
-    long first = Long.getLong("sim.first", System.nanoTime() >>> 10);
-    System.out.println("fresh seeds from " + first + " on");
+    Seed first = Seed.ofThisRun();
+    System.out.println(FRESH + " fresh seeds; " + first.howToRepeat());
+    Campaign campaign = new Campaign(first.value(), FRESH);
 
-    run(new Campaign(first, Long.MAX_VALUE >> 1), FRESH_SECONDS);
+    run(campaign);
+
+    assertEquals(FRESH, campaign.runs(), first::howToRepeat);
   }
 
-  private static void run(Campaign campaign, long seconds) throws InterruptedException {
+  private static void run(Campaign campaign) throws InterruptedException {
     long begun = System.nanoTime();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < THREADS; i++) {
-      Thread thread =
-          new Thread(() -> campaign.work(() -> (System.nanoTime() - begun) / 1e9 > seconds));
+      Thread thread = new Thread(() -> campaign.work(() -> false));
       threads.add(thread);
       thread.start();
     }
