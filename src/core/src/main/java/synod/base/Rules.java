@@ -8,9 +8,11 @@ import java.util.stream.IntStream;
  * rule by its name, and compares no levels. A rule is false for the logs that were written before
  * it, so these keep their results, charges and hashes.
  */
-public record Rules(int level) {
+public record Rules(int level, Prices prices) {
   private static final List<Rules> BY_LEVEL =
-      IntStream.rangeClosed(Level.FIRST, Level.NEWEST).mapToObj(Rules::new).toList();
+      IntStream.rangeClosed(Level.FIRST, Level.NEWEST)
+          .mapToObj(level -> new Rules(level, Prices.of(level)))
+          .toList();
 
   /** The rules of the highest level that this version knows. */
   public static final Rules NEWEST = of(Level.NEWEST);
@@ -183,6 +185,11 @@ public record Rules(int level) {
 
   /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
   public boolean codesRefusals() {
+    return level >= Level.COUNTED_LIMITS;
+  }
+
+  /** A slot pays for each range of elements that it changes, however it holds the changes. */
+  public boolean chargesForRanges() {
     return level >= Level.COUNTED_LIMITS;
   }
 }

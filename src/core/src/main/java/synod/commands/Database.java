@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.base.Rules;
 
 /** The keys that a command reads and changes: those of one database. Expired keys do not exist. */
@@ -95,6 +96,10 @@ public interface Database {
 
   /** The rules of the log at this slot. */
   Rules rules();
+
+  default Prices prices() {
+    return rules().prices();
+  }
 
   /** The bytes that a command may gather while it runs: fewer where the heaps are small. */
   long workingMemory();

@@ -20,9 +20,6 @@ public final class Glob {
    */
   private static final long MOST = 50_000_000;
 
-  /** A command may compare so many bytes instead for each step that it may take. */
-  private static final int BYTES_PER_STEP = 2;
-
   private final byte[] pattern;
   private final Rules rules;
   private long left;
@@ -41,7 +38,8 @@ public final class Glob {
   /** For a command, which must call {@link #check} after the last match. */
   public static Glob of(Bytes pattern, Database database) {
     Rules rules = database.rules();
-    long most = rules.takesLargeCommands() ? BYTES_PER_STEP * database.limits().maxSteps() : MOST;
+    long perStep = rules.prices().steps().matchedPerStep();
+    long most = rules.takesLargeCommands() ? perStep * database.limits().maxSteps() : MOST;
     return new Glob(pattern, rules.boundsPatterns() ? most : Long.MAX_VALUE, rules);
   }
 

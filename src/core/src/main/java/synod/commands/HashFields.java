@@ -2,6 +2,7 @@ package synod.commands;
 
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Prices;
 
 /**
  * The fields of a hash with their values. A field that has expired does not exist, even if a later
@@ -44,10 +45,7 @@ public interface HashFields extends Database.Names {
 
   /**
    * Removes expired fields, the earliest first, until they amount to this many bytes. A small field
-   * counts as {@link #LEAST_COST}. Returns their amount.
+   * counts as {@link Prices.Quotas#expiredFieldBytes}. Returns their amount.
    */
   long removeExpired(long bytes);
-
-  /** See {@link #removeExpired}. */
-  int LEAST_COST = 1024;
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import synod.base.Bytes;
+import synod.base.Rules;
 
 /**
  * The items of a reply that may be as large as a key, or as the store. On a {@linkplain
@@ -147,7 +148,8 @@ public final class Listing extends AbstractList<Reply> {
       if (!page.items.isEmpty()) {
         starts.add(start);
       }
-      largestPage = Math.max(largestPage, page.bytes + (long) MemoryLimit.ITEM * page.items.size());
+      long perItem = Rules.NEWEST.prices().heap().replyItem();
+      largestPage = Math.max(largestPage, page.bytes + perItem * page.items.size());
       start = page.following();
       goesOn = page.isFull();
     }

@@ -4,9 +4,6 @@ import synod.base.Bytes;
 
 /** Limits what a command gathers in memory. The methods throw a {@link CommandError} past it. */
 public final class MemoryLimit {
-  /** The objects around an item of a reply. */
-  public static final int ITEM = 32;
-
   private final int overhead;
   private final RefusalCode code;
   private final long most;
@@ -39,7 +36,7 @@ public final class MemoryLimit {
   }
 
   private static int overhead(Database database) {
-    return database.rules().takesLargeCommands() ? ITEM : 8;
+    return database.prices().heap().replyItem();
   }
 
   public static MemoryLimit none() {
@@ -48,7 +45,10 @@ public final class MemoryLimit {
 
   /** For what a command needs until it ends. */
   public static MemoryLimit ofWork(Database database) {
-    return new MemoryLimit(database.limits().maxMemory(), 64, RefusalCode.COMMAND_MEMORY);
+    return new MemoryLimit(
+        database.limits().maxMemory(),
+        database.prices().heap().gatheredItem(),
+        RefusalCode.COMMAND_MEMORY);
   }
 
   /** Counts an item, and returns true. */

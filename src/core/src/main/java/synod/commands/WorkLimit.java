@@ -1,13 +1,13 @@
 package synod.commands;
 
+import synod.base.Prices;
+
 /**
  * Limits the work of a command that can do much more than its keys hold: it names a key many times,
  * or compares each part of one value with each part of another. The methods throw a {@link
  * CommandError} past the limit, and the store then takes the changes of the command back.
  */
 public final class WorkLimit {
-  private static final long WORK_PER_COMPARISON = 2;
-
   private final Database database;
   private final long end;
 
@@ -15,6 +15,10 @@ public final class WorkLimit {
   public WorkLimit(Database database) {
     this.database = database;
     this.end = database.work() + database.limits().maxSteps();
+  }
+
+  public Prices prices() {
+    return database.prices();
   }
 
   /** Pays for work that the database does not see, before it is done. Returns true. */
@@ -33,6 +37,7 @@ public final class WorkLimit {
 
   /** Pays for sorting so many items. */
   public void spendOnSorting(int items) {
-    spend(WORK_PER_COMPARISON * items * (Integer.SIZE - Integer.numberOfLeadingZeros(items)));
+    int depth = Integer.SIZE - Integer.numberOfLeadingZeros(items);
+    spend(prices().steps().comparison() * items * depth);
   }
 }

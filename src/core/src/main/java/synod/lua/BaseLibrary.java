@@ -12,14 +12,6 @@ final class BaseLibrary {
   /** The most values that {@code unpack} returns, as in Lua. */
   private static final int MOST_RESULTS = 8000;
 
-  /** What it costs to throw and catch an error, and to begin to compile. */
-  private static final int ERROR = 40;
-
-  private static final int COMPILER = 70;
-
-  /** An estimate of the memory that compiled code takes for each byte of its text. */
-  private static final int CODE = 32;
-
   /** Frames of Java that the parser takes at most. */
   private static final int PARSER = 500;
 
@@ -59,7 +51,7 @@ final class BaseLibrary {
   }
 
   private static Object typeOf(LuaRun run, Object[] arguments) {
-    run.allocate(ByteOutput.STRING);
+    run.allocate(run.prices().scripts().stringBytes());
     return Bytes.utf8(Lua.typeName(Arguments.any(arguments, 1)));
   }
 
@@ -150,7 +142,9 @@ final class BaseLibrary {
 
   /** An error puts its text together, with the line at which it happened. */
   private static void payFor(LuaRun run, LuaException error) {
-    run.charge(ERROR + (error.value() instanceof Bytes text ? text.size() / 16 : 0));
+    run.charge(
+        run.prices().scripts().error()
+            + (error.value() instanceof Bytes text ? text.size() / 16 : 0));
   }
 
   /** As in Redis 7, the error of a command is its text here, and a table in {@code xpcall}. */
@@ -311,8 +305,8 @@ final class BaseLibrary {
 
   private static Object compile(LuaRun run, Bytes source, Bytes chunkName) {
     run.step(source.size());
-    run.allocate((long) CODE * source.size());
-    run.charge(COMPILER);
+    run.allocate((long) run.prices().scripts().codeBytes() * source.size());
+    run.charge(run.prices().scripts().compilation());
     int frames = run.rules.hasFullScriptApi() ? PARSER : OLD_PARSER;
     run.enter(frames);
     try {

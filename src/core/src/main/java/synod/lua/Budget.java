@@ -2,6 +2,7 @@ package synod.lua;
 
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.base.Prices;
 import synod.base.Rules;
 
 /**
@@ -38,6 +39,10 @@ public class Budget {
     this.steps = steps;
     this.memory = memory;
     this.depth = depth;
+  }
+
+  public final Prices prices() {
+    return rules.prices();
   }
 
   /** For a script that is compiled before it runs. */

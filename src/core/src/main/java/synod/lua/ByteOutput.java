@@ -6,9 +6,6 @@ import synod.base.Bytes;
 
 /** Collects the bytes of a new string. A run pays for the memory before it is allocated. */
 final class ByteOutput {
-  /** The estimated bytes of an empty string. */
-  static final int STRING = 32;
-
   private final @Nullable Budget budget;
   private byte[] bytes = new byte[32];
   private int size;
@@ -20,7 +17,7 @@ final class ByteOutput {
 
   ByteOutput(Budget budget) {
     this.budget = budget;
-    budget.allocate(STRING + bytes.length);
+    budget.allocate(budget.prices().scripts().stringBytes() + bytes.length);
   }
 
   int size() {

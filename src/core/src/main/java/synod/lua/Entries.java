@@ -17,9 +17,6 @@ final class Entries {
   /** For each hash, the entry plus one. At most half of the places are in use. */
   private final int[] places;
 
-  /** Keys that are compared without a step. More of them have nearly the same hash. */
-  private static final int FREE_PROBES = 8;
-
   private int used;
   private int live;
 
@@ -97,7 +94,7 @@ final class Entries {
     int place = hash & (places.length - 1);
     int probes = 0;
     while (places[place] != 0) {
-      if (++probes > FREE_PROBES) {
+      if (++probes > payer.prices().scripts().freeProbes()) {
         payer.charge(1);
       }
       int entry = places[place] - 1;

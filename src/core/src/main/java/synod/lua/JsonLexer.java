@@ -17,9 +17,6 @@ final class JsonLexer {
   /** The characters of a number that are read at most. */
   private static final int LONGEST = 1000;
 
-  /** What it costs to find the end of a number that is no short integer. */
-  private static final int UNUSUAL_NUMBER = 40;
-
   private final LuaRun run;
   private final byte[] text;
   private int at;
@@ -143,7 +140,7 @@ final class JsonLexer {
     int start = at;
     int length = plainNumber();
     if (length == 0) {
-      run.charge(UNUSUAL_NUMBER);
+      run.charge(run.prices().scripts().unusualNumber());
       Matcher matcher = NUMBER.matcher(slice(0, LONGEST));
       if (!matcher.lookingAt()) {
         return error("invalid number");

@@ -3,6 +3,7 @@ package synod.lua;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.lua.Node.Position;
 
 /** Splits the text of a program into tokens. */
@@ -44,11 +45,6 @@ final class Lexer {
 
   private static final int END_OF_TEXT = -1;
 
-  /** What it costs to compile a token, with the nodes that it becomes. */
-  private static final int TOKEN = 10;
-
-  private static final int BYTES_PER_STEP = 4;
-
   /**
    * A token and the line on which it ends.
    *
@@ -77,7 +73,8 @@ final class Lexer {
   Token next() {
     int before = at;
     Token token = read();
-    budget.charge(TOKEN + (at - before) / BYTES_PER_STEP);
+    Prices.Scripts prices = budget.prices().scripts();
+    budget.charge(prices.token() + (at - before) / prices.tokenBytesPerStep());
     return token;
   }
 

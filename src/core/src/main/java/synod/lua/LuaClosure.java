@@ -7,14 +7,13 @@ import synod.lua.FunctionCode.Frame;
 /** A function written in Lua, with the variables of outer functions that it uses. */
 final class LuaClosure implements LuaFunction {
   static final Cell[] NO_CELLS = {};
-  private static final int SIZE = 64;
 
   private final FunctionCode code;
   private final Cell[] cells;
   private final int number;
 
   LuaClosure(LuaRun run, FunctionCode code, Cell[] cells) {
-    run.allocate(SIZE + 8L * cells.length);
+    run.allocate(run.prices().scripts().functionBytes() + 8L * cells.length);
     this.code = code;
     this.cells = cells;
     this.number = run.nextNumber();

@@ -4,9 +4,6 @@ import synod.base.Bytes;
 
 /** A compiled script. It never changes, so any number of threads may run it at the same time. */
 public final class LuaScript {
-  /** An estimate of the bytes of a node, with its position and its name. */
-  private static final int NODE = 120;
-
   private final FunctionCode code;
   private final long memory;
 
@@ -34,7 +31,8 @@ public final class LuaScript {
   public static LuaScript compile(Bytes source, String chunkName, Budget budget) {
     Parser parser = new Parser(source, displayed(chunkName), budget);
     FunctionCode code = parser.parse();
-    return new LuaScript(code, source.size() + (long) NODE * parser.nodes());
+    long nodeBytes = budget.prices().scripts().nodeBytes();
+    return new LuaScript(code, source.size() + nodeBytes * parser.nodes());
   }
 
   /** An estimate of the memory that the script takes, in bytes. */

@@ -15,18 +15,6 @@ import synod.base.Bytes;
  * traversal can therefore remove keys.
  */
 public final class LuaTable {
-  /** Estimates of the bytes of an empty table, of a place in its list, and of an entry. */
-  static final int SIZE = 64;
-
-  private static final int PLACE = 8;
-  private static final int ENTRY = 48;
-
-  /** The steps to search for a border in a list with holes. */
-  private static final int SEARCH = 8;
-
-  /** How many free places a step of a traversal passes. */
-  private static final int FREE_PLACES = 8;
-
   private final Budget budget;
   private final int number;
 
@@ -52,7 +40,7 @@ public final class LuaTable {
 
   /** A table with room for a list and for other keys. */
   public LuaTable(Budget budget, int listed, int others) {
-    budget.allocate(SIZE);
+    budget.allocate(budget.prices().scripts().tableBytes());
     this.budget = budget;
     this.number = budget.nextNumber();
     resize(listed, others);
@@ -245,7 +233,9 @@ public final class LuaTable {
   /** Rebuilds both parts without the removed keys. */
   private void resize(int length, int others) {
     int room = others == 0 ? 0 : Integer.highestOneBit(2 * others - 1);
-    budget.allocate((length == list.length ? 0 : (long) PLACE * length) + (long) ENTRY * room);
+    budget.allocate(
+        (length == list.length ? 0 : (long) budget.prices().scripts().itemBytes() * length)
+            + (long) budget.prices().scripts().entryBytes() * room);
     @Nullable Object[] oldList = list;
     Entries oldEntries = entries;
     if (length != list.length) {
@@ -286,7 +276,7 @@ public final class LuaTable {
     if (listed == top && top < list.length) {
       return top; // no holes, so there is only one border
     }
-    budget.charge(SEARCH);
+    budget.charge(budget.prices().scripts().border());
     int full = 0;
     int empty = list.length;
     if (empty == 0 || list[empty - 1] != null) {
@@ -329,7 +319,7 @@ public final class LuaTable {
     while (next >= list.length && next < end && value(next) == Lua.NIL) {
       next++;
     }
-    payer.charge((next - place) / FREE_PLACES);
+    payer.charge((next - place) / payer.prices().scripts().holesPerStep());
     return next < end ? next : -1;
   }
 

@@ -14,12 +14,6 @@ final class Metamethods {
   /** Strings up to this size are keys without extra steps. */
   private static final int SHORT = 64;
 
-  /** What each further table costs in a chain of {@code __index} or {@code __newindex}. */
-  private static final int LINK = 4;
-
-  /** What it costs to name a table or a function. */
-  private static final int DESCRIPTION = 15;
-
   /** Frames of Java between an operation and the function that it calls. */
   private static final int FRAMES = 5;
 
@@ -83,7 +77,7 @@ final class Metamethods {
       if (handler instanceof LuaFunction) {
         return call(run, handler, current, key);
       }
-      run.charge(LINK);
+      run.charge(run.prices().scripts().link());
       current = handler;
     }
     throw LuaException.message("loop in gettable");
@@ -111,7 +105,7 @@ final class Metamethods {
         call(run, handler, new Object[] {current, key, value}, Expression.Constant.NIL);
         return;
       }
-      run.charge(LINK);
+      run.charge(run.prices().scripts().link());
       current = handler;
     }
     throw LuaException.message("loop in settable");
@@ -231,10 +225,10 @@ final class Metamethods {
     }
     Bytes text = Lua.string(run, value);
     if (text == null) {
-      run.charge(DESCRIPTION);
+      run.charge(run.prices().scripts().description());
       text = Bytes.utf8(describe(value));
     }
-    run.allocate(ByteOutput.STRING + text.size());
+    run.allocate(run.prices().scripts().stringBytes() + text.size());
     return text;
   }
 

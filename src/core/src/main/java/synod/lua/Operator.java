@@ -201,7 +201,7 @@ final class Operator {
     }
 
     private static Bytes join(LuaRun run, Bytes[] texts, long size) {
-      run.allocate(ByteOutput.STRING + size);
+      run.allocate(run.prices().scripts().stringBytes() + size);
       run.step(size / 64);
       byte[] all = new byte[(int) size];
       int at = 0;

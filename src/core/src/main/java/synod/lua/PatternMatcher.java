@@ -15,9 +15,6 @@ final class PatternMatcher {
   /** Frames of Java for each level of backtracking. */
   private static final int FRAMES = 2;
 
-  /** What it costs to begin, with the places of the captures. */
-  private static final int ATTEMPT = 5;
-
   private final LuaRun run;
   private final byte[] source;
   private final byte[] pattern;
@@ -30,7 +27,7 @@ final class PatternMatcher {
 
   /** A {@code ^} at the start of the pattern is an anchor only if the caller allows it. */
   PatternMatcher(LuaRun run, Bytes source, Bytes pattern, boolean allowsAnchor) {
-    run.charge(ATTEMPT + pattern.size() / 16);
+    run.charge(run.prices().scripts().match() + pattern.size() / 16);
     this.run = run;
     this.source = source.array();
     this.pattern = pattern.array();

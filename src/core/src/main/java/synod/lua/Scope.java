@@ -9,10 +9,6 @@ import synod.lua.Statement.Declared;
 /** The names that the parser knows inside one function, each with its place at run time. */
 final class Scope {
   static final int MOST_LOCALS = 200;
-  static final int MOST_CAPTURES = 60;
-
-  /** How many names are compared in a step. */
-  private static final int NAMES_PER_STEP = 16;
 
   final boolean hasVarargs;
 
@@ -70,7 +66,7 @@ final class Scope {
 
   /** The node for the variable with this name, or null if the variable is global. */
   @Nullable Variable find(String name, Budget budget) {
-    budget.charge(names() / NAMES_PER_STEP);
+    budget.charge(names() / budget.prices().scripts().namesPerStep());
     Declared local = local(name);
     if (local != null) {
       return new Variable.Local(name, local.index);

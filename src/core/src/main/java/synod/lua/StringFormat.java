@@ -10,8 +10,6 @@ final class StringFormat {
   /** Strings from this size on are not padded, and keep their zero bytes. */
   private static final int LONG = 100;
 
-  private static final int CONVERSION = 5;
-
   private final LuaRun run;
   private final byte[] template;
   private final ByteOutput output;
@@ -50,7 +48,7 @@ final class StringFormat {
         if (argument > arguments.length) {
           throw LuaException.argument(argument, "no value");
         }
-        run.charge(CONVERSION);
+        run.charge(run.prices().scripts().conversion());
         readOptions();
         convert(arguments, argument);
       }

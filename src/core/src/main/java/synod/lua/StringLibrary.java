@@ -7,9 +7,6 @@ import synod.base.Bytes;
 
 /** The table {@code string}, without {@code dump}. */
 final class StringLibrary {
-  /** Bytes that a step pays for where a whole string is read or copied. */
-  private static final int PER_STEP = 16;
-
   private StringLibrary() {}
 
   static LuaTable create(Budget budget) {
@@ -33,7 +30,7 @@ final class StringLibrary {
 
   /** A copy of a part of the bytes, which the run pays for. */
   static Bytes slice(LuaRun run, byte[] source, int start, int end) {
-    run.allocate(ByteOutput.STRING + (long) end - start);
+    run.allocate(run.prices().scripts().stringBytes() + (long) end - start);
     return Bytes.of(Arrays.copyOfRange(source, start, end));
   }
 
@@ -80,8 +77,8 @@ final class StringLibrary {
     Bytes text = Arguments.string(run, arguments, 1);
     long count = Math.max(0, (int) Arguments.integer(run, arguments, 2));
     long size = text.size() * count;
-    run.allocate(ByteOutput.STRING + size);
-    run.step(size / PER_STEP);
+    run.allocate(run.prices().scripts().stringBytes() + size);
+    run.step(size / run.prices().scripts().stringBytesPerStep());
     byte[] bytes = new byte[(int) size];
     int done = Math.min(text.size(), bytes.length);
     System.arraycopy(text.array(), 0, bytes, 0, done);
@@ -95,7 +92,7 @@ final class StringLibrary {
 
   private static Object reverse(LuaRun run, Object[] arguments) {
     byte[] text = Arguments.string(run, arguments, 1).array();
-    run.step(text.length / PER_STEP);
+    run.step(text.length / run.prices().scripts().stringBytesPerStep());
     byte[] reversed = slice(run, text, 0, text.length).array();
     for (int index = 0; index < text.length; index++) {
       reversed[index] = text[text.length - 1 - index];
@@ -106,7 +103,7 @@ final class StringLibrary {
   /** Exchanges lower and upper case for the letters from first to last. */
   private static Object shift(LuaRun run, Object[] arguments, char first, char last) {
     byte[] text = Arguments.string(run, arguments, 1).array();
-    run.step(text.length / PER_STEP);
+    run.step(text.length / run.prices().scripts().stringBytesPerStep());
     byte[] shifted = slice(run, text, 0, text.length).array();
     for (int index = 0; index < text.length; index++) {
       if (first <= text[index] && text[index] <= last) {
@@ -122,7 +119,7 @@ final class StringLibrary {
     Bytes pattern = Arguments.string(run, arguments, 2);
     long first = Math.max(1, position(Arguments.integer(run, arguments, 3, 1), text.size()));
     int start = (int) Math.min(text.size(), first - 1);
-    run.step(pattern.size() / PER_STEP);
+    run.step(pattern.size() / run.prices().scripts().stringBytesPerStep());
     run.charge(pattern.size() / 4);
     if (returnsPosition && (Lua.isTrue(Arguments.get(arguments, 4)) || isPlain(pattern))) {
       int found = indexOf(run, text.array(), pattern.array(), start);
@@ -167,7 +164,7 @@ final class StringLibrary {
       if (same < 0) {
         return at;
       }
-      run.step(1 + same / PER_STEP);
+      run.step(1 + same / run.prices().scripts().stringBytesPerStep());
     }
     return -1;
   }

@@ -10,9 +10,6 @@ final class TableLibrary {
   /** Frames of Java for each level of the recursion in {@link #sort}. */
   private static final int FRAMES = 3;
 
-  /** What it costs to read and exchange elements for a comparison. */
-  private static final int EXCHANGE = 2;
-
   private TableLibrary() {}
 
   static LuaTable create(Budget budget) {
@@ -234,7 +231,7 @@ final class TableLibrary {
 
     private boolean isLess(Object a, Object b) {
       run.step(1);
-      run.charge(EXCHANGE);
+      run.charge(run.prices().scripts().exchange());
       if (order != Lua.NIL) {
         Object[] pair = {a, b};
         return Lua.isTrue(Lua.first(Metamethods.call(run, order, pair, Constant.NIL)));

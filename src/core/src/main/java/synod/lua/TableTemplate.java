@@ -37,7 +37,7 @@ public final class TableTemplate {
   public LuaTable copyFor(Budget run) {
     Made made = byLevel.get(run.rules.level() - Level.FIRST);
     LuaTable copy = new LuaTable(run, made.table());
-    run.allocate(made.bytes() - LuaTable.SIZE);
+    run.allocate(made.bytes() - run.prices().scripts().tableBytes());
     run.step(made.steps());
     return copy;
   }

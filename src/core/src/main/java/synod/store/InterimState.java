@@ -3,12 +3,12 @@ package synod.store;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Rules;
 import synod.commands.Database;
 import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandId;
-import synod.store.tables.StagedTable;
 
 /**
  * The state between two commands of the slot that is being applied. Only this replica reads it.
@@ -26,7 +26,7 @@ import synod.store.tables.StagedTable;
 public final class InterimState {
   private static final long SHARED_STEPS = Database.MAX_WORK / 4;
 
-  /** Freezing costs so many steps, and one for each {@link StagedTable#COPIED} bytes staged. */
+  /** Freezing costs so many steps, and those of copying the staged bytes. */
   private static final long STEPS_TO_FREEZE = 200;
 
   private final Keyspace slot;
@@ -71,7 +71,8 @@ public final class InterimState {
     }
     try {
       FrozenState frozen = new FrozenState(slot, reader);
-      steps += STEPS_TO_FREEZE + frozen.bytes() / StagedTable.COPIED;
+      steps +=
+          STEPS_TO_FREEZE + frozen.bytes() / Rules.NEWEST.prices().steps().copiedBytesPerStep();
       return Optional.of(frozen);
     } catch (RuntimeException fault) {
       return Optional.empty(); // a line in the slot's log would count towards its memory

@@ -5,39 +5,37 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.base.Rules;
-import synod.commands.Database;
 
 /**
  * Bounds the work of one slot. A replica does nothing else while it applies a slot, and the long
  * scripts of a hundred clients would keep it silent until there is an election.
  *
- * <p>Once the slot has done {@link Database#MAX_WORK}, each gateway has a share. Its commands
- * beyond that are <em>deferred</em>: they have no effect, as if they were lost, and the gateway
- * sends them again. So a busy gateway cannot keep another one out, and no client sees a refusal.
+ * <p>Once the slot has done the steps of its quota, each gateway has a share. Its commands beyond
+ * that are <em>deferred</em>: they have no effect, as if they were lost, and the gateway sends them
+ * again. So a busy gateway cannot keep another one out, and no client sees a refusal.
  */
 final class SlotWork {
-  private static final long SHARE = Database.MAX_WORK / 8;
-
-  private final boolean isBounded;
+  private final Rules rules;
   private final Map<Long, Long> bySession = new TreeMap<>();
   private final Set<Long> deferred = new TreeSet<>();
   private long total;
 
   SlotWork(Rules rules) {
-    this.isBounded = rules.boundsSlots();
+    this.rules = rules;
   }
 
   /** A command of this session has taken so many steps. */
   void add(long session, long steps) {
     total += steps;
-    if (isBounded && total > Database.MAX_WORK) {
+    if (rules.boundsSlots() && total > rules.prices().quotas().stepsOfSlot()) {
       bySession.merge(session, steps, Long::sum);
     }
   }
 
   /** Whether the next command of this session runs in this slot. */
   boolean admits(long session) {
-    return bySession.isEmpty() || bySession.getOrDefault(session, 0L) <= SHARE;
+    return bySession.isEmpty()
+        || bySession.getOrDefault(session, 0L) <= rules.prices().quotas().stepsOfGateway();
   }
 
   /** Returns true for the first deferred command of a session. */

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import synod.base.Rules;
 import synod.commands.Reply;
 import synod.paxos.Batch;
 import synod.paxos.Snapshot;
-import synod.store.keys.ExpiredKeys;
 import synod.store.log.Answer;
 import synod.store.log.Answers;
 import synod.store.log.Command;
@@ -19,6 +19,8 @@ import synod.store.tables.Table;
 
 /** Keys expire by the time in the log, in the same slot on all replicas. */
 class ExpiryTest {
+  private static final int PER_SLOT = Rules.NEWEST.prices().quotas().expiredKeys();
+
   private final StateMachineFixture feed = new StateMachineFixture();
 
   @Test
@@ -79,12 +81,12 @@ class ExpiryTest {
 
   @Test
   void aSlotRemovesALimitedNumberOfExpiredKeys() {
-    int many = 3 * ExpiredKeys.MIN_PER_SLOT;
+    int many = 3 * PER_SLOT;
     feed.apply(IntStream.range(0, many).mapToObj(ExpiryTest::ending).toArray(Command[]::new));
 
     feed.advance(101).noOp();
-    assertEquals(many - ExpiredKeys.MIN_PER_SLOT, feed.machine().summary().keys());
-    assertEquals(many - ExpiredKeys.MIN_PER_SLOT, feed.store.tables().size(Table.EXPIRY));
+    assertEquals(many - PER_SLOT, feed.machine().summary().keys());
+    assertEquals(many - PER_SLOT, feed.store.tables().size(Table.EXPIRY));
     assertEquals("none", feed.describe("k" + (many - 1)));
     feed.noOp();
     feed.noOp();
@@ -95,7 +97,7 @@ class ExpiryTest {
 
   @Test
   void theNextSlotRemovesTheRemainingExpiredKeys() {
-    int many = ExpiredKeys.MIN_PER_SLOT + 1;
+    int many = PER_SLOT + 1;
     feed.apply(IntStream.range(0, many).mapToObj(ExpiryTest::ending).toArray(Command[]::new));
     feed.apply(StateMachineFixture.putFor("later", "v", 500));
 
@@ -111,7 +113,7 @@ class ExpiryTest {
 
   @Test
   void commandsDoNotSeeAnExpiredKeyThatIsStillStored() {
-    int many = 3 * ExpiredKeys.MIN_PER_SLOT;
+    int many = 3 * PER_SLOT;
     feed.apply(IntStream.range(0, many).mapToObj(ExpiryTest::ending).toArray(Command[]::new));
     String last = "k" + (many - 1);
 
@@ -137,7 +139,7 @@ class ExpiryTest {
   /** Each command adds at most one key that expires, and lets its slot remove one more. */
   @Test
   void expiredKeysDoNotAccumulate() {
-    int many = 2 * ExpiredKeys.MIN_PER_SLOT;
+    int many = 2 * PER_SLOT;
     for (int slot = 0; slot < 20; slot++) {
       int first = slot * many;
       feed.advance(101)

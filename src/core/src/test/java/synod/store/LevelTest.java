@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.base.Rules;
 import synod.base.StoreException;
 import synod.commands.Reply;
 import synod.memory.MemoryState;
@@ -17,7 +18,6 @@ import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
-import synod.store.sessions.ClientSessions;
 import synod.store.sessions.SessionFixture;
 import synod.store.sessions.SessionRecount;
 import synod.store.tables.Changes;
@@ -29,7 +29,7 @@ class LevelTest {
   private static final SessionRequest.Limits LIMITS = new SessionRequest.Limits(1_000, 100);
 
   /** More expired sessions than one slot removes. */
-  private static final int MANY = ClientSessions.MAX_REMOVED_PER_SLOT + 4;
+  private static final int MANY = Rules.NEWEST.prices().quotas().expiredSessions() + 4;
 
   private final SessionFixture log = new SessionFixture();
 

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Rules;
 import synod.commands.Reply;
-import synod.store.keys.StoredScripts;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -100,7 +100,7 @@ class TransactionsTest {
   @Test
   void onlyTheNewestScriptsOfEvalStay() {
     Reply.Bulk loaded = (Reply.Bulk) state.call("script load return~0");
-    for (int i = 1; i <= StoredScripts.MAX_TEMPORARY + 1; i++) {
+    for (int i = 1; i <= Rules.NEWEST.prices().quotas().scripts() + 1; i++) {
       state.call("eval return~" + i + " 0");
     }
 

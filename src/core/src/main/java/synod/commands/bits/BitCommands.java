@@ -67,8 +67,6 @@ public final class BitCommands {
     NOT
   }
 
-  private static final int BYTES_PER_STEP = 64;
-
   private BitCommands() {}
 
   private static Reply get(Arguments arguments, Database database) {
@@ -128,7 +126,7 @@ public final class BitCommands {
     WorkLimit work = new WorkLimit(database);
     for (StringParts source : sources) {
       int length = operation == Operation.AND ? shortest : source.length();
-      work.spend(length / BYTES_PER_STEP);
+      work.spend(length / work.prices().steps().bitmapBytesPerStep());
       apply(operation, source.read(0, length), result);
     }
     Database.Key target = database.key(arguments.get(2));

@@ -47,9 +47,6 @@ public final class BitfieldCommands {
                   BitfieldCommands::read)
               .fast());
 
-  /** In steps of a script. */
-  private static final int WORK_PER_OPERATION = 20;
-
   private enum Verb {
     GET,
     SET,
@@ -118,7 +115,7 @@ public final class BitfieldCommands {
   }
 
   private static Reply run(Bytes key, List<Operation> operations, Database database) {
-    database.addWork((long) WORK_PER_OPERATION * operations.size());
+    database.addWork((long) database.prices().steps().bitfield() * operations.size());
     if (operations.stream().anyMatch(Operation::writes)) {
       return write(key, operations, database);
     }

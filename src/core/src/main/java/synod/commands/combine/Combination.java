@@ -15,9 +15,6 @@ import synod.commands.types.SortedSetCommands.Scored;
 
 /** Computes one union, intersection or difference of sorted sets. */
 final class Combination {
-  /** What it costs to gather a member in a map, in steps of a script. */
-  private static final int WORK_PER_GATHERED = 10;
-
   private static final Comparator<Scored> ORDER =
       Comparator.comparingDouble((Scored each) -> each.score() + 0.0).thenComparing(Scored::member);
 
@@ -110,7 +107,7 @@ final class Combination {
         other.scan(
             (member, score) -> {
               scores.remove(member);
-              return work.spend(WORK_PER_GATHERED);
+              return work.spend(work.prices().steps().gatheredMember());
             });
       } else {
         scores.keySet().removeIf(member -> work.check() && other.score(member).isPresent());
@@ -122,7 +119,8 @@ final class Combination {
   private boolean gather(Bytes member, double score) {
     int before = scores.size();
     scores.merge(member, score, aggregate::of);
-    return work.spend(WORK_PER_GATHERED) && (scores.size() == before || memory.add(member));
+    return work.spend(work.prices().steps().gatheredMember())
+        && (scores.size() == before || memory.add(member));
   }
 
   private List<Scored> sorted() {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
 import synod.commands.WorkLimit;
@@ -16,11 +17,6 @@ import synod.commands.WorkLimit;
  */
 final class KeyTemplate {
   private static final Bytes ITSELF = Bytes.utf8("#");
-
-  /** What the search for a key costs, in steps of a script. */
-  private static final int WORK_PER_KEY = 40;
-
-  private static final int BYTES_PER_STEP = 16;
 
   private final Bytes pattern;
   private final int star;
@@ -47,7 +43,9 @@ final class KeyTemplate {
       work.spend(1);
       return pattern.equals(ITSELF) ? Optional.of(element) : Optional.empty();
     }
-    work.spend(WORK_PER_KEY + ((long) pattern.size() + element.size()) / BYTES_PER_STEP);
+    Prices.Steps steps = work.prices().steps();
+    long bytes = (long) pattern.size() + element.size();
+    work.spend(steps.sortedKey() + bytes / steps.sortedKeyBytesPerStep());
     Database.Key key = database.key(nameFor(element));
     DataType wanted = end < pattern.size() ? DataType.HASH : DataType.STRING;
     if (!key.type().equals(Optional.of(wanted))) {

@@ -56,11 +56,6 @@ public final class SortCommands {
           .map(command -> command.since(Level.DATA_COMMANDS))
           .toList();
 
-  /** What it costs to read a number, and to store an item, in steps of a script. */
-  private static final int WORK_PER_NUMBER = 30;
-
-  private static final int WORK_PER_STORED = 50;
-
   private final Database database;
   private final WorkLimit work;
   private final MemoryLimit memory;
@@ -206,7 +201,7 @@ public final class SortCommands {
   }
 
   private double number(Bytes text) {
-    work.spend(WORK_PER_NUMBER + text.size());
+    work.spend(work.prices().steps().sortedNumber() + text.size());
     OptionalDouble number = Reals.parse(text);
     // The sum makes 0 of -0.
     return 0.0
@@ -215,7 +210,7 @@ public final class SortCommands {
   }
 
   private Reply store(List<Optional<Bytes>> values, Database.Key key) {
-    work.spend((long) WORK_PER_STORED * values.size());
+    work.spend((long) work.prices().steps().sortedStored() * values.size());
     key.delete();
     Database.Items list = key.items();
     values.forEach(value -> list.add(End.LAST, value.orElse(Bytes.EMPTY)));

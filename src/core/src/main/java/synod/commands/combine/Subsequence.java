@@ -35,9 +35,6 @@ public final class Subsequence {
               "[LEN|IDX] [MINMATCHLEN n] [WITHMATCHLEN]: the longest common subsequence",
               Subsequence::run));
 
-  /** So many pairs of bytes take as long as a step of a script. */
-  private static final int PAIRS_PER_STEP = 5;
-
   private final byte[] first;
   private final byte[] second;
 
@@ -83,7 +80,7 @@ public final class Subsequence {
       throw CommandError.of("If you want both the length and indexes, please just use IDX.");
     }
     long pairs = (first.length + 1L) * (second.length + 1L);
-    new WorkLimit(database).spend(pairs / PAIRS_PER_STEP);
+    new WorkLimit(database).spend(pairs / database.prices().steps().pairsPerStep());
     if (pairs > Integer.MAX_VALUE) {
       throw CommandError.of("String too long for LCS");
     }

@@ -32,9 +32,6 @@ import synod.commands.usage.RedisCommand;
 
 /** {@code DUMP} and {@code RESTORE}: values in the format of Redis. */
 public final class DumpCommands {
-  /** What an element costs that is unpacked and stored, in steps of a script. */
-  private static final int WORK_PER_ELEMENT = 150;
-
   public static final List<RedisCommand> ALL =
       Category.KEYSPACE.of(
           reads("dump", 2, Keys.FIRST, O_N, "A value in the format of RESTORE", DumpCommands::dump)
@@ -223,6 +220,6 @@ public final class DumpCommands {
   }
 
   private static void pay(int elements, Database database) {
-    database.addWork((long) WORK_PER_ELEMENT * elements);
+    database.addWork((long) database.prices().steps().restoredElement() * elements);
   }
 }

@@ -26,14 +26,6 @@ final class Input {
    * stand for an element. A replica does nothing else while it stores them.
    */
   static final class Budget {
-    /** A payload has at most one element for so many steps that a command may take. */
-    private static final int STEPS_PER_ELEMENT = 50;
-
-    /** In steps of a script. */
-    private static final int WORK_PER_ELEMENT = 20;
-
-    private static final int BYTES_PER_STEP = 16;
-
     private final int maxValueBytes;
     private final LongConsumer work;
     private final CommandLimits limits;
@@ -66,7 +58,7 @@ final class Input {
       if (size < 0 || left < 0) {
         throw RefusalCode.PAYLOAD_MEMORY.error();
       }
-      work.accept(size / BYTES_PER_STEP);
+      work.accept(size / rules.prices().steps().unpackedBytesPerStep());
     }
 
     void check(StreamEntry entry) {
@@ -85,8 +77,8 @@ final class Input {
     /** Before so many elements are read, or something that costs as much. */
     void count(int more) {
       elements += more;
-      work.accept((long) WORK_PER_ELEMENT * more);
-      if (elements > limits.maxSteps() / STEPS_PER_ELEMENT) {
+      work.accept((long) rules.prices().steps().unpackedElement() * more);
+      if (elements > limits.maxSteps() / rules.prices().steps().limitPerUnpacked()) {
         throw RefusalCode.PAYLOAD_STEPS.error();
       }
     }

@@ -3,6 +3,7 @@ package synod.commands.geo;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Stream;
+import synod.base.Prices;
 import synod.commands.geo.Cell.Bounds;
 
 /** The area of a search. All lengths are in meters. */
@@ -18,8 +19,8 @@ sealed interface Area {
   boolean contains(Position position);
 
   /** What {@link #contains} costs, in steps of a script. */
-  default long work() {
-    return Position.WORK;
+  default long work(Prices prices) {
+    return prices.steps().distance();
   }
 
   record Circle(Position center, double reach) implements Area {
@@ -132,8 +133,8 @@ sealed interface Area {
     }
 
     @Override
-    public long work() {
-      return (long) Position.WORK + vertices.size();
+    public long work(Prices prices) {
+      return (long) prices.steps().distance() + vertices.size();
     }
   }
 }

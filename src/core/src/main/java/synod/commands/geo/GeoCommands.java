@@ -84,7 +84,7 @@ public final class GeoCommands {
     for (int at = first; at < arguments.size(); at += 3) {
       places.add(new Scored(arguments.get(at + 2), Cell.scoreOf(Position.parse(arguments, at))));
     }
-    database.addWork((long) Position.WORK * places.size());
+    database.addWork((long) database.prices().steps().distance() * places.size());
     return SortedSetCommands.add(arguments.get(1), places, options, database);
   }
 
@@ -96,7 +96,7 @@ public final class GeoCommands {
     SortedSet places = database.key(arguments.get(1)).sortedSet();
     Optional<Position> from = find(arguments.get(2), places);
     Optional<Position> to = find(arguments.get(3), places);
-    database.addWork(Position.WORK);
+    database.addWork(database.prices().steps().distance());
     return from.isPresent() && to.isPresent()
         ? unit.reply(from.get().distanceTo(to.get()))
         : Reply.NIL;
@@ -105,7 +105,8 @@ public final class GeoCommands {
   private static RedisCommand.Function each(Function<Position, Reply> reply, Reply missing) {
     return (arguments, database) -> {
       SortedSet places = database.key(arguments.get(1)).sortedSet();
-      new WorkLimit(database).spend((long) Position.WORK_FOR_TEXT * (arguments.size() - 2));
+      new WorkLimit(database)
+          .spend((long) database.prices().steps().positionText() * (arguments.size() - 2));
       return new Reply.Array(
           arguments.map(2, member -> find(member, places).map(reply).orElse(missing)));
     };

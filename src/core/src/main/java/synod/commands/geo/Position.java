@@ -17,11 +17,6 @@ record Position(double longitude, double latitude) {
   /** In meters. */
   static final double EARTH_RADIUS = 6372797.560856;
 
-  /** What a distance or the text of a position costs, in steps of a script. */
-  static final int WORK = 30;
-
-  static final int WORK_FOR_TEXT = 150;
-
   private static final double RADIANS_PER_DEGREE = Math.PI / 180;
   private static final int DECIMALS = 17;
 

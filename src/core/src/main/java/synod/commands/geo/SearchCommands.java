@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.base.Prices;
 import synod.commands.Database;
 import synod.commands.Database.SortedSet;
 import synod.commands.Database.SortedSet.MemberVisitor;
@@ -90,7 +91,7 @@ public final class SearchCommands {
       SortedSet places = database.key(arguments.get(form.source())).sortedSet();
       Search search = new Search(arguments, form, places);
       WorkLimit work = new WorkLimit(database);
-      work.spend((long) Position.WORK * arguments.size());
+      work.spend((long) work.prices().steps().distance() * arguments.size());
       List<Place> found = select(find(search, places, work, database), search, work);
       return search.target().isPresent()
           ? store(found, search, database)
@@ -105,7 +106,7 @@ public final class SearchCommands {
     List<Place> found = new ArrayList<>();
     MemberVisitor test =
         (member, score) -> {
-          work.spend(area.work());
+          work.spend(area.work(work.prices()));
           Position position = Cell.positionOf(score);
           if (area.contains(position) && memory.add(member)) {
             found.add(new Place(member, score, area.center().distanceTo(position)));
@@ -149,7 +150,8 @@ public final class SearchCommands {
       List<Reply> parts = new ArrayList<>(List.of(limit.bulk(place.member())));
       for (Detail detail : search.details()) {
         limit.add(DETAIL_BYTES);
-        work.spend(detail == Detail.WITHCOORD ? Position.WORK_FOR_TEXT : Position.WORK);
+        Prices.Steps steps = work.prices().steps();
+        work.spend(detail == Detail.WITHCOORD ? steps.positionText() : steps.distance());
         parts.add(reply(detail, place, search.unit()));
       }
       items.add(parts.size() == 1 ? parts.get(0) : new Reply.Array(parts));

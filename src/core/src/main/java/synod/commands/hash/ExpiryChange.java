@@ -2,6 +2,7 @@ package synod.commands.hash;
 
 import java.util.List;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -12,11 +13,9 @@ import synod.commands.types.ExpiryCondition;
 
 /** One command that gives fields of a hash the same lifetime. State: what it has done so far. */
 final class ExpiryChange {
-  /** The bytes of expired fields that a command removes for each byte that may expire later. */
-  private static final int REMOVED_PER_CHANGED = 2;
-
   private final Database.Key key;
   private final HashFields hash;
+  private final Prices.Quotas quotas;
   private final Lifetime lifetime;
   private final Expiry expiry;
   private final boolean hasPassed;
@@ -26,6 +25,7 @@ final class ExpiryChange {
   ExpiryChange(Database.Key key, Lifetime lifetime, Database database) {
     this.key = key;
     this.hash = key.fields();
+    this.quotas = database.prices().quotas();
     lifetime.checkTimeOfDay(database.timeOfDay());
     this.lifetime = lifetime;
     this.expiry = lifetime.expiry(Expiry.NONE, database);
@@ -60,8 +60,8 @@ final class ExpiryChange {
    * a busy hash could get expired fields faster than it loses them.
    */
   void makeRoomFor(List<Bytes> items) {
-    long bytes = items.stream().mapToLong(item -> HashFields.LEAST_COST + item.size()).sum();
-    if (hash.removeExpired(REMOVED_PER_CHANGED * bytes) > 0) {
+    long bytes = items.stream().mapToLong(item -> quotas.expiredFieldBytes() + item.size()).sum();
+    if (hash.removeExpired(quotas.expiredPerChanged() * bytes) > 0) {
       key.emit(HashFields.EXPIRED);
     }
   }

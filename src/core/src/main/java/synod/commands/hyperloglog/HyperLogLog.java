@@ -30,15 +30,6 @@ final class HyperLogLog {
   private static final byte DENSE = 0;
   private static final byte SPARSE = 1;
 
-  /** What it costs to visit all registers, in steps of a script. */
-  static final int WORK_FOR_ALL = 2000;
-
-  /** What it costs to describe a byte of runs. */
-  private static final int WORK_PER_DESCRIBED = 4;
-
-  /** A search passes so many bytes of runs in a step. */
-  private static final int RUNS_PER_STEP = 8;
-
   private final ByteBuffer header;
   private final WorkLimit work;
   private final boolean isNew;
@@ -88,13 +79,13 @@ final class HyperLogLog {
 
   /** Empty if the encoding is dense. */
   Optional<String> describeRuns() {
-    work.spend((long) WORK_PER_DESCRIBED * sparse.bytes().length);
+    work.spend((long) work.prices().steps().describedRun() * sparse.bytes().length);
     return isDense() ? Optional.empty() : Optional.of(sparse.describe());
   }
 
   /** One byte for each register. */
   byte[] values() {
-    work.spend(WORK_FOR_ALL);
+    work.spend(work.prices().steps().registers());
     return isDense() ? dense.values() : sparse.values();
   }
 
@@ -109,7 +100,7 @@ final class HyperLogLog {
   /** Returns whether the register had a lower value. */
   boolean raise(int register, int value) {
     if (!isDense()) {
-      work.spend(sparse.bytes().length / RUNS_PER_STEP);
+      work.spend(sparse.bytes().length / work.prices().steps().runsPerStep());
       SparseRegisters.Change change = sparse.raise(register, value);
       if (change != SparseRegisters.Change.TOO_LARGE) {
         return change == SparseRegisters.Change.RAISED;

@@ -77,8 +77,6 @@ public final class HyperLogLogCommands {
   /** A request with more elements remembers what it has added, and searches no run for a repeat. */
   private static final int FEW_ELEMENTS = 16;
 
-  private static final int BYTES_PER_STEP = 64;
-
   private HyperLogLogCommands() {}
 
   private static Reply add(Arguments arguments, Database database) {
@@ -86,7 +84,7 @@ public final class HyperLogLogCommands {
     byte[] added = new byte[arguments.size() > FEW_ELEMENTS ? Observation.REGISTERS : 0];
     boolean isChanged = value.isNew();
     for (Bytes element : arguments.from(2)) {
-      database.addWork(1 + element.size() / BYTES_PER_STEP);
+      database.addWork(1 + element.size() / database.prices().steps().hashedBytesPerStep());
       Observation seen = Observation.of(element);
       if (added.length > 0) {
         if (added[seen.register()] >= seen.value()) {
@@ -135,7 +133,8 @@ public final class HyperLogLogCommands {
     private boolean hasDense;
 
     Union(List<Bytes> keys, Database database, WorkLimit work) {
-      work.spend(HyperLogLog.WORK_FOR_ALL); // its user visits all registers, even if no key exists
+      // The user of a union visits all registers, even if no key exists.
+      work.spend(work.prices().steps().registers());
       for (Bytes key : keys) {
         HyperLogLog each = new HyperLogLog(database.string(key), work);
         if (!each.isNew()) {

@@ -15,7 +15,6 @@ import synod.commands.WorkLimit;
  */
 final class SelfTest {
   private static final int ELEMENTS = 100_000;
-  private static final int WORK_PER_ELEMENT = 5;
 
   /** Six standard errors. */
   private static final double TOLERANCE = 6 * 1.04 / Math.sqrt(Observation.REGISTERS);
@@ -23,7 +22,7 @@ final class SelfTest {
   private SelfTest() {}
 
   static Reply run(Arguments arguments, Database database) {
-    database.addWork((long) WORK_PER_ELEMENT * ELEMENTS);
+    database.addWork((long) database.prices().steps().testedElement() * ELEMENTS);
     HyperLogLog encoded =
         new HyperLogLog(StringParts.of(Optional.empty()), new WorkLimit(database));
     byte[] plain = new byte[Observation.REGISTERS];

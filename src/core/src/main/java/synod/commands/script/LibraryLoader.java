@@ -17,9 +17,6 @@ import synod.lua.LuaScript;
  * a command that fails.
  */
 final class LibraryLoader {
-  /** The steps to read the first line, and to compute the checksum of the text. */
-  private static final int BYTES_PER_STEP = 8;
-
   private final Database database;
   private final Libraries libraries;
   private final long mostWork;
@@ -46,7 +43,7 @@ final class LibraryLoader {
 
   /** Returns the name of the library. */
   Bytes add(Bytes text) {
-    database.addWork(text.size() / BYTES_PER_STEP);
+    database.addWork(text.size() / database.prices().steps().libraryBytesPerStep());
     Bytes name = LibraryHeader.nameIn(text);
     if (libraries.find(name).isPresent()) {
       throw CommandError.of("Library '" + name.utf8() + "' already exists");

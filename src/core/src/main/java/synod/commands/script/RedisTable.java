@@ -26,10 +26,6 @@ final class RedisTable {
 
   private static final int VALKEY_VERSION_NUMBER = versionNumber(VALKEY_VERSION);
 
-  /** What it costs to begin a hash. */
-  private static final int HASH = 150;
-
-  private static final int BYTES_PER_STEP = 16;
   private static final int REPL_ALL = 3;
   private static final List<String> LOG_LEVELS =
       List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
@@ -201,8 +197,8 @@ final class RedisTable {
       throw error("wrong number of arguments");
     }
     Bytes text = text(passed[0]);
-    run.step(text.size() / BYTES_PER_STEP);
-    run.charge(HASH + text.size() / 32);
+    run.step(text.size() / run.prices().scripts().hashedBytesPerStep());
+    run.charge(run.prices().scripts().hash() + text.size() / 32);
     return Sha1.hex(text);
   }
 

@@ -22,11 +22,6 @@ import synod.lua.LuaTable;
 final class Registrations implements LuaFunction {
   private static final String SELF = "redis.register_function";
 
-  /** What a function costs besides the bytes of its name and description. */
-  private static final int STEPS = 200;
-
-  private static final int MEMORY = 256;
-
   private final List<Libraries.Function> functions = new ArrayList<>();
   private final Set<Bytes> names = new TreeSet<>();
 
@@ -48,8 +43,8 @@ final class Registrations implements LuaFunction {
           default -> throw error("wrong number of arguments to " + SELF);
         };
     long bytes = function.name().size() + (long) function.description().map(Bytes::size).orElse(0);
-    run.step(STEPS + bytes / 4);
-    run.allocate(MEMORY + 2 * bytes);
+    run.step(run.prices().scripts().registration() + bytes / 4);
+    run.allocate(run.prices().scripts().registrationBytes() + 2 * bytes);
     if (!LibraryHeader.isName(function.name())) {
       throw error("Function names " + LibraryHeader.RULE_OF_NAMES);
     }
@@ -121,7 +116,7 @@ final class Registrations implements LuaFunction {
       throw error("flags argument to " + SELF + " must be a table representing function flags");
     }
     for (double i = 1; list.get(i) != Lua.NIL; i++) {
-      run.step(STEPS / 10);
+      run.step(run.prices().scripts().registration() / 10);
       flags.add(
           Lua.text(run, list.get(i))
               .flatMap(flag -> ScriptFlag.find(Arguments.quoted(flag).toLowerCase(Locale.ROOT)))

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -20,12 +21,6 @@ final class ScriptCalls {
   private static final Reply UNKNOWN = Reply.error("Unknown Redis command called from script");
   private static final Reply WRONG_ARITY =
       Reply.error("Wrong number of args calling Redis command from script");
-
-  /** The steps of a command about the server, and of each of its arguments. */
-  private static final int SERVER_CALL = 300;
-
-  private static final int ARGUMENT = 20;
-  private static final int BYTES_PER_STEP = 16;
 
   private final Database database;
   private final LuaRun run;
@@ -90,8 +85,11 @@ final class ScriptCalls {
   }
 
   private Reply callServer(RedisCommand command, Arguments arguments) {
-    run.step(SERVER_CALL);
-    arguments.all().forEach(argument -> run.step(ARGUMENT + argument.size() / BYTES_PER_STEP));
+    Prices.Scripts prices = run.prices().scripts();
+    run.step(prices.serverCall());
+    for (Bytes argument : arguments.all()) {
+      run.step(prices.serverArgument() + argument.size() / prices.serverBytesPerStep());
+    }
     if (!command.usage().accepts(arguments.size())) {
       return WRONG_ARITY;
     }

@@ -26,12 +26,6 @@ import synod.lua.LuaTable;
 final class ScriptValues {
   private static final int MAX_DEPTH = 128;
 
-  /** The memory of an element besides its bytes. */
-  private static final int OVERHEAD = 32;
-
-  /** The steps that it takes to convert an element of a reply. */
-  private static final int ITEM = 8;
-
   private final LuaRun run;
   private final Rules rules;
   private final long maxReplyBytes;
@@ -121,7 +115,7 @@ final class ScriptValues {
 
   Object toLua(Reply reply) {
     if (reply instanceof Reply.Bulk bulk) {
-      run.allocate(OVERHEAD + bulk.bytes().size());
+      run.allocate(run.prices().scripts().replyBytes() + bulk.bytes().size());
       return bulk.bytes();
     }
     if (reply instanceof Reply.Int integer) {
@@ -150,7 +144,7 @@ final class ScriptValues {
   }
 
   private Object verbatim(Reply.Verbatim text) {
-    run.allocate(OVERHEAD + text.text().size());
+    run.allocate(run.prices().scripts().replyBytes() + text.text().size());
     if (!isResp3) {
       return text.text();
     }
@@ -179,7 +173,7 @@ final class ScriptValues {
   }
 
   private LuaTable tableOf(List<Reply> items) {
-    run.charge((long) ITEM * items.size());
+    run.charge((long) run.prices().scripts().replyItem() * items.size());
     LuaTable table = new LuaTable(run, items.size(), 0);
     for (int i = 0; i < items.size(); i++) {
       table.put(i + 1.0, toLua(items.get(i)));
@@ -188,14 +182,14 @@ final class ScriptValues {
   }
 
   private LuaTable set(List<Reply> items) {
-    run.charge((long) ITEM * items.size());
+    run.charge((long) run.prices().scripts().replyItem() * items.size());
     LuaTable table = new LuaTable(run, 0, items.size());
     items.forEach(item -> table.put(toLua(item), true));
     return table;
   }
 
   private LuaTable map(List<Reply> flat) {
-    run.charge((long) ITEM * flat.size());
+    run.charge((long) run.prices().scripts().replyItem() * flat.size());
     LuaTable table = new LuaTable(run, 0, flat.size() / 2);
     for (int i = 0; i < flat.size(); i += 2) {
       table.put(toLua(flat.get(i)), toLua(flat.get(i + 1)));
@@ -204,7 +198,7 @@ final class ScriptValues {
   }
 
   private LuaTable pairs(List<Reply> flat) {
-    run.charge((long) ITEM * flat.size());
+    run.charge((long) run.prices().scripts().replyItem() * flat.size());
     LuaTable table = new LuaTable(run, flat.size() / 2, 0);
     for (int i = 0; i < flat.size(); i += 2) {
       table.put((double) (i / 2 + 1), tableOf(flat.subList(i, i + 2)));
@@ -240,7 +234,7 @@ final class ScriptValues {
   }
 
   private void count(int bytes) {
-    replyBytes += OVERHEAD + bytes;
+    replyBytes += run.prices().scripts().replyBytes() + bytes;
     if (replyBytes > maxReplyBytes) {
       throw RefusalCode.SCRIPT_REPLY.error(maxReplyBytes);
     }

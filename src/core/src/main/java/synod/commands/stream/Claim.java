@@ -17,9 +17,6 @@ final class Claim {
   /** No entry has been idle for longer, in ms. Sums with it do not overflow. */
   private static final long MOST_IDLE = Long.MAX_VALUE / 4;
 
-  /** Enough for a full {@link Portion}. An entry costs its size also if the reply lacks it. */
-  private static final long MOST_WORK = 2 * Database.MAX_WORK;
-
   private final Database database;
   private final long mostWork;
   private final Bytes consumer;
@@ -38,7 +35,8 @@ final class Claim {
   Claim(Arguments arguments, Database database) {
     this.database = database;
     this.portion = Portion.ofGroup(database);
-    this.mostWork = database.work() + Math.max(MOST_WORK, database.limits().maxSteps());
+    long quota = database.prices().quotas().stepsOfClaim();
+    this.mostWork = database.work() + Math.max(quota, database.limits().maxSteps());
     this.consumer = arguments.get(3);
     this.leastIdle =
         arguments.integer(4, "Invalid min-idle-time argument for " + arguments.keyword(0));

@@ -7,7 +7,6 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
-import synod.commands.MemoryLimit;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
 
@@ -28,7 +27,10 @@ public record StreamEntry(EntryId id, List<Bytes> fields) {
 
   /** Throws a {@link CommandError} if no stream may have this entry. */
   public void checkSize(CommandLimits limits, Rules rules) {
-    long most = rules.takesLargeCommands() ? limits.maxReply() - MemoryLimit.ITEM : OLD_MAX_BYTES;
+    long most =
+        rules.takesLargeCommands()
+            ? limits.maxReply() - rules.prices().heap().replyItem()
+            : OLD_MAX_BYTES;
     if (replyBytes() > most) {
       throw RefusalCode.LARGE_ENTRY.error(most);
     }

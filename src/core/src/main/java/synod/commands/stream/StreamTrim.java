@@ -17,7 +17,7 @@ final class StreamTrim {
   private static final int MOST_REMOVED = 50_000;
 
   /** The work of a scan through about 64 MiB of entries. */
-  private static final long MOST_WORK = Database.MAX_WORK / 4;
+  private static final long MOST_WORK = 1_250_000;
 
   /** As in Redis with its default settings. */
   private static final int DEFAULT_LIMIT = 10_000;

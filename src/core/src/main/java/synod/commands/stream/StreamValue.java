@@ -20,9 +20,6 @@ public final class StreamValue {
   private static final Bytes HEADER = Bytes.utf8("h");
   private static final int HEADER_BYTES = 4 * Long.BYTES + 3 * EntryId.BYTES;
 
-  /** What it costs to unpack a field or a value, in steps of a script. */
-  private static final int WORK_PER_ARGUMENT = 2;
-
   private static final int OLD_MAX_NAME_BYTES = 1024;
 
   private final Database database;
@@ -188,7 +185,7 @@ public final class StreamValue {
 
   private StreamEntry decode(EntryId id, Bytes fields) {
     StreamEntry entry = StreamEntry.decode(id, fields);
-    database.addWork((long) WORK_PER_ARGUMENT * entry.fields().size());
+    database.addWork((long) database.prices().steps().streamArgument() * entry.fields().size());
     return entry;
   }
 

@@ -23,9 +23,6 @@ import synod.commands.usage.RedisCommand;
 
 /** The commands on lists that search for an item. */
 public final class ListSearchCommands {
-  /** A search compares one item for so many steps that a command may take. */
-  private static final int STEPS_PER_ITEM = 5;
-
   public static final List<RedisCommand> ALL =
       Category.LIST.since(
           Level.LISTS,
@@ -84,7 +81,7 @@ public final class ListSearchCommands {
     }
 
     private boolean visit(long place, Bytes item, Database database) {
-      if (searched == database.limits().maxSteps() / STEPS_PER_ITEM) {
+      if (searched == database.limits().maxSteps() / database.prices().steps().limitPerSearched()) {
         throw RefusalCode.LONG_SEARCH.error(searched);
       }
       if (item.equals(wanted) && skipped-- <= 0) {

@@ -24,9 +24,6 @@ final class RandomElements {
   /** A scan finds one in so many members at less cost than a search for each. */
   private static final int DENSE = 8;
 
-  /** What it costs to draw a place and to sort it in, in steps of a script. */
-  private static final int WORK_PER_PLACE = 6;
-
   private RandomElements() {}
 
   /**
@@ -109,13 +106,13 @@ final class RandomElements {
   private static int[] newPlaces(long count, Database database) {
     long most =
         database.rules().takesLargeCommands()
-            ? database.limits().maxReply() / MemoryLimit.ITEM
+            ? database.limits().maxReply() / database.prices().heap().replyItem()
             : OLD_MAX_CHOSEN;
     if (count > most) {
       throw RefusalCode.MANY_MEMBERS.error(most);
     }
     if (database.rules().chargesForActualWork()) {
-      database.addWork(WORK_PER_PLACE * count);
+      database.addWork(database.prices().steps().randomMember() * count);
     }
     return new int[(int) count];
   }

@@ -33,9 +33,6 @@ import synod.commands.usage.RedisCommand;
 public final class SortedSetCommands {
   private static final List<String> ADD_OPTIONS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
 
-  /** An added member is searched and stored in two orders. In steps of a script. */
-  private static final int WORK_PER_ADDED = 150;
-
   public static final List<RedisCommand> ALL =
       Category.SORTEDSET.of(
           reads("zcard", 2, Keys.FIRST, O_1, "The number of members", SortedSetCommands::size)
@@ -117,7 +114,7 @@ public final class SortedSetCommands {
   /** Replaces whatever a key holds, and answers the number of members. Each must be named once. */
   public static Reply store(Bytes key, List<Scored> members, Database database) {
     WorkLimit work = new WorkLimit(database);
-    work.spend((long) WORK_PER_ADDED * members.size());
+    work.spend((long) work.prices().steps().addedMember() * members.size());
     database.key(key).delete();
     SortedSet set = database.key(key).sortedSet();
     for (Scored each : members) {
@@ -194,7 +191,7 @@ public final class SortedSetCommands {
   /** Adds members as {@code ZADD} does with these options, which are in capitals. */
   public static Reply add(Bytes key, List<Scored> members, Set<String> options, Database database) {
     if (database.rules().hasEvenCosts()) {
-      database.addWork((long) WORK_PER_ADDED * members.size());
+      database.addWork((long) database.prices().steps().addedMember() * members.size());
     }
     if (Bulk.areMany(members.size(), database)) {
       return new Reply.Int(

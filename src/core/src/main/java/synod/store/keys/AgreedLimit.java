@@ -32,12 +32,6 @@ import synod.store.tables.Undo;
  * synod.base.Level#APPLIED_LIMITS}.
  */
 public final class AgreedLimit {
-  /** Of a heap, the state and a slot leave a quarter and so much to queues and connections. */
-  private static final long QUEUES = 64L << 20;
-
-  /** Enough for a request and a reply of the usual greatest sizes, however full the heap is. */
-  private static final long LEAST_ROOM = 24L << 20;
-
   private final Tables tables;
   private final Undo undo;
   private final Rules rules;
@@ -59,8 +53,9 @@ public final class AgreedLimit {
     capacities = stored;
     long heap = agreed().heap();
     // A snapshot that is being written keeps a copy of the records that change meanwhile.
-    long left = heap - heap / 4 - QUEUES - usedBefore - usedBefore / 2;
-    budget.limitTo(Math.max(LEAST_ROOM, Math.min(heap / 2, left)));
+    long left =
+        heap - heap / 4 - rules.prices().heap().leftForQueues() - usedBefore - usedBefore / 2;
+    budget.limitTo(Math.max(rules.prices().heap().leastRoom(), Math.min(heap / 2, left)));
     budget.reserveForRemovals(heap / 10);
     if (rules.takesLargeCommands()) {
       undo.limitTo(commands().maxMemory());

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.base.StoreException;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
@@ -33,13 +34,6 @@ import synod.store.tables.TooLongForLock;
 
 /** Runs commands that come as arguments: single ones, transactions, and those that scripts call. */
 public final class Calls {
-  private static final int WORK_PER_CALL = 150;
-  private static final int WORK_PER_ARGUMENT = 20;
-  private static final int BYTES_PER_STEP = 16;
-
-  /** A transaction may do so much for each argument, as its commands could do without it. */
-  private static final int ALLOWED_PER_ARGUMENT = 200;
-
   private Calls() {}
 
   /** Returns the encoded answer. */
@@ -226,9 +220,9 @@ public final class Calls {
     long bytes = 0;
     long mostWork = keys.work() + keys.limits().maxSteps();
     long mostBytes = keys.limits().maxReply();
-    int allowed = keys.rules().takesLargeCommands() ? ALLOWED_PER_ARGUMENT : 0;
+    int allowed = keys.prices().steps().freePerArgument();
     for (List<Bytes> call : calls) {
-      mostWork += workOf(call) + (long) allowed * call.size();
+      mostWork += workOf(call, keys.prices()) + (long) allowed * call.size();
       Reply reply =
           keys.rights().refusalOfQueued(call, keys.rules()).orElseGet(() -> keys.call(call, false));
       // As in Redis. Otherwise a move of a job could remove it without having added it.
@@ -254,7 +248,7 @@ public final class Calls {
 
   /** Runs any command of the store within another one. An error is a reply too. */
   static Reply nested(List<Bytes> arguments, boolean readOnly, Keyspace keys) {
-    keys.addWork(workOf(arguments));
+    keys.addWork(workOf(arguments, keys.prices()));
     try {
       return keys.atomically(() -> runNested(arguments, readOnly, keys));
     } catch (CommandError error) {
@@ -263,10 +257,10 @@ public final class Calls {
   }
 
   /** In steps of a script, besides the records that the command visits. */
-  private static long workOf(List<Bytes> arguments) {
-    long work = WORK_PER_CALL;
+  private static long workOf(List<Bytes> arguments, Prices prices) {
+    long work = prices.steps().call();
     for (Bytes argument : arguments) {
-      work += WORK_PER_ARGUMENT + argument.size() / BYTES_PER_STEP;
+      work += prices.steps().argument() + argument.size() / prices.steps().argumentBytesPerStep();
     }
     return work;
   }

@@ -15,9 +15,6 @@ final class ElementCopy {
   /** A table must not change during a scan, so the records are read in parts of this many bytes. */
   private static final int PART_BYTES = 256 << 10;
 
-  /** What a new record costs until its commit, beyond its search, in steps of a script. */
-  private static final int WORK_PER_RECORD = 50;
-
   private final ElementTables tables;
   private final long from;
   private final long to;
@@ -52,7 +49,7 @@ final class ElementCopy {
   private void copy(StagedTable table) {
     List<Map.Entry<Bytes, Bytes>> part = partFrom(ElementTables.key(from, Bytes.EMPTY), table);
     while (!part.isEmpty()) {
-      limit.spend((long) WORK_PER_RECORD * part.size());
+      limit.spend((long) limit.prices().steps().copiedElement() * part.size());
       for (Map.Entry<Bytes, Bytes> record : part) {
         if (!isDiscarded(record.getKey())) {
           Bytes name = ElementTables.name(from, record.getKey()).orElseThrow();
@@ -71,7 +68,7 @@ final class ElementCopy {
     table.scan(
         first,
         (key, value) -> {
-          bytes[0] += ElementTables.MEMORY + key.size() + value.size();
+          bytes[0] += tables.prices().heap().element() + key.size() + value.size();
           return key.startsWith(all) && part.add(Map.entry(key, value)) && bytes[0] < PART_BYTES;
         });
     return part;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.base.Prices;
 import synod.base.Rules;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
@@ -31,21 +32,8 @@ import synod.store.tables.Undo;
  * them, so the tables do not grow while they hold any.
  */
 final class ElementTables {
-  /** A slot copies the names that it deletes, so each so many bytes count as one more element. */
-  private static final int BYTES_PER_DELETED = 4096;
-
-  /** The approximate memory of a small element with its name, in bytes. */
-  static final int MEMORY = 64;
-
-  private static final int DELETED_PER_SLOT = 1000;
-
-  /** A slot deletes this part of all garbage, so that no load can make it grow without end. */
-  private static final int DELETED_PART = 4;
-
-  /** For each byte of elements that a command writes, it deletes so many bytes of garbage. */
-  private static final int DELETED_PER_WRITTEN = 2;
-
   private final Tables tables;
+  private final Prices prices;
   private final boolean hasRanks;
   private final boolean hasOneZero;
   private final StagedTable elements;
@@ -63,6 +51,7 @@ final class ElementTables {
    */
   ElementTables(Tables tables, Undo undo, boolean isCleared, Rules rules) {
     this.tables = tables;
+    this.prices = undo.prices();
     this.hasRanks = rules.usesRanks();
     this.hasOneZero = rules.sharesEdgeCases();
     this.elements = new StagedTable(tables, Table.ELEMENTS, undo, isCleared);
@@ -72,6 +61,7 @@ final class ElementTables {
 
   private ElementTables(ElementTables viewed, Tables tables, Undo undo) {
     this.tables = tables;
+    this.prices = undo.prices();
     this.hasRanks = viewed.hasRanks;
     this.hasOneZero = viewed.hasOneZero;
     this.elements = viewed.elements.view(tables, undo);
@@ -82,6 +72,10 @@ final class ElementTables {
   /** See {@link StagedTable#view}. */
   ElementTables view(Keyspace reader) {
     return new ElementTables(this, reader.tables(), reader.undo());
+  }
+
+  Prices prices() {
+    return prices;
   }
 
   /** Whether the rules of {@link Level#RANKS} hold. */
@@ -140,7 +134,9 @@ final class ElementTables {
   }
 
   void deleteGarbage() {
-    int left = DELETED_PER_SLOT + (int) tables.size(Table.GARBAGE) / DELETED_PART;
+    int left =
+        prices.quotas().garbage()
+            + (int) tables.size(Table.GARBAGE) / prices.quotas().garbageKeysPerExtra();
     for (Bytes prefix : firstKeys(garbage, Bytes.EMPTY, key -> true, left)) {
       left -= 1 + deleteFrom(elements, prefix, left);
       left -= deleteFrom(order, prefix, left);
@@ -154,7 +150,7 @@ final class ElementTables {
   /** Deletes garbage for what the last command has written. Runs between commands. */
   void deleteGarbageForWrites() {
     long written = elements.written() + order.written();
-    owedBytes = hasRanks ? DELETED_PER_WRITTEN * (written - writtenBefore) : 0;
+    owedBytes = hasRanks ? prices.quotas().garbagePerWritten() * (written - writtenBefore) : 0;
     writtenBefore = written;
     while (owedBytes > 0 && garbage.size() > 0) {
       Bytes prefix = garbage.keyAt(0);
@@ -197,7 +193,7 @@ final class ElementTables {
             return false;
           }
           keys.add(key);
-          count[0] += 1 + (hasRanks ? key.size() / BYTES_PER_DELETED : 0);
+          count[0] += 1 + (hasRanks ? key.size() / prices.quotas().garbageNameBytes() : 0);
           return count[0] < most;
         });
     keys.forEach(table::delete);

@@ -7,9 +7,6 @@ import synod.store.tables.Space;
 
 /** Removes as many expired fields of hashes as one slot may spend its time on. */
 final class ExpiredFields implements BiPredicate<Space, Bytes> {
-  /** Every slot can remove this many small fields, and one more for each of its commands. */
-  static final int PER_SLOT = 2048;
-
   private final Keyspace keys;
 
   /** In bytes, as {@link HashFields#removeExpired} counts them. */
@@ -17,7 +14,9 @@ final class ExpiredFields implements BiPredicate<Space, Bytes> {
 
   ExpiredFields(Keyspace keys, int commandsInSlot) {
     this.keys = keys;
-    this.budget = (PER_SLOT + (long) commandsInSlot) * HashFields.LEAST_COST;
+    this.budget =
+        (keys.prices().quotas().expiredFields() + (long) commandsInSlot)
+            * keys.prices().quotas().expiredFieldBytes();
   }
 
   /** Returns false if the hash keeps expired fields, since the slot has removed enough. */
@@ -27,7 +26,7 @@ final class ExpiredFields implements BiPredicate<Space, Bytes> {
       return false;
     }
     StagedKey key = keys.databases().in(space).key(name);
-    budget -= HashFields.LEAST_COST + name.size();
+    budget -= keys.prices().quotas().expiredFieldBytes() + name.size();
     if (key.exists()) {
       budget -= key.fields().removeExpired(budget);
       key.emit(HashFields.EXPIRED);

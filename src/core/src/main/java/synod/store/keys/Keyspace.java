@@ -33,7 +33,6 @@ import synod.store.tables.Hash64;
 import synod.store.tables.LastTime;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.SlotBudget;
-import synod.store.tables.StagedTable;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
@@ -57,7 +56,7 @@ public final class Keyspace implements Database {
   private final Rules rules;
   private final Helpers helpers;
   private final SlotTime time;
-  private final Undo undo = new Undo();
+  private final Undo undo;
   private final SlotMemory memory;
   private final AgreedLimit limit;
   private boolean isReadOnly;
@@ -84,6 +83,7 @@ public final class Keyspace implements Database {
     this.before = before;
     this.batch = batch;
     this.rules = Rules.of(before.levelWith(batch));
+    this.undo = new Undo(rules);
     this.time = new SlotTime(before, batch, age);
     this.memory = new SlotMemory(undo, rules);
     this.limit = new AgreedLimit(tables, undo, rules);
@@ -357,7 +357,7 @@ public final class Keyspace implements Database {
   /** Counts the bytes of a value that is copied. */
   Bytes copied(Bytes value) {
     if (rules.chargesForCopies()) {
-      work += value.size() / StagedTable.COPIED;
+      work += value.size() / prices().steps().copiedBytesPerStep();
     }
     return value;
   }

@@ -2,6 +2,7 @@ package synod.store.keys;
 
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
 import synod.store.tables.Changes;
@@ -25,22 +26,21 @@ import synod.store.tables.Undo;
  * can only make a transaction fail, and its client tries again.
  */
 final class MissingKeys {
-  /** About 1.5 MiB. */
-  static final int MOST_WATCHED = 16_384;
-
   private static final Bytes BY_AGE = Bytes.utf8("o");
 
   private final StagedTable table;
+  private final Prices prices;
 
   MissingKeys(Tables tables, Undo undo) {
     this.table = new StagedTable(tables, Table.WATCHED, undo, false);
+    this.prices = undo.prices();
   }
 
   /** Returns the version of a missing key. It gets that of the present command if it has none. */
   long watch(int database, Bytes name, long now) {
     long hash = Hash64.mix(database, name);
     long version = remove(hash).orElse(now);
-    if (table.size() >= 2 * MOST_WATCHED) {
+    if (table.size() >= 2L * prices.quotas().missingKeys()) {
       ByteReader oldest = ByteReader.of(table.keyAt(table.rank(BY_AGE)));
       oldest.readByte();
       oldest.readLong();

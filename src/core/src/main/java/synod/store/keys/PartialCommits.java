@@ -17,12 +17,6 @@ import synod.store.tables.Undo;
  * </ol>
  */
 final class PartialCommits {
-  /** The staged changes are committed when they take so many bytes. */
-  private static final long STAGED_BYTES = 512 << 10;
-
-  /** What one item may make the fork copy: a leaf in each of two tables. */
-  private static final long COPIED_PER_ITEM = 8 << 10;
-
   private final Keyspace slot;
   private final SlotBudget budget;
   private final Undo undo;
@@ -37,7 +31,7 @@ final class PartialCommits {
     boolean mayFork =
         count > step
             && slot.rules().takesLargeCommands()
-            && slot.limit().hasRoomForCopies(count * COPIED_PER_ITEM);
+            && slot.limit().hasRoomForCopies(count * slot.prices().heap().copiedPerItem());
     return mayFork ? new PartialCommits(slot).run(count, step, part) : part.run(0, count);
   }
 
@@ -46,7 +40,7 @@ final class PartialCommits {
     long before = budget.staged();
     Runnable commit = null;
     for (int from = 0; from < count; from += step) {
-      if (budget.staged() - before > STAGED_BYTES) {
+      if (budget.staged() - before > slot.prices().heap().part()) {
         if (commit == null) {
           commit = fork();
         } else {

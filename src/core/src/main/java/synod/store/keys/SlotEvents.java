@@ -6,6 +6,7 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Clearing;
 import synod.base.DatabaseKey;
+import synod.base.Rules;
 import synod.commands.Database;
 import synod.commands.Topic;
 import synod.store.tables.StagedTable;
@@ -126,7 +127,8 @@ public record SlotEvents(
 
   /** About how many bytes the events keep in memory. */
   public long memory() {
-    long bytes = (long) Collector.OVERHEAD * (1 + changes.size() + messages.size() + misses.size());
+    long each = Rules.NEWEST.prices().heap().event();
+    long bytes = each * (1 + changes.size() + messages.size() + misses.size());
     for (KeyChange change : changes) {
       bytes += (long) change.key().size() + change.size();
     }
@@ -147,9 +149,6 @@ public record SlotEvents(
   public static final class Collector {
     /** Past this, only the last record of each key stays. */
     private static final long MAX_RECORD_BYTES = 16L << 20;
-
-    /** The memory of an event besides its bytes. */
-    private static final int OVERHEAD = 96;
 
     /** It shares its key with the change. */
     private static final int NOTIFICATION_BYTES = 32;
@@ -244,7 +243,8 @@ public record SlotEvents(
       recordBytes += change.size();
       key.setLastChange(changes.size() - 1);
       if (undo.isActive()) {
-        undo.add(
+        undo.addCharged(
+            undo.prices().heap().changedKey(),
             0,
             () -> {
               recordBytes -= change.size();
@@ -306,7 +306,7 @@ public record SlotEvents(
     }
 
     private <T> void add(List<T> events, T event, long size) {
-      memory.take(OVERHEAD + size);
+      memory.take(undo.prices().heap().event() + size);
       events.add(event);
       if (undo.isActive()) {
         undo.add(0, () -> events.remove(events.size() - 1));

@@ -12,7 +12,6 @@ import synod.store.tables.Undo;
  * <p>Only commands that can be undone are refused. All others need about as much as they have sent.
  */
 final class SlotMemory {
-
   private final Undo undo;
   private final Rules rules;
   private long used;
@@ -38,7 +37,7 @@ final class SlotMemory {
     used += bytes;
     undo.budget().hold(bytes);
     if (undo.isActive()) {
-      undo.add(0, () -> used -= bytes);
+      undo.addCharged(rules.prices().heap().change(), 0, () -> used -= bytes);
       if (used > undo.maxBytes()) {
         boolean isAlone = rules.takesLargeCommands() && used - usedBeforeCommand > undo.maxBytes();
         throw isAlone ? undo.tooLarge() : LimitExceeded.ofSlot();

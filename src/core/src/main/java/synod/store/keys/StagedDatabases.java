@@ -33,9 +33,6 @@ import synod.store.tables.Tables;
  * renamed.
  */
 final class StagedDatabases implements Databases {
-  /** What it costs to give a space to another database, in steps of a script. */
-  private static final int WORK_PER_ASSIGNMENT = 150;
-
   private final Keyspace slot;
   private final Base base;
   private Content content;
@@ -222,7 +219,7 @@ final class StagedDatabases implements Databases {
     space.setOwner(owner);
     current = null;
     content.directory.assign(space.space(), owner);
-    slot.addWork(WORK_PER_ASSIGNMENT);
+    slot.addWork(slot.prices().steps().database());
   }
 
   private void ifUndone(Runnable action) {

@@ -135,7 +135,8 @@ final class StagedKey implements Database.Key {
     countMemory(last, next);
     if (keys.undo().isActive()) {
       keys.undo()
-          .add(
+          .addCharged(
+              keys.prices().heap().change(),
               keptForUndo(last, next),
               () -> {
                 record = last;
@@ -315,7 +316,8 @@ final class StagedKey implements Database.Key {
     Bytes bytes = record.orElseThrow();
     long elements =
         StoredValue.elements(bytes).map(all -> all.size() + all.times().count()).orElse(0L);
-    return name.size() + bytes.size() + Tables.RECORD_OVERHEAD + elements * ElementTables.MEMORY;
+    long ofElements = elements * keys.prices().heap().element();
+    return name.size() + bytes.size() + Tables.RECORD_OVERHEAD + ofElements;
   }
 
   // ---------------------------------------------------------------- elements

@@ -46,7 +46,7 @@ public final class StagedSlot {
     expiry.removeExpiredFields(keys.now(), new ExpiredFields(keys, commandsInSlot));
     events.end(version, HashFields.EXPIRED);
     events.notifications().forgetCommand();
-    DroppedKeys.deleteSome(keys.databases());
+    DroppedKeys.deleteSome(keys.databases(), keys.prices());
     if (keys.tables().size(Table.GARBAGE) > 0) {
       keys.elements().deleteGarbage();
     }

@@ -21,9 +21,6 @@ import synod.store.tables.Undo;
 
 /** The keys of one {@link Space}, as the commands of a slot see and change them. */
 final class StagedSpace {
-  /** What a changed key costs a scan, in steps of a script. */
-  private static final int WORK_PER_CHANGED_KEY = 8;
-
   /** A slot that holds fewer bytes keeps the records of a command that has failed. */
   private static final long SMALL_SLOT = 1 << 20;
 
@@ -190,7 +187,7 @@ final class StagedSpace {
               return !key.exists() || visitor.test(key);
             });
     if (!slot.rules().chargesForActualWork()) {
-      slot.addWork((long) WORK_PER_CHANGED_KEY * keys.size());
+      slot.addWork((long) slot.prices().steps().changedKey() * keys.size());
     }
   }
 
@@ -200,7 +197,9 @@ final class StagedSpace {
   KeyOrder order() {
     if (order == null || !slot.rules().chargesForActualWork()) {
       Tables tables = slot.tables();
-      order = new KeyOrder(this, new StagedTable(tables, space.table(), new Undo(), isCleared));
+      order =
+          new KeyOrder(
+              this, new StagedTable(tables, space.table(), new Undo(slot.rules()), isCleared));
       viewed.values().forEach(order::changed);
       keys.values().forEach(order::changed);
     }

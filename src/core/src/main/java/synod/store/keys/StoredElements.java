@@ -157,6 +157,6 @@ final class StoredElements implements Elements {
 
   /** The same elements with their scores. */
   SortedSet sorted() {
-    return new StoredSortedSet(this, tables.order(), tables.hasOneZero());
+    return new StoredSortedSet(this, tables);
   }
 }

@@ -28,6 +28,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
   private final StoredElements.Owner key;
   private final SlotTime time;
   private final long now;
+  private final int leastFieldBytes;
   private final StoredElements elements;
   private final StoredFieldTimes times;
 
@@ -38,6 +39,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
     this.key = key;
     this.time = time;
     this.now = time.now();
+    this.leastFieldBytes = tables.prices().quotas().expiredFieldBytes();
     this.elements = new StoredElements(tables, this, before);
     this.times = new StoredFieldTimes(tables.order(), elements, before.times());
   }
@@ -203,7 +205,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
         now,
         field -> {
           long size = (long) field.size() + StagedTable.sizeOf(elements.get(field));
-          amount[0] += Math.max(LEAST_COST, size);
+          amount[0] += Math.max(leastFieldBytes, size);
           return expired.add(field) && amount[0] < bytes;
         });
     expired.forEach(field -> times.set(field, Expiry.NONE));

@@ -38,9 +38,6 @@ final class StoredLibraries implements Libraries {
   private static final Bytes MEMORY = key('m', Bytes.EMPTY);
   private static final List<ScriptFlag> FLAGS = List.of(ScriptFlag.values());
 
-  /** The steps of a script to encode or decode a function. */
-  private static final int WORK_PER_FUNCTION = 20;
-
   private final Keyspace keys;
   private final StagedTable table;
   private final CompiledLibraries compiled;
@@ -160,12 +157,14 @@ final class StoredLibraries implements Libraries {
   }
 
   private void put(Bytes key, Bytes record) {
-    keys.addWork(WORK_PER_FUNCTION + (key.size() + record.size()) / StagedTable.COPIED);
+    keys.addWork(
+        keys.prices().steps().function()
+            + (key.size() + record.size()) / keys.prices().steps().copiedBytesPerStep());
     table.put(key, record);
   }
 
   private void delete(Bytes key) {
-    keys.addWork(WORK_PER_FUNCTION);
+    keys.addWork(keys.prices().steps().function());
     table.delete(key);
   }
 
@@ -203,7 +202,7 @@ final class StoredLibraries implements Libraries {
   }
 
   private Function readFunction(ByteReader from) {
-    keys.addWork(WORK_PER_FUNCTION);
+    keys.addWork(keys.prices().steps().function());
     Bytes name = from.readBytes();
     int place = (int) from.readVarint();
     Optional<Bytes> description =

@@ -309,7 +309,7 @@ final class StoredList implements Items {
   /** Makes a new list of these items, unless they are too large. Returns whether it did. */
   private boolean copy(long from, long count, long mostBytes) {
     List<Bytes> kept = new ArrayList<>();
-    int overhead = tables.hasRanks() ? ElementTables.MEMORY : 0;
+    int overhead = tables.hasRanks() ? tables.prices().heap().element() : 0;
     long[] left = {mostBytes};
     scan(
         End.FIRST,

@@ -35,10 +35,6 @@ import synod.store.tables.Tables;
  * 7.4.
  */
 public final class StoredScripts implements Database.Scripts {
-  /** With the default of {@link CommandLimits#maxCode}; in proportion with another value. */
-  public static final int MAX_TEMPORARY = 500;
-
-  private static final long MAX_PAID_BYTES = 4L << 20;
   private static final long FOR_EVER = 0;
 
   private final Keyspace keys;
@@ -112,7 +108,7 @@ public final class StoredScripts implements Database.Scripts {
       keys.undo().add(0, this::forget);
     }
     long code = keys.limits().maxCode();
-    long most = MAX_TEMPORARY * code / CommandLimits.DEFAULTS.maxCode();
+    long most = keys.prices().quotas().scripts() * code / CommandLimits.DEFAULTS.maxCode();
     while (!all.isEmpty() && (all.size() >= most || temporaryBytes + size > code / 4)) {
       Map.Entry<Age, Integer> oldest = all.pollFirstEntry();
       temporaryBytes -= oldest.getValue();
@@ -197,7 +193,7 @@ public final class StoredScripts implements Database.Scripts {
     CompiledScripts.Script script = compiled.get(text, keys::addWork);
     script.shebang().check();
     paidBytes += script.memory();
-    if (paidBytes > MAX_PAID_BYTES) {
+    if (paidBytes > keys.prices().quotas().compiledBytes()) {
       paid.clear();
       paidBytes = script.memory();
     }

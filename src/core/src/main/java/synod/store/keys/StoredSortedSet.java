@@ -25,11 +25,13 @@ final class StoredSortedSet implements SortedSet {
   private final StoredElements scores;
   private final StagedTable order;
   private final boolean hasOneZero;
+  private final int elementBytes;
 
-  StoredSortedSet(StoredElements scores, StagedTable order, boolean hasOneZero) {
-    this.hasOneZero = hasOneZero;
+  StoredSortedSet(StoredElements scores, ElementTables tables) {
+    this.hasOneZero = tables.hasOneZero();
+    this.elementBytes = tables.prices().heap().element();
     this.scores = scores;
-    this.order = order;
+    this.order = tables.order();
   }
 
   @Override
@@ -99,7 +101,7 @@ final class StoredSortedSet implements SortedSet {
     long[] bytes = {0};
     MemberVisitor gather =
         (member, score) -> {
-          bytes[0] += ElementTables.MEMORY + member.size();
+          bytes[0] += elementBytes + member.size();
           return part.add(member) && part.size() < most && bytes[0] < PART_BYTES;
         };
     order.scanFrom(first, false, (key, empty) -> visit(key, gather));

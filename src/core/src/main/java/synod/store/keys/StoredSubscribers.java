@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import synod.base.Bytes;
-import synod.commands.Database;
+import synod.base.Prices;
 import synod.commands.Glob;
 import synod.commands.Topic;
 import synod.paxos.ReplicaId;
@@ -36,27 +36,25 @@ public final class StoredSubscribers implements Topic.Subscribers {
   private static final int REGISTRATION = 0;
   private static final int PREFIX_BYTES = 1 + Integer.BYTES;
 
-  /** Beyond so many steps a message counts no further patterns. They still receive it. */
-  private static final long MAX_PATTERN_WORK = Database.MAX_WORK / 5;
-
-  private static final int COMPARED_PER_STEP = 8;
-
   private final StagedTable table;
+  private final Prices prices;
   private final LongConsumer pay;
 
   /** {@code pay} gets the steps of each question. */
   StoredSubscribers(Tables tables, Undo undo, LongConsumer pay) {
-    this(new StagedTable(tables, Table.SUBSCRIBERS, undo, false), pay);
+    this(new StagedTable(tables, Table.SUBSCRIBERS, undo, false), undo.prices(), pay);
   }
 
-  private StoredSubscribers(StagedTable table, LongConsumer pay) {
+  private StoredSubscribers(StagedTable table, Prices prices, LongConsumer pay) {
     this.table = table;
+    this.prices = prices;
     this.pay = pay;
   }
 
   /** See {@link StagedTable#view}. */
   StoredSubscribers view(Keyspace reader) {
-    return new StoredSubscribers(table.view(reader.tables(), reader.undo()), reader::addWork);
+    return new StoredSubscribers(
+        table.view(reader.tables(), reader.undo()), prices, reader::addWork);
   }
 
   /** The registration of each replica that has one. */
@@ -171,11 +169,11 @@ public final class StoredSubscribers implements Topic.Subscribers {
             Glob glob = new Glob(pattern);
             subscribers += glob.matches(channel) ? number(count) : 0;
             compared += pattern.size() + glob.compared();
-            return work() < MAX_PATTERN_WORK;
+            return work() < prices.quotas().stepsOfPatterns();
           }
 
           private long work() {
-            return table.work() - before + compared / COMPARED_PER_STEP;
+            return table.work() - before + compared / prices.steps().comparedPerStep();
           }
         };
     scan(Topic.Kind.PATTERN, matches);

@@ -36,12 +36,11 @@ import synod.store.tables.Tables;
  *       last one. A restored store skips the ids that the lost store may have used ({@link
  *       RestoreOffset}).
  *   <li>A session ends when it is closed, or when the time in the log passes its deadline.
- *   <li>A slot removes at most {@link #MAX_REMOVED_PER_SLOT} sessions past their deadline, so no
- *       slot takes long. The others have ended all the same.
+ *   <li>A slot removes only a few sessions past their deadline, so no slot takes long. The others
+ *       have ended all the same.
  * </ol>
  */
 public final class ClientSessions {
-  public static final int MAX_REMOVED_PER_SLOT = 8;
   private static final Bytes LAST_ID_KEY = key(0);
 
   /** The lowest key of a session in {@link Table#CLIENTS}. */
@@ -98,7 +97,7 @@ public final class ClientSessions {
     if (keepsExpired && !rules.endsExpiredSessions()) {
       return;
     }
-    for (int i = 0; i < MAX_REMOVED_PER_SLOT && !deadlines.isEmpty(); i++) {
+    for (int i = 0; i < rules.prices().quotas().expiredSessions() && !deadlines.isEmpty(); i++) {
       Deadline first = deadlines.first();
       if (first.time() >= now) {
         return;

@@ -2,6 +2,7 @@ package synod.store.tables;
 
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Prices;
 
 /**
  * Counts the heap memory that one slot holds until its commit, and by how much the commit makes the
@@ -11,18 +12,10 @@ import synod.base.Bytes;
  * {@link Undo} keeps. The commit then copies the new records into the tables.
  */
 public final class SlotBudget {
-  /** The objects around a record that a slot has read or changed. */
-  private static final int STAGED = 160;
-
-  /** Commands up to this size may use an eighth more, so large ones cannot crowd them out. */
-  private static final int SMALL_COMMAND = 4096;
-
-  /** A removed value is held as it was read, for undoing, and twice as an answer. */
-  private static final int COPIES_OF_REMOVED = 4;
-
   /** {@link #watcher} hears of each further step of this size. */
   private static final long STEP = 2L << 20;
 
+  private final Prices prices;
   private long room = Long.MAX_VALUE;
   private long reserve;
   private Watcher watcher = slot -> {};
@@ -35,6 +28,10 @@ public final class SlotBudget {
   private long growth;
   private long beforeCommand;
   private long mostNeeded;
+
+  SlotBudget(Prices prices) {
+    this.prices = prices;
+  }
 
   /** Sees a slot grow. It may end the replica, and decides nothing else. */
   public interface Watcher {
@@ -94,7 +91,7 @@ public final class SlotBudget {
 
   /** The slot has copied a record from the tables. Returns the bytes that it counts for. */
   public long load(Bytes key, Optional<Bytes> record) {
-    long bytes = (long) STAGED + key.size() + StagedTable.sizeOf(record);
+    long bytes = (long) prices.heap().record() + key.size() + StagedTable.sizeOf(record);
     loaded += bytes;
     return bytes;
   }
@@ -108,13 +105,13 @@ public final class SlotBudget {
     held += bytes;
   }
 
-  /** A staged table has one more piece, which begins with this key. */
+  /** A table has one more written element or range of changes, which begins with this key. */
   void stage(Bytes key) {
-    held += STAGED + key.size();
+    held += prices.heap().record() + key.size();
   }
 
   void unstage(Bytes key) {
-    held -= STAGED + key.size();
+    held -= prices.heap().record() + key.size();
   }
 
   /** A record of a key with this length changes from one value to another. */
@@ -161,8 +158,9 @@ public final class SlotBudget {
     long all = needed() + undoBytes;
     mostNeeded = Math.max(mostNeeded, all);
     long own = all - beforeCommand;
-    long beyond = all - room - Math.min(reserve, COPIES_OF_REMOVED * Math.max(0, -growth));
-    if (beyond > 0 && (own > SMALL_COMMAND || beyond > room / 8)) {
+    long beyond =
+        all - room - Math.min(reserve, prices.heap().creditPerRemoved() * Math.max(0, -growth));
+    if (beyond > 0 && (own > prices.heap().smallCommand() || beyond > room / 8)) {
       throw own > room - room / 8 ? LimitExceeded.ofHeap(room) : LimitExceeded.ofSlot();
     }
     if (all >= nextReport) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.store.tables.BPlusTree.Location;
 import synod.store.tables.Pieces.Found;
 import synod.store.tables.Pieces.Piece;
@@ -28,20 +29,6 @@ import synod.store.tables.Tables.Visitor;
  * </pre>
  */
 public final class StagedTable {
-  /** The bounds of a removal are copied: into the pieces around it, and again for the commit. */
-  private static final int COPIES_OF_REMOVED_KEY = 5;
-
-  /** The copies of shorter keys are not worth counting. */
-  private static final int SHORT_KEY = 4096;
-
-  /** The steps of a script that the search for a record costs, and a visit by a scan. */
-  static final int SEARCH = 25;
-
-  static final int VISIT = 6;
-
-  /** The bytes that are copied in a step. */
-  public static final int COPIED = 64;
-
   private static final Piece NOTHING = new Stored(Bytes.EMPTY, Bytes.EMPTY, 0, 0);
 
   private final Tables tables;
@@ -113,7 +100,11 @@ public final class StagedTable {
 
   /** What all searches, scans and changes have cost, in steps of a script. */
   public long work() {
-    return VISIT * visited + SEARCH * searches + bytes / COPIED + cut;
+    Prices.Steps steps = undo.prices().steps();
+    return steps.visit() * visited
+        + steps.search() * searches
+        + bytes / steps.copiedBytesPerStep()
+        + cut;
   }
 
   /** The memory of all records that were put, in bytes. */
@@ -257,6 +248,10 @@ public final class StagedTable {
       holdCopiesOf(first);
       holdCopiesOf(last);
       Bytes end = BPlusTree.after(last);
+      Found found = pieces.floor(first);
+      if (undo.rules().chargesForRanges() && found != null && found.piece() instanceof Stored run) {
+        chargeIfNewRange(run, first, tables.rank(table, first), tables.rank(table, end));
+      }
       Pieces gone = swap(first, end, new Pieces());
       long writtenBytes = gone.all().stream().mapToLong(this::release).sum();
       ifUndone(writtenBytes, () -> swap(first, end, gone));
@@ -267,8 +262,8 @@ public final class StagedTable {
 
   /** A command without room for the copies is refused. They would end every replica. */
   private void holdCopiesOf(Bytes removed) {
-    if (removed.size() > SHORT_KEY && undo.isActive()) {
-      undo.budget().hold((long) COPIES_OF_REMOVED_KEY * removed.size());
+    if (removed.size() > undo.prices().heap().longName() && undo.isActive()) {
+      undo.budget().hold((long) undo.prices().heap().copiesOfName() * removed.size());
       undo.add(0, () -> {}); // checks the budget before the first copy is made
     }
   }
@@ -335,22 +330,34 @@ public final class StagedTable {
       Tables.Found old = at.record().get();
       between = record.over(new Replaced(Changes.digest(table, key, old.value()), old.place()));
     }
+    chargeIfNewRange(run, key, at.rank(), at.rank() + count);
     split(pieces, run.before(key, at.rank()), between, run.from(end, at.rank() + count));
     undo.budget().grow(key.size(), at.value(), Optional.empty());
     return new Stored(key, end, at.rank(), count);
   }
 
+  /**
+   * Charges a change that begins a new range: the slot has touched nothing from the stored record
+   * before it to the one after it. The change covers the ranks from {@code from} to before {@code
+   * to}.
+   */
+  private void chargeIfNewRange(Stored run, Bytes key, long from, long to) {
+    if (undo.rules().chargesForRanges() && from > run.first() && to < run.first() + run.count()) {
+      undo.budget().stage(key);
+    }
+  }
+
   /** Replaces the run that was found last by its two parts, with a piece between them. */
   private void split(Pieces all, Stored lower, Piece between, Stored upper) {
     all.replaceFound(lower, between, upper);
-    if (lower.count() > 0 && upper.count() > 0) {
+    if (lower.count() > 0 && upper.count() > 0 && !undo.rules().chargesForRanges()) {
       undo.budget().stage(upper.key());
     }
   }
 
   private void ifUndone(long writtenBytes, Runnable action) {
     if (undo.isActive()) {
-      undo.add(writtenBytes, action);
+      undo.addCharged(undo.prices().heap().change(), writtenBytes, action);
     }
   }
 

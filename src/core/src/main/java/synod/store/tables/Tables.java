@@ -7,12 +7,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.base.Prices;
+import synod.base.Rules;
 
 /**
  * The state in memory: tables of binary records, ordered by key. Safe for use by several threads.
  * Every read sees whole slots only.
  */
 public final class Tables {
+  /** For the allowance of a read, which is no part of a slot. */
+  private static final Prices.Steps STEPS = Rules.NEWEST.prices().steps();
+
   /** The memory that a record takes beside its key and its value, in bytes. */
   public static final int RECORD_OVERHEAD = LeafNode.HEADER + 2 * Integer.BYTES;
 
@@ -88,7 +93,7 @@ public final class Tables {
   }
 
   public synchronized Optional<Bytes> get(Table table, Bytes key) {
-    spend(StagedTable.SEARCH);
+    spend(STEPS.search());
     return paid(tree(table).get(key));
   }
 
@@ -97,7 +102,7 @@ public final class Tables {
 
   /** Like {@link #get}, for a record that may change. */
   public synchronized Optional<Found> find(Table table, Bytes key) {
-    spend(StagedTable.SEARCH);
+    spend(STEPS.search());
     Optional<Found> found = tree(table).find(key);
     paid(found.map(Found::value));
     return found;
@@ -174,7 +179,7 @@ public final class Tables {
   }
 
   private Optional<Bytes> paid(Optional<Bytes> value) {
-    spend(StagedTable.sizeOf(value) / StagedTable.COPIED);
+    spend(StagedTable.sizeOf(value) / STEPS.copiedBytesPerStep());
     return value;
   }
 
@@ -182,7 +187,7 @@ public final class Tables {
     return allowance == UNLIMITED
         ? visitor
         : (key, value) -> {
-          spend(StagedTable.VISIT + (key.size() + value.size()) / StagedTable.COPIED);
+          spend(STEPS.visit() + (key.size() + value.size()) / STEPS.copiedBytesPerStep());
           return visitor.visit(key, value);
         };
   }
@@ -210,7 +215,7 @@ public final class Tables {
 
   /** The key with this number in the order of a table; the first one has the number 0. */
   public synchronized Bytes keyAt(Table table, long number) {
-    spend(StagedTable.SEARCH);
+    spend(STEPS.search());
     return tree(table).keyAt(number);
   }
 
@@ -221,7 +226,7 @@ public final class Tables {
 
   /** The same with the value of the key. */
   synchronized BPlusTree.Location locate(Table table, Bytes key) {
-    spend(StagedTable.SEARCH);
+    spend(STEPS.search());
     BPlusTree.Location found = tree(table).locate(key, true);
     paid(found.value());
     return found;

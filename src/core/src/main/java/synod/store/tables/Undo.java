@@ -3,6 +3,8 @@ package synod.store.tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import synod.base.Prices;
+import synod.base.Rules;
 import synod.commands.CommandLimits;
 
 /**
@@ -10,16 +12,35 @@ import synod.commands.CommandLimits;
  * that come as arguments need it; all others check everything before they change anything.
  */
 public final class Undo {
-  /** The objects of an action. */
-  private static final int ACTION = 40;
-
-  private final SlotBudget budget = new SlotBudget();
+  private final Rules rules;
+  private final SlotBudget budget;
   private final List<Runnable> actions = new ArrayList<>();
   private int depth;
   private long bytes;
 
+  /** The price of the changes so far, beside their old values. */
+  private long charged;
+
   /** For old values, which stay in memory until the end of the command. */
   private long maxBytes = CommandLimits.INITIAL.maxMemory();
+
+  public Undo(Rules rules) {
+    this.rules = rules;
+    this.budget = new SlotBudget(rules.prices());
+  }
+
+  /** For a table whose costs decide nothing. */
+  public Undo() {
+    this(Rules.NEWEST);
+  }
+
+  Rules rules() {
+    return rules;
+  }
+
+  public Prices prices() {
+    return rules.prices();
+  }
 
   /** From now on the members' setting limits the memory of a command. */
   public void limitTo(long most) {
@@ -56,7 +77,13 @@ public final class Undo {
     if (bytes > maxBytes) {
       throw tooLarge();
     }
-    budget.check(bytes + (long) ACTION * actions.size());
+    budget.check(bytes + charged + (long) prices().heap().undoAction() * actions.size());
+  }
+
+  /** The same for the one action that pays for a change, however many take it back. */
+  public void addCharged(int price, long size, Runnable action) {
+    charged += price;
+    add(size, action);
   }
 
   /**
@@ -66,6 +93,7 @@ public final class Undo {
   public Runnable forgetLater() {
     int count = actions.size();
     long lastBytes = bytes;
+    long lastCharged = charged;
     long loaded = budget.loaded();
     long held = budget.held();
     return () -> {
@@ -73,6 +101,7 @@ public final class Undo {
         takeLast();
       }
       bytes = lastBytes;
+      charged = lastCharged;
       budget.release(loaded, held);
     };
   }
@@ -83,6 +112,7 @@ public final class Undo {
 
   public <T> T atomically(Supplier<T> effect) {
     int before = actions.size();
+    long lastCharged = charged;
     long held = budget.held();
     long growth = budget.growth();
     if (depth++ == 0) {
@@ -94,6 +124,7 @@ public final class Undo {
       while (actions.size() > before) {
         takeLast().run();
       }
+      charged = lastCharged;
       budget.restore(held, growth);
       throw failure;
     } finally {
@@ -101,6 +132,7 @@ public final class Undo {
       if (depth == 0) {
         actions.clear();
         bytes = 0;
+        charged = 0;
       }
     }
   }

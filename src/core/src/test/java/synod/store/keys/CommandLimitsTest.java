@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
+import synod.base.Rules;
 import synod.commands.Reply;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
@@ -196,7 +197,8 @@ class CommandLimitsTest {
               StateMachineFixture.LIMITS));
     }
 
-    assertEquals(StoredScripts.MAX_TEMPORARY, state.store.tables().size(Table.SCRIPTS));
+    assertEquals(
+        Rules.NEWEST.prices().quotas().scripts(), state.store.tables().size(Table.SCRIPTS));
   }
 
   @Test

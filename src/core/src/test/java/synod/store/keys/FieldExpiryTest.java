@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.base.Rules;
 import synod.commands.HashFields;
 import synod.commands.Reply;
 import synod.store.KvStateMachine;
@@ -31,7 +32,7 @@ import synod.store.tables.Table;
 /** Fields of hashes that expire, by the time in the log. SameAsValkeyTest has the replies. */
 class FieldExpiryTest {
   /** More fields than several slots remove. */
-  private static final int MANY = 6 * ExpiredFields.PER_SLOT;
+  private static final int MANY = 6 * Rules.NEWEST.prices().quotas().expiredFields();
 
   private final StateMachineFixture state = new StateMachineFixture();
 
@@ -133,7 +134,9 @@ class FieldExpiryTest {
     pass(11);
 
     long removed = MANY + 1 - records(Table.ELEMENTS);
-    assertTrue(removed > 0 && removed <= ExpiredFields.PER_SLOT, () -> removed + " fields");
+    assertTrue(
+        removed > 0 && removed <= Rules.NEWEST.prices().quotas().expiredFields(),
+        () -> removed + " fields");
   }
 
   @Test

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.base.Rules;
 import synod.store.legacy.OldEncoding;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer.Reason;
@@ -172,7 +173,8 @@ class ClientSessionsTest {
     log.advance(1_001);
 
     assertEquals(refusal(Reason.EXPIRED), log.execute(100, 1, increment("a")));
-    assertEquals(1 + 100 - ClientSessions.MAX_REMOVED_PER_SLOT, log.size(Table.CLIENTS));
+    assertEquals(
+        1 + 100 - Rules.NEWEST.prices().quotas().expiredSessions(), log.size(Table.CLIENTS));
     for (int slot = 0; slot < 20; slot++) {
       log.apply(increment("b"));
     }

@@ -14,8 +14,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
+import synod.base.Rules;
 
 /** A staged table behaves like a sorted map with ranks, and deleted records cost it nothing. */
 class StagedTableTest {
@@ -171,5 +173,41 @@ class StagedTableTest {
     assertEquals(10, tables.size(TABLE));
     assertEquals(key(29_995), tables.keyAt(TABLE, 5));
     assertTrue(tables.memory() < memory / 50, tables.memory() + " of " + memory);
+  }
+
+  @Test
+  void aRangeOfDeletionsHasOnePriceHoweverItIsMade() {
+    for (int i = 0; i < 100; i++) {
+      put(i, 0);
+    }
+    commit();
+    long range = Rules.NEWEST.prices().heap().record() + key(10).size();
+
+    assertEquals(range, priceOf(table -> table.cut(key(10), key(12))));
+    assertEquals(range, priceOf(table -> List.of(10, 11, 12).forEach(i -> table.delete(key(i)))));
+    assertEquals(range, priceOf(table -> List.of(12, 11, 10).forEach(i -> table.delete(key(i)))));
+    assertEquals(2 * range, priceOf(table -> List.of(10, 12).forEach(i -> table.delete(key(i)))));
+  }
+
+  private long priceOf(Consumer<StagedTable> change) {
+    Undo own = new Undo();
+    change.accept(new StagedTable(tables, TABLE, own, false));
+    return own.budget().needed();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, 120", "9, 40"})
+  void fromLevel9OnAChangeIsChargedOnceHoweverManyActionsUndoIt(int level, long bytes) {
+    Undo own = new Undo(Rules.of(level));
+
+    own.atomically(
+        () -> {
+          own.addCharged(own.prices().heap().change(), 0, () -> {});
+          own.add(0, () -> {});
+          own.add(0, () -> {});
+          return level;
+        });
+
+    assertEquals(bytes, own.budget().mostNeeded());
   }
 }

@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import synod.base.Rules;
 import synod.commands.Listing;
-import synod.commands.MemoryLimit;
 import synod.commands.Reply;
 
 /** Encodes a large reply piece by piece, as its client takes it. */
@@ -36,13 +36,13 @@ final class ReplyPieces {
   /** About how many bytes a reply keeps in memory until it is written. */
   static long memoryOf(Reply reply) {
     if (reply instanceof Reply.Bulk bulk) {
-      return (long) MemoryLimit.ITEM + bulk.bytes().size();
+      return (long) Rules.NEWEST.prices().heap().replyItem() + bulk.bytes().size();
     }
     List<Reply> items = ReplyEncoder.itemsOf(reply);
     if (items instanceof Listing listing) {
       return listing.memory();
     }
-    long bytes = MemoryLimit.ITEM;
+    long bytes = Rules.NEWEST.prices().heap().replyItem();
     for (int i = 0; i < items.size(); i++) {
       bytes += memoryOf(items.get(i));
     }

@@ -1,0 +1,371 @@
+package synod.base;
+
+/**
+ * The prices and quotas of one {@link Level}. They decide which commands are refused or deferred,
+ * and in which slot an expired key goes, so they are part of the checksums.
+ *
+ * <p>A price is a convention, and need not follow the code that it was measured with. To change
+ * one, use {@link #since} with the level that is not released yet.
+ */
+public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
+  static Prices of(int level) {
+    return new Prices(Quotas.of(), Heap.of(level), Steps.of(level), Scripts.of());
+  }
+
+  private static int since(int level, int first, int value, int before) {
+    return level >= first ? value : before;
+  }
+
+  /**
+   * How much a slot does of work that it can leave to later slots, and how much it keeps.
+   *
+   * @param expiredKeys small expired keys that a slot removes, and one more for each command
+   * @param expiredKeyBytes a smaller expired key counts as so large
+   * @param expiredFields the same for the fields of hashes
+   * @param expiredFieldBytes a smaller expired field counts as so large
+   * @param expiredPerChanged expired fields that a command removes for each that it changes
+   * @param flushedBytes bytes of the keys of flushed databases that a slot deletes
+   * @param flushedKeyBytes a smaller one of these counts as so large
+   * @param garbage elements of deleted keys that a slot deletes
+   * @param garbageKeysPerExtra it deletes one more for so many such keys, so no load outruns it
+   * @param garbageNameBytes so many bytes of a name count as one more element
+   * @param garbagePerWritten bytes of them that a command deletes for each byte that it writes
+   * @param expiredSessions sessions past their deadline that a slot removes
+   * @param stepsOfSlot after so many steps, a slot gives each gateway only a share
+   * @param stepsOfGateway that share
+   * @param stepsOfPatterns steps after which a message is compared with no more patterns
+   * @param stepsOfClaim steps of {@code XCLAIM}, unless the limit of a command is higher
+   * @param missingKeys missing keys whose watching the state remembers
+   * @param scripts scripts of {@code EVAL} that stay, with the default limit of code
+   * @param compiledBytes compiled scripts for which a slot pays only once
+   */
+  public record Quotas(
+      int expiredKeys,
+      long expiredKeyBytes,
+      int expiredFields,
+      int expiredFieldBytes,
+      int expiredPerChanged,
+      long flushedBytes,
+      long flushedKeyBytes,
+      int garbage,
+      int garbageKeysPerExtra,
+      int garbageNameBytes,
+      int garbagePerWritten,
+      int expiredSessions,
+      long stepsOfSlot,
+      long stepsOfGateway,
+      long stepsOfPatterns,
+      long stepsOfClaim,
+      int missingKeys,
+      int scripts,
+      long compiledBytes) {
+    private static Quotas of() {
+      return new Quotas(
+          /* expiredKeys= */ 256,
+          /* expiredKeyBytes= */ 16 << 10,
+          /* expiredFields= */ 2048,
+          /* expiredFieldBytes= */ 1024,
+          /* expiredPerChanged= */ 2,
+          /* flushedBytes= */ 4 << 20,
+          /* flushedKeyBytes= */ 1024,
+          /* garbage= */ 1000,
+          /* garbageKeysPerExtra= */ 4,
+          /* garbageNameBytes= */ 4096,
+          /* garbagePerWritten= */ 2,
+          /* expiredSessions= */ 8,
+          /* stepsOfSlot= */ 5_000_000,
+          /* stepsOfGateway= */ 625_000,
+          /* stepsOfPatterns= */ 1_000_000,
+          /* stepsOfClaim= */ 10_000_000,
+          /* missingKeys= */ 16_384,
+          /* scripts= */ 500,
+          /* compiledBytes= */ 4 << 20);
+    }
+  }
+
+  /**
+   * The bytes that a slot is charged beside the lengths of its keys, values and replies.
+   *
+   * @param record a key that a slot reads, an element that it writes, or a new range of changes
+   * @param change each change of a key, an element or a range, and each reply, message or notice,
+   *     until its command ends
+   * @param changedKey more for each key that a command has changed, until it ends
+   * @param undoAction below level 9, instead of the last two: each action that can undo a command
+   * @param event a message, or the notice of a changed key, until the slot ends
+   * @param replyItem an item of a reply
+   * @param gatheredItem an item that a command holds while it works
+   * @param element a small element that it copies, or that {@code MEMORY USAGE} counts
+   * @param longName the removal of an element with a longer name pays for copies of it
+   * @param copiesOfName so many
+   * @param smallCommand a command up to this size may use an eighth more than the room of the slot
+   * @param creditPerRemoved the room grows by so much for each byte that the slot removes
+   * @param leftForQueues what the state and a slot leave to queues, beside a quarter of the heap
+   * @param leastRoom the room of a slot, however full the heap is
+   * @param part a command that runs in parts commits when its changes take so much
+   * @param copiedPerItem the room that each item of such a command needs
+   */
+  public record Heap(
+      int record,
+      int change,
+      int changedKey,
+      int undoAction,
+      int event,
+      int replyItem,
+      int gatheredItem,
+      int element,
+      int longName,
+      int copiesOfName,
+      int smallCommand,
+      int creditPerRemoved,
+      long leftForQueues,
+      long leastRoom,
+      long part,
+      long copiedPerItem) {
+    private static Heap of(int level) {
+      return new Heap(
+          /* record= */ 160,
+          /* change= */ since(level, 9, 40, 0),
+          /* changedKey= */ since(level, 9, 80, 0),
+          /* undoAction= */ since(level, 9, 0, 40),
+          /* event= */ 96,
+          /* replyItem= */ since(level, 8, 32, 8),
+          /* gatheredItem= */ 64,
+          /* element= */ 64,
+          /* longName= */ 4096,
+          /* copiesOfName= */ 5,
+          /* smallCommand= */ 4096,
+          /* creditPerRemoved= */ 4,
+          /* leftForQueues= */ 64 << 20,
+          /* leastRoom= */ 24 << 20,
+          /* part= */ 512 << 10,
+          /* copiedPerItem= */ 8 << 10);
+    }
+  }
+
+  /**
+   * The steps that commands are charged. A step takes about 20 ns.
+   *
+   * @param call a command within a script or a transaction
+   * @param argument each argument of it
+   * @param argumentBytesPerStep its bytes
+   * @param freePerArgument what a transaction may do beyond its limit for each argument
+   * @param search finding or changing an element
+   * @param visit each element of a scan
+   * @param copiedBytesPerStep bytes of keys and elements that are read or written
+   * @param changedKey each key of the slot, for a scan below level 8
+   * @param copiedElement an element of {@code COPY}
+   * @param restoredElement an element that {@code RESTORE} stores
+   * @param unpackedElement an element that it reads
+   * @param unpackedBytesPerStep bytes that it unpacks
+   * @param limitPerUnpacked it reads one element for so many steps of the limit
+   * @param limitPerSearched the same for a search in a list
+   * @param database a database that gets other keys as a whole
+   * @param function a function that is listed, added or deleted
+   * @param libraryBytesPerStep the text of a library
+   * @param comparedPerStep bytes that are compared with the patterns of subscribers
+   * @param matchedPerStep bytes that a pattern may compare for each step of the limit
+   * @param addedMember a member that a sorted set gets
+   * @param gatheredMember a member in an operation on sorted sets
+   * @param randomMember a member that is chosen by chance
+   * @param comparison a comparison in sorting
+   * @param sortedNumber a number that {@code SORT} parses
+   * @param sortedStored an item that it stores
+   * @param sortedKey a key that it looks up
+   * @param sortedKeyBytesPerStep the name of that key
+   * @param pairsPerStep pairs of bytes in {@code LCS}
+   * @param bitmapBytesPerStep bytes in {@code BITOP}
+   * @param bitfield an operation of {@code BITFIELD}
+   * @param distance a distance between two places
+   * @param positionText the coordinates of a place as text
+   * @param registers a pass over all registers of a HyperLogLog
+   * @param describedRun a byte of a sparse one in {@code PFDEBUG}
+   * @param runsPerStep bytes of a sparse one in a change
+   * @param testedElement an element of {@code PFSELFTEST}
+   * @param hashedBytesPerStep bytes of an element of {@code PFADD}
+   * @param streamArgument a field or value of an entry of a stream
+   */
+  public record Steps(
+      int call,
+      int argument,
+      int argumentBytesPerStep,
+      int freePerArgument,
+      int search,
+      int visit,
+      int copiedBytesPerStep,
+      int changedKey,
+      int copiedElement,
+      int restoredElement,
+      int unpackedElement,
+      int unpackedBytesPerStep,
+      int limitPerUnpacked,
+      int limitPerSearched,
+      int database,
+      int function,
+      int libraryBytesPerStep,
+      int comparedPerStep,
+      int matchedPerStep,
+      int addedMember,
+      int gatheredMember,
+      int randomMember,
+      long comparison,
+      int sortedNumber,
+      int sortedStored,
+      int sortedKey,
+      int sortedKeyBytesPerStep,
+      int pairsPerStep,
+      int bitmapBytesPerStep,
+      int bitfield,
+      int distance,
+      int positionText,
+      int registers,
+      int describedRun,
+      int runsPerStep,
+      int testedElement,
+      int hashedBytesPerStep,
+      int streamArgument) {
+    private static Steps of(int level) {
+      return new Steps(
+          /* call= */ 150,
+          /* argument= */ 20,
+          /* argumentBytesPerStep= */ 16,
+          /* freePerArgument= */ since(level, 8, 200, 0),
+          /* search= */ 25,
+          /* visit= */ 6,
+          /* copiedBytesPerStep= */ 64,
+          /* changedKey= */ 8,
+          /* copiedElement= */ 50,
+          /* restoredElement= */ 150,
+          /* unpackedElement= */ 20,
+          /* unpackedBytesPerStep= */ 16,
+          /* limitPerUnpacked= */ 50,
+          /* limitPerSearched= */ 5,
+          /* database= */ 150,
+          /* function= */ 20,
+          /* libraryBytesPerStep= */ 8,
+          /* comparedPerStep= */ 8,
+          /* matchedPerStep= */ 2,
+          /* addedMember= */ 150,
+          /* gatheredMember= */ 10,
+          /* randomMember= */ 6,
+          /* comparison= */ 2,
+          /* sortedNumber= */ 30,
+          /* sortedStored= */ 50,
+          /* sortedKey= */ 40,
+          /* sortedKeyBytesPerStep= */ 16,
+          /* pairsPerStep= */ 5,
+          /* bitmapBytesPerStep= */ 64,
+          /* bitfield= */ 20,
+          /* distance= */ 30,
+          /* positionText= */ 150,
+          /* registers= */ 2000,
+          /* describedRun= */ 4,
+          /* runsPerStep= */ 8,
+          /* testedElement= */ 5,
+          /* hashedBytesPerStep= */ 64,
+          /* streamArgument= */ 2);
+    }
+  }
+
+  /**
+   * What a script is charged: in bytes where the name ends so, else in steps.
+   *
+   * @param tableBytes a table
+   * @param itemBytes a place in its list
+   * @param entryBytes a place for another key
+   * @param functionBytes a function
+   * @param stringBytes a string, beside its length
+   * @param replyBytes an item of a reply, beside its length
+   * @param codeBytes each byte that {@code loadstring} compiles
+   * @param nodeBytes a node of a compiled script
+   * @param registrationBytes a function that a library registers
+   * @param registration the same in steps
+   * @param compilation a call of {@code loadstring}
+   * @param token a token that is compiled
+   * @param tokenBytesPerStep its bytes
+   * @param namesPerStep local names that the compiler compares
+   * @param error an error that is caught
+   * @param replyItem an item of a reply
+   * @param serverCall a command about the server
+   * @param serverArgument each argument of it
+   * @param serverBytesPerStep its bytes
+   * @param hash a call of {@code redis.sha1hex}
+   * @param hashedBytesPerStep its bytes
+   * @param stringBytesPerStep bytes in a function of {@code string}
+   * @param match an attempt to match a pattern
+   * @param conversion a conversion of {@code string.format}
+   * @param description {@code tostring} of a table or function
+   * @param link each table in a chain of metatables
+   * @param exchange an exchange in {@code table.sort}
+   * @param border the length of a table with holes
+   * @param holesPerStep holes that a traversal passes
+   * @param freeProbes keys with nearly the same hash that are compared without a step
+   * @param unusualNumber a number in JSON that is not plain
+   */
+  public record Scripts(
+      int tableBytes,
+      int itemBytes,
+      int entryBytes,
+      int functionBytes,
+      int stringBytes,
+      int replyBytes,
+      int codeBytes,
+      int nodeBytes,
+      int registrationBytes,
+      int registration,
+      int compilation,
+      int token,
+      int tokenBytesPerStep,
+      int namesPerStep,
+      int error,
+      int replyItem,
+      int serverCall,
+      int serverArgument,
+      int serverBytesPerStep,
+      int hash,
+      int hashedBytesPerStep,
+      int stringBytesPerStep,
+      int match,
+      int conversion,
+      int description,
+      int link,
+      int exchange,
+      int border,
+      int holesPerStep,
+      int freeProbes,
+      int unusualNumber) {
+    private static Scripts of() {
+      return new Scripts(
+          /* tableBytes= */ 64,
+          /* itemBytes= */ 8,
+          /* entryBytes= */ 48,
+          /* functionBytes= */ 64,
+          /* stringBytes= */ 32,
+          /* replyBytes= */ 32,
+          /* codeBytes= */ 32,
+          /* nodeBytes= */ 120,
+          /* registrationBytes= */ 256,
+          /* registration= */ 200,
+          /* compilation= */ 70,
+          /* token= */ 10,
+          /* tokenBytesPerStep= */ 4,
+          /* namesPerStep= */ 16,
+          /* error= */ 40,
+          /* replyItem= */ 8,
+          /* serverCall= */ 300,
+          /* serverArgument= */ 20,
+          /* serverBytesPerStep= */ 16,
+          /* hash= */ 150,
+          /* hashedBytesPerStep= */ 16,
+          /* stringBytesPerStep= */ 16,
+          /* match= */ 5,
+          /* conversion= */ 5,
+          /* description= */ 15,
+          /* link= */ 4,
+          /* exchange= */ 2,
+          /* border= */ 8,
+          /* holesPerStep= */ 8,
+          /* freeProbes= */ 8,
+          /* unusualNumber= */ 40);
+    }
+  }
+}
