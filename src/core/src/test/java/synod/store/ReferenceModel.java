@@ -19,13 +19,15 @@ final class ReferenceModel {
 
   private final TreeMap<String, Value> keys = new TreeMap<>();
   private long now;
+  private long today;
   private long version;
 
   private record Value(String text, long end, long version) {}
 
-  /** Applies a slot and returns the answer to each command. */
+  /** Applies a slot and returns the answer to each command. Only its time of day can fall. */
   List<Answer> apply(long slot, long time, List<List<String>> commands) {
     now = Math.max(now, time);
+    today = time;
     List<Answer> answers = new ArrayList<>();
     for (int i = 0; i < commands.size(); i++) {
       keys.values().removeIf(value -> value.end() < now);
@@ -162,7 +164,7 @@ final class ReferenceModel {
     long time = arguments.size() > at + 1 ? Long.parseLong(arguments.get(at + 1)) : 0;
     return switch (arguments.get(at)) {
       case "px" -> now + time;
-      case "pxat" -> time <= now ? now - 1 : time;
+      case "pxat" -> time <= today ? now - 1 : now + time - today;
       case "keepttl" -> end(key);
       default -> ENDLESS;
     };

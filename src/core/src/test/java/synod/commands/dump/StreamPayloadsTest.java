@@ -3,6 +3,7 @@ package synod.commands.dump;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.store.StateMachineFixture.LIMITS;
 import static synod.store.StateMachineFixture.NOW;
 import static synod.store.StateMachineFixture.bytes;
 import static synod.store.StateMachineFixture.shown;
@@ -16,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.Reply;
 import synod.commands.dump.DumpedStream.Consumer;
 import synod.commands.dump.DumpedStream.Group;
@@ -28,6 +30,7 @@ import synod.commands.stream.StreamValue.Past;
 import synod.paxos.Batch;
 import synod.paxos.LogClock;
 import synod.store.StateMachineFixture;
+import synod.store.log.Command;
 
 /** {@code DUMP} and {@code RESTORE} of streams: formats, times, limits and damage. */
 class StreamPayloadsTest {
@@ -37,13 +40,16 @@ class StreamPayloadsTest {
 
   private final StateMachineFixture state = new StateMachineFixture();
 
+  /** The time of day of each {@code RESTORE}. */
+  private long day = NOW;
+
   private String call(String request) {
     return shown(state.call(request));
   }
 
   private String restore(Bytes payload) {
-    return shown(
-        state.call(List.of(bytes("restore"), bytes("k"), bytes("0"), payload, bytes("replace"))));
+    List<Bytes> call = List.of(bytes("restore"), bytes("k"), bytes("0"), payload, bytes("replace"));
+    return shown(state.applyAt(Level.NEWEST, day, new Command.Call(call, LIMITS)));
   }
 
   private String restore(Past past, StreamEntry... entries) {
@@ -102,11 +108,10 @@ class StreamPayloadsTest {
 
   @Test
   void aPayloadHasTimesOfDayAndTheStateTimesOfTheLog() {
-    long day = 1_700_000_000_000L;
-    state.apply(new Batch(NOW + 1, day, Bytes.EMPTY));
+    day = 1_700_000_000_000L;
 
     restore(group(List.of(OWNER), pending(1).at(day - 70), pending(2).at(Long.MAX_VALUE)));
-    state.apply(new Batch(NOW + 6, day + 1005, Bytes.EMPTY));
+    state.apply(new Batch(NOW + 5, day + 1005, Bytes.EMPTY));
 
     assertEquals("[[1-0 c 75 1] [2-0 c 5 1]]", call("xpending k g - + 9"));
     assertEquals(
@@ -116,7 +121,7 @@ class StreamPayloadsTest {
 
   @Test
   void onlyConsumersNeedTheTimeOfDay() {
-    state.apply(new Batch(NOW + 1, LogClock.UNKNOWN, Bytes.EMPTY));
+    day = LogClock.UNKNOWN;
     assertEquals("OK", restore(group(List.of())));
     Bytes before = dump();
 
