@@ -14,6 +14,7 @@ import synod.backup.LogBlock;
 import synod.backup.LogWriter;
 import synod.paxos.Batch;
 import synod.paxos.LogClock;
+import synod.paxos.LogTime;
 import synod.storage.DurableFiles;
 import synod.store.tables.StateSummary;
 
@@ -142,19 +143,43 @@ final class LogCopy {
     return true;
   }
 
-  /** A batch without a time of day gets it from the next one that has one. */
+  /** A slot without a time of day gets it from the next one that has one. */
   private List<ChosenSlot> withTimes(List<Batch> batches) {
+    List<LogTime> times = timesAfter(batches);
     List<ChosenSlot> slots = new ArrayList<>();
     long offset = source.timeOfDay(0).toEpochMilli();
     for (int i = batches.size() - 1; i >= 0; i--) {
-      Batch batch = batches.get(i);
-      offset = batch.timeOfDay() == LogClock.UNKNOWN ? offset : batch.timeOfDay() - batch.time();
+      LogTime after = times.get(i);
+      offset = after.timeOfDay() == LogClock.UNKNOWN ? offset : after.timeOfDay() - after.time();
       OptionalLong checksum = slots.isEmpty() ? checksum(slot + 1 + i) : OptionalLong.empty();
-      Instant time = Instant.ofEpochMilli(batch.time() + offset);
-      slots.add(new ChosenSlot(slot + 1 + i, time, batch, checksum));
+      Instant time = Instant.ofEpochMilli(after.time() + offset);
+      slots.add(new ChosenSlot(slot + 1 + i, time, batches.get(i), checksum));
     }
     Collections.reverse(slots);
     return slots;
+  }
+
+  /** The times of the state after each slot. Those of a gap or a stray batch mean nothing. */
+  private List<LogTime> timesAfter(List<Batch> batches) {
+    Optional<StateSummary> before = source.machine().summary(slot);
+    LogTime time = before.map(StateSummary::logTime).orElseGet(() -> firstStamp(batches));
+    int level = before.map(StateSummary::level).orElse(batches.get(0).level());
+    List<LogTime> times = new ArrayList<>();
+    for (Batch batch : batches) {
+      time = time.after(batch, level);
+      level = Math.max(level, batch.level());
+      times.add(time);
+    }
+    return times;
+  }
+
+  /** Stands for the time before these batches if the replica has forgotten that state. */
+  private static LogTime firstStamp(List<Batch> batches) {
+    return batches.stream()
+        .filter(batch -> batch.time() > 0)
+        .map(batch -> new LogTime(batch.time(), batch.timeOfDay(), batch.run().stamper()))
+        .findFirst()
+        .orElse(LogTime.ZERO);
   }
 
   private OptionalLong checksum(long after) {

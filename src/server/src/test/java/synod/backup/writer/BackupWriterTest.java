@@ -32,9 +32,13 @@ import synod.backup.Range;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.fixtures.Tools;
+import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.LogClock;
+import synod.paxos.ReplicaId;
+import synod.paxos.Run;
 import synod.storage.BackupReader;
 import synod.store.KvStateMachine;
 import synod.store.Transfers;
@@ -508,6 +512,23 @@ class BackupWriterTest {
     }
 
     assertEquals(List.of(at(2).time(), at(3).time(), at(4).time()), times);
+  }
+
+  @Test
+  void aGapAndAStrayBatchHaveTheTimeOfTheSlotBeforeThem() {
+    Machine machine = start(1, shared);
+    write(2);
+    Run other = new Run(new Ballot(7, new ReplicaId(2)), false);
+    machine.apply(new Batch(Level.NEWEST, 0, LogClock.UNKNOWN, Run.NONE, Bytes.EMPTY));
+    machine.apply(new Batch(Level.NEWEST, now + 60_000, LogClock.UNKNOWN, other, Bytes.EMPTY));
+    write(1);
+
+    List<Instant> times = new ArrayList<>();
+    try (SlotReader slots = history(shared).slotsAfter(2)) {
+      Stream.generate(slots::next).limit(3).forEach(slot -> times.add(slot.orElseThrow().time()));
+    }
+
+    assertEquals(List.of(at(2).time(), at(2).time(), at(3).time()), times);
   }
 
   @Test
