@@ -13,6 +13,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Journal;
 import synod.paxos.Learner;
 import synod.paxos.LogClock;
+import synod.paxos.LogTime;
 import synod.paxos.Message;
 import synod.paxos.Network;
 import synod.paxos.Outbox;
@@ -176,13 +177,8 @@ final class OneThread {
     }
 
     @Override
-    public long time() {
-      return 0;
-    }
-
-    @Override
-    public long timeOfDay() {
-      return LogClock.UNKNOWN;
+    public LogTime logTime() {
+      return LogTime.ZERO;
     }
 
     @Override
