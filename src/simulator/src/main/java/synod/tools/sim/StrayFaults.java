@@ -10,16 +10,23 @@ import synod.tools.sim.Script.Action;
 /**
  * Draws a run in which leaders leave batches behind, and later ones adopt them.
  *
- * <p>In each turn one replica leads with a bare quorum. Its accepts reach some of the quorum and
- * not the others, so its window fills with holes. A turn may follow a long cut or a restart, or
- * come just after the replica has fetched slots: then its idea of the time lags behind that of
- * others.
+ * <p>In each turn one replica leads with a bare quorum, and loses some of its accepts. A turn may
+ * follow a long cut or a restart, or come just after the replica has fetched slots: then its idea
+ * of the time lags behind that of others.
  */
 final class StrayFaults {
+  /** Which accepts of a leader arrive. */
+  private enum Arriving {
+    NONE,
+    SOME,
+    ALL
+  }
+
   private final SplittableRandom random;
   private final List<Integer> all = new ArrayList<>();
   private final List<Action> actions = new ArrayList<>();
   private long now = 1_000;
+  private int round;
 
   private StrayFaults(long seed) {
     this.random = new SplittableRandom(seed + 50);
@@ -48,38 +55,74 @@ final class StrayFaults {
       // A gateway sends one command alone, until its session is open.
       add(500, "put", id, "k", "v");
     }
-    for (int turn = 1; turn <= 6; turn++) {
-      pause();
-      lead(100 * turn);
+    boolean inOrder = random.nextBoolean();
+    for (int part = 0; part < 3; part++) {
+      if (inOrder) {
+        threeInOrder();
+      } else {
+        anyLeads();
+        anyLeads();
+      }
     }
     return new Script(settings, actions, now).until(now);
   }
 
-  private void pause() {
+  private void anyLeads() {
+    pause(pick(5, 5, 50, 300, 1_500, 6_000));
+    Collections.shuffle(all, new Random(random.nextLong()));
+    lead(Arriving.SOME);
+  }
+
+  /**
+   * A leader is cut off and fills its window. The next one leaves holes in its own. The third
+   * adopts the batches of the first in these holes, so the two alternate in the log.
+   */
+  private void threeInOrder() {
+    Collections.shuffle(all, new Random(random.nextLong()));
+    add(now, "heal");
+    add(now + 100, "lead", all.get(0), nextRound());
+    now += 400;
+    for (Arriving arriving : Arriving.values()) {
+      lead(arriving);
+      Collections.rotate(all, -1);
+      pause(arriving == Arriving.NONE ? pick(5, 300, 6_000) : 5);
+    }
+  }
+
+  private void pause(long ms) {
     all.forEach(id -> add(now, "isolate", id));
     if (random.nextInt(6) == 0) {
       int one = all.get(random.nextInt(all.size()));
       add(now, "kill", one);
       add(now + 1, "start", one);
     }
-    now += pick(5, 5, 50, 300, 1_500, 6_000);
+    now += ms;
   }
 
-  private void lead(int round) {
-    Collections.shuffle(all, new Random(random.nextLong()));
+  /** The first of {@link #all} leads, with the next ones as its quorum. */
+  private void lead(Arriving arriving) {
     int leader = all.get(0);
     List<Integer> partners = all.subList(1, all.size() / 2 + 1);
     connect(leader, partners, partners);
     now += pick(1, 1, 1, 300, 1_200);
-    add(now, "lead", leader, round);
+    add(now, "lead", leader, nextRound());
     // The prepares have left, and the promises are on their way.
     now += 2;
-    for (int puts = 1 + random.nextInt(5); puts > 0; puts--) {
-      connect(leader, partners, partners.stream().filter(id -> random.nextBoolean()).toList());
-      now += pick(2, 5, 25, 25);
+    for (int puts = 2 + random.nextInt(4); puts > 0; puts--) {
+      connect(leader, partners, partners.stream().filter(id -> arrives(arriving)).toList());
+      now += arriving == Arriving.NONE ? pick(25, 100) : pick(2, 5, 25, 25);
       add(now, "put", leader, "k", "v");
       now += 1;
     }
+  }
+
+  private int nextRound() {
+    round += 100;
+    return round;
+  }
+
+  private boolean arrives(Arriving arriving) {
+    return arriving == Arriving.SOME ? random.nextBoolean() : arriving == Arriving.ALL;
   }
 
   /**

@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 
 /**
- * All replicas are down for ten seconds. Replica 1 bridges that outage, but its slots are not
- * chosen. Replica 3 leads next and does not bridge it: its wall clock is wrong, and it hears only
+ * All replicas are down for ten seconds. Replica 1 counts that downtime, but its slots are not
+ * chosen. Replica 3 leads next and does not count it: its wall clock is wrong, and it hears only
  * one other. The seed draws the leaders, cuts and crashes that follow.
  */
 public final class OutageRun implements LongFunction<List<String>> {

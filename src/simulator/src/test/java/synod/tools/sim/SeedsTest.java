@@ -35,7 +35,17 @@ class SeedsTest {
     assertTrue(campaign.outcomes() > 0, "no unknown outcome was asked for");
     assertTrue(campaign.notDone() > 0, "no unknown outcome was found to be not done");
     assertEquals(Set.of(), missing(campaign), "events that never happened");
+    assertTrue(campaign.events().getOrDefault(Run.STRAY, 0L) >= SEEDS / 10, "too few strays");
     assertTrue(campaign.excused() <= campaign.runs() / 100, "too many runs were judged in part");
+  }
+
+  @Test
+  @Tag("fresh")
+  void noKeyEndsEarlyWhenLeadersDisagreeAboutDowntime() {
+    long first = Seed.ofThisRun().value();
+    for (long seed = first; seed < first + FRESH; seed++) {
+      assertEquals(List.of(), new OutageRun().apply(seed), "seed " + seed + " of OutageRun");
+    }
   }
 
   @Test
