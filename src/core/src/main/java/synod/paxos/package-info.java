@@ -7,6 +7,9 @@
  * synod.paxos.Message} shows the message flow. The surroundings are interfaces: {@link
  * synod.paxos.Journal}, {@link synod.paxos.StateMachine} and {@link synod.paxos.Network}.
  *
+ * <p>The log also carries a time, by which keys end. {@link synod.paxos.LogTime} has the proof that
+ * it never runs ahead.
+ *
  * <p>Three sub-packages extend the roles; this package does not know them. {@code admission} keeps
  * an acceptor from voting on a disk that may have forgotten its past. {@code catchup} brings a
  * replica that is behind up to date. {@code lease} lets a leader serve reads without a round.

@@ -5,7 +5,7 @@ package synod.paxos.lease;
  * on them.
  *
  * <p><b>The assumption:</b> while an acceptor's clock counts {@link #GRANT_MS}, the leader's counts
- * at least {@link #USE_MS}. With readings in whole ms, each clock may run 4 % too fast or too slow.
+ * at least {@link #USE_MS}. That follows from {@link synod.base.ClockRate}, with room to spare.
  */
 public final class LeaseTimes {
   /** An acceptor answers no prepare of another replica for this long after a grant. */
