@@ -11,7 +11,7 @@ import synod.base.Level;
  * @param level the rules by which the batch is applied, unless the log has reached a higher level:
  *     see {@link Level}
  * @param time the time of the log in ms, if it counts: see {@link LogTime}
- * @param timeOfDay ms since 1970 by a majority of the wall clocks, or {@link LogClock#UNKNOWN}
+ * @param timeOfDay ms since 1970 by a majority of the wall clocks, or {@link TimeOfDay#UNKNOWN}
  */
 public record Batch(int level, long time, long timeOfDay, Run run, Bytes commands) {
   private static final int LARGE = 2 << 20;

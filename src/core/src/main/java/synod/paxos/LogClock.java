@@ -9,9 +9,6 @@ import java.util.Optional;
  * <p>It belongs to the process and outlives its roles, which may run on different threads.
  */
 public final class LogClock {
-  /** The time of day of a batch if no majority of the wall clocks agreed on one. */
-  public static final long UNKNOWN = 0;
-
   private static final long NO_SLOT = Long.MAX_VALUE;
 
   private final Source source;
@@ -113,8 +110,8 @@ public final class LogClock {
    */
   public long since(long time, long dayOfLog) {
     long agreed = timeOfDay.now();
-    long today = agreed == UNKNOWN ? source.timeOfDay() : agreed;
-    long byDay = dayOfLog == UNKNOWN || today == UNKNOWN ? 0 : today - dayOfLog;
+    long today = agreed == TimeOfDay.UNKNOWN ? source.timeOfDay() : agreed;
+    long byDay = dayOfLog == TimeOfDay.UNKNOWN || today == TimeOfDay.UNKNOWN ? 0 : today - dayOfLog;
     return Math.max(0, Math.max(time() - time, byDay));
   }
 

@@ -20,12 +20,12 @@ import synod.base.Level;
  * </ol>
  *
  * @param time ms that have passed since the log began; it never falls
- * @param timeOfDay ms since 1970 at that time, or {@link LogClock#UNKNOWN}
+ * @param timeOfDay ms since 1970 at that time, or {@link TimeOfDay#UNKNOWN}
  * @param keeper the stamper of the unbroken run that ends in this slot, or {@link Ballot#NONE}
  */
 public record LogTime(long time, long timeOfDay, Ballot keeper) {
   /** Before the first slot. */
-  public static final LogTime ZERO = new LogTime(0, LogClock.UNKNOWN, Ballot.NONE);
+  public static final LogTime ZERO = new LogTime(0, TimeOfDay.UNKNOWN, Ballot.NONE);
 
   /**
    * The time after the next slot, which holds this batch.
@@ -53,8 +53,8 @@ public record LogTime(long time, long timeOfDay, Ballot keeper) {
    * before the commands of the stray were sent.
    */
   private long dayAfterStray(Batch stray) {
-    return timeOfDay == LogClock.UNKNOWN || stray.timeOfDay() == LogClock.UNKNOWN
-        ? LogClock.UNKNOWN
+    return timeOfDay == TimeOfDay.UNKNOWN || stray.timeOfDay() == TimeOfDay.UNKNOWN
+        ? TimeOfDay.UNKNOWN
         : Math.max(timeOfDay, stray.timeOfDay());
   }
 }

@@ -38,7 +38,7 @@ final class Stamper {
   Batch gap(Batch adopted) {
     int reached = clock.last().level();
     int ofGap = settings.stamps().levels().after(reached == 0 ? adopted.level() : reached);
-    return new Batch(ofGap, 0, LogClock.UNKNOWN, Run.NONE, Bytes.EMPTY);
+    return new Batch(ofGap, 0, TimeOfDay.UNKNOWN, Run.NONE, Bytes.EMPTY);
   }
 
   /** The no-op that opens a run in this slot; empty until all slots before it are applied here. */
@@ -77,7 +77,7 @@ final class Stamper {
    * may agree on times that lie years apart.
    */
   Batch change(Epoch next) {
-    return stamp(Math.max(level, next.level()), LogClock.UNKNOWN, next.encode());
+    return stamp(Math.max(level, next.level()), TimeOfDay.UNKNOWN, next.encode());
   }
 
   private Batch stamp(int at, long timeOfDay, Bytes commands) {

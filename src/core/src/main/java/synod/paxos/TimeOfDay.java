@@ -9,6 +9,9 @@ import java.util.List;
  * <p>It belongs to the process and outlives its roles, which may run on different threads.
  */
 public final class TimeOfDay {
+  /** The time of day of a batch if no majority of the wall clocks agreed on one. */
+  public static final long UNKNOWN = 0;
+
   /** Two wall clocks agree if they differ by no more than this. */
   public static final long TOLERANCE_MS = 2_000;
 
@@ -48,9 +51,9 @@ public final class TimeOfDay {
     isAgreed &= voters.equals(by);
   }
 
-  /** In ms since 1970, or {@link LogClock#UNKNOWN}. */
+  /** In ms since 1970, or {@link #UNKNOWN}. */
   public synchronized long now() {
-    return isAgreed ? offset + source.elapsed() : LogClock.UNKNOWN;
+    return isAgreed ? offset + source.elapsed() : UNKNOWN;
   }
 
   /** The log has this time of day now. */
@@ -65,7 +68,7 @@ public final class TimeOfDay {
    * cannot tell. A correction that this process has seen is not taken for time that has passed.
    */
   synchronized long passedSince(long ofLog) {
-    boolean canTell = isAgreed && !isCorrected && ofLog != LogClock.UNKNOWN;
+    boolean canTell = isAgreed && !isCorrected && ofLog != UNKNOWN;
     return canTell ? Math.max(0, now() - ofLog - MARGIN_MS) : 0;
   }
 }

@@ -54,14 +54,14 @@ final class WallClocks {
   void answered(ReplicaId by, long askedAt, long timeOfDay) {
     long now = log.source().elapsed();
     boolean tellsEnough = askedAt <= now && now - askedAt < TimeOfDay.TOLERANCE_MS;
-    if (tellsEnough && timeOfDay != LogClock.UNKNOWN && ring.has(by)) {
+    if (tellsEnough && timeOfDay != TimeOfDay.UNKNOWN && ring.has(by)) {
       offsets.put(by, timeOfDay - askedAt - (now - askedAt) / 2);
     }
   }
 
   /** Compares the clocks of the replicas within reach. */
   void compare(List<ReplicaId> reach, Outbox out) {
-    if (timeOfDay() == LogClock.UNKNOWN) {
+    if (timeOfDay() == TimeOfDay.UNKNOWN) {
       return;
     }
     long own = timeOfDay() - log.source().elapsed();

@@ -2,7 +2,7 @@ package synod.paxos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static synod.paxos.LogClock.UNKNOWN;
+import static synod.paxos.TimeOfDay.UNKNOWN;
 
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package synod.paxos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static synod.paxos.LogClock.UNKNOWN;
 import static synod.paxos.TimeOfDay.MARGIN_MS;
+import static synod.paxos.TimeOfDay.UNKNOWN;
 
 import java.util.List;
 import java.util.Optional;

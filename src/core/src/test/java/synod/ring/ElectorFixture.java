@@ -7,11 +7,11 @@ import synod.fixtures.Clocks;
 import synod.paxos.Ballot;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
-import synod.paxos.LogClock;
 import synod.paxos.Message;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.TimeOfDay;
 
 /** Base of the tests of one elector, that of replica 2 of three. */
 abstract class ElectorFixture {
@@ -68,8 +68,8 @@ abstract class ElectorFixture {
   }
 
   void pong(long at) {
-    receive(ONE, new Message.Pong(at, LogClock.UNKNOWN));
-    receive(THREE, new Message.Pong(at, LogClock.UNKNOWN));
+    receive(ONE, new Message.Pong(at, TimeOfDay.UNKNOWN));
+    receive(THREE, new Message.Pong(at, TimeOfDay.UNKNOWN));
   }
 
   void hear(Ballot ballot) {

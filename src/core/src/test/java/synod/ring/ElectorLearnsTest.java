@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.paxos.Ballot;
 import synod.paxos.Event;
-import synod.paxos.LogClock;
 import synod.paxos.Message;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.ReplicaId;
+import synod.paxos.TimeOfDay;
 
 /** An elector learns rounds, reachability and the leader from messages. */
 class ElectorLearnsTest extends ElectorFixture {
@@ -97,7 +97,7 @@ class ElectorLearnsTest extends ElectorFixture {
   @Test
   void tellsWhomItReachesWhenThatChanges() {
     run(0, 20);
-    receive(THREE, new Message.Pong(20, LogClock.UNKNOWN));
+    receive(THREE, new Message.Pong(20, TimeOfDay.UNKNOWN));
     run(30, 600);
 
     assertEquals(

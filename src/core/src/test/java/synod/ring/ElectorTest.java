@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.paxos.Ballot;
 import synod.paxos.BusyReplicas;
 import synod.paxos.Event;
-import synod.paxos.LogClock;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.TimeOfDay;
 
 /** The elector of replica 2 of three. */
 class ElectorTest extends ElectorFixture {
@@ -290,16 +290,16 @@ class ElectorTest extends ElectorFixture {
   @Test
   void answersAPingAndCountsOnlyAnswersAsReach() {
     receive(ONE, new Message.Ping(3));
-    receive(THREE, new Message.Pong(0, LogClock.UNKNOWN));
+    receive(THREE, new Message.Pong(0, TimeOfDay.UNKNOWN));
 
-    assertEquals(List.of(new Message.Pong(3, LogClock.UNKNOWN)), said(Message.Pong.class));
+    assertEquals(List.of(new Message.Pong(3, TimeOfDay.UNKNOWN)), said(Message.Pong.class));
     assertEquals(List.of(SELF, THREE), elector.reach(0));
     assertEquals(List.of(SELF), elector.reach(500));
   }
 
   @Test
   void aPongFromTheFutureProvesNoMoreThanOneOfNow() {
-    receive(THREE, new Message.Pong(1_000_000, LogClock.UNKNOWN));
+    receive(THREE, new Message.Pong(1_000_000, TimeOfDay.UNKNOWN));
 
     assertEquals(List.of(SELF), elector.reach(500));
   }

@@ -23,7 +23,7 @@ import synod.commands.Topic;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.paxos.Batch;
-import synod.paxos.LogClock;
+import synod.paxos.TimeOfDay;
 import synod.store.keys.StagedDatabases.Base;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -251,14 +251,14 @@ public final class Keyspace implements Database {
     return version;
   }
 
-  /** The time of day or {@link LogClock#UNKNOWN}. */
+  /** The time of day or {@link TimeOfDay#UNKNOWN}. */
   long dayTime() {
     return time.ofDay();
   }
 
   @Override
   public OptionalLong timeOfDay() {
-    return dayTime() == LogClock.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(dayTime());
+    return dayTime() == TimeOfDay.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(dayTime());
   }
 
   @Override

@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.paxos.Batch;
-import synod.paxos.LogClock;
 import synod.paxos.LogTime;
+import synod.paxos.TimeOfDay;
 import synod.store.tables.LastTime;
 import synod.store.tables.SlotNeeded;
 import synod.store.tables.StateSummary;
@@ -72,15 +72,15 @@ final class SlotTime {
     return hasPassed;
   }
 
-  /** The time of day or {@link LogClock#UNKNOWN}. A later slot may know it. */
+  /** The time of day or {@link TimeOfDay#UNKNOWN}. A later slot may know it. */
   long ofDay() {
-    requireSlotIf(timeOfDay == LogClock.UNKNOWN);
-    return timeOfDay == LogClock.UNKNOWN ? timeOfDay : timeOfDay + ahead;
+    requireSlotIf(timeOfDay == TimeOfDay.UNKNOWN);
+    return timeOfDay == TimeOfDay.UNKNOWN ? timeOfDay : timeOfDay + ahead;
   }
 
   /** The answer of {@code TIME} in microseconds: each command gets a later one. */
   OptionalLong next(Rules rules) {
-    if (ofDay() == LogClock.UNKNOWN) {
+    if (ofDay() == TimeOfDay.UNKNOWN) {
       return OptionalLong.empty();
     }
     if (!rules.advancesTimeInSlot()) {

@@ -28,7 +28,7 @@ import synod.commands.stream.EntryId;
 import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamValue.Past;
 import synod.paxos.Batch;
-import synod.paxos.LogClock;
+import synod.paxos.TimeOfDay;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
 
@@ -121,7 +121,7 @@ class StreamPayloadsTest {
 
   @Test
   void onlyConsumersNeedTheTimeOfDay() {
-    day = LogClock.UNKNOWN;
+    day = TimeOfDay.UNKNOWN;
     assertEquals("OK", restore(group(List.of())));
     Bytes before = dump();
 

@@ -15,7 +15,7 @@ import synod.backup.replay.NotRestorable.Reason;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Batch;
-import synod.paxos.LogClock;
+import synod.paxos.TimeOfDay;
 import synod.storage.BackupReader;
 import synod.store.HeapTooSmall;
 import synod.store.KvStateMachine;
@@ -54,7 +54,7 @@ public record PastState(History history, Point point, Tables tables) {
   public StoreReader read() {
     KvStateMachine machine = BackupReader.open(tables);
     StateSummary state = machine.summary();
-    if (state.timeOfDay() == LogClock.UNKNOWN) {
+    if (state.timeOfDay() == TimeOfDay.UNKNOWN) {
       long timeOfDay = point.time().toEpochMilli();
       machine.apply(
           state.applied() + 1, new Batch(state.level(), state.time(), timeOfDay, Bytes.EMPTY));

@@ -13,8 +13,8 @@ import synod.backup.ChosenSlot;
 import synod.backup.LogBlock;
 import synod.backup.LogWriter;
 import synod.paxos.Batch;
-import synod.paxos.LogClock;
 import synod.paxos.LogTime;
+import synod.paxos.TimeOfDay;
 import synod.storage.DurableFiles;
 import synod.store.tables.StateSummary;
 
@@ -150,7 +150,7 @@ final class LogCopy {
     long offset = source.timeOfDay(0).toEpochMilli();
     for (int i = batches.size() - 1; i >= 0; i--) {
       LogTime after = times.get(i);
-      offset = after.timeOfDay() == LogClock.UNKNOWN ? offset : after.timeOfDay() - after.time();
+      offset = after.timeOfDay() == TimeOfDay.UNKNOWN ? offset : after.timeOfDay() - after.time();
       OptionalLong checksum = slots.isEmpty() ? checksum(slot + 1 + i) : OptionalLong.empty();
       Instant time = Instant.ofEpochMilli(after.time() + offset);
       slots.add(new ChosenSlot(slot + 1 + i, time, batches.get(i), checksum));

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import synod.paxos.JournalView;
 import synod.paxos.LogClock;
+import synod.paxos.TimeOfDay;
 import synod.storage.Backups;
 import synod.store.KvStateMachine;
 import synod.store.tables.StateSummary;
@@ -40,7 +41,7 @@ public interface Source {
   default Instant timeOfDay(long logTime) {
     StateSummary state = machine().summary();
     long offset =
-        state.timeOfDay() == LogClock.UNKNOWN
+        state.timeOfDay() == TimeOfDay.UNKNOWN
             ? clock().source().timeOfDay() - Math.max(clock().time(), state.time())
             : state.timeOfDay() - state.time();
     return Instant.ofEpochMilli(logTime + offset);
@@ -48,7 +49,7 @@ public interface Source {
 
   /** The time of day of a state. */
   default Instant timeOf(StateSummary state) {
-    return state.timeOfDay() == LogClock.UNKNOWN
+    return state.timeOfDay() == TimeOfDay.UNKNOWN
         ? timeOfDay(state.time())
         : Instant.ofEpochMilli(state.timeOfDay());
   }

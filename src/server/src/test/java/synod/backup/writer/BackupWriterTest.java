@@ -36,9 +36,9 @@ import synod.base.Level;
 import synod.fixtures.Tools;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
-import synod.paxos.LogClock;
 import synod.paxos.ReplicaId;
 import synod.paxos.Run;
+import synod.paxos.TimeOfDay;
 import synod.storage.BackupReader;
 import synod.store.KvStateMachine;
 import synod.store.Transfers;
@@ -99,7 +99,7 @@ class BackupWriterTest {
   /** The time of the log is far from the time of day. */
   private void second(Bytes commands, boolean clocksAgree) {
     now += 1_000;
-    long timeOfDay = clocksAgree ? Machine.BEGINNING.toEpochMilli() + now : LogClock.UNKNOWN;
+    long timeOfDay = clocksAgree ? Machine.BEGINNING.toEpochMilli() + now : TimeOfDay.UNKNOWN;
     for (Machine machine : machines) {
       machine.elapsed = now;
       machine.apply(new Batch(now + 77, timeOfDay, commands));
@@ -519,8 +519,8 @@ class BackupWriterTest {
     Machine machine = start(1, shared);
     write(2);
     Run other = new Run(new Ballot(7, new ReplicaId(2)), false);
-    machine.apply(new Batch(Level.NEWEST, 0, LogClock.UNKNOWN, Run.NONE, Bytes.EMPTY));
-    machine.apply(new Batch(Level.NEWEST, now + 60_000, LogClock.UNKNOWN, other, Bytes.EMPTY));
+    machine.apply(new Batch(Level.NEWEST, 0, TimeOfDay.UNKNOWN, Run.NONE, Bytes.EMPTY));
+    machine.apply(new Batch(Level.NEWEST, now + 60_000, TimeOfDay.UNKNOWN, other, Bytes.EMPTY));
     write(1);
 
     List<Instant> times = new ArrayList<>();

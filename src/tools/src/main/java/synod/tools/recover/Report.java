@@ -7,8 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import synod.paxos.LogClock;
 import synod.paxos.ReplicaId;
+import synod.paxos.TimeOfDay;
 import synod.storage.Recovery;
 import synod.store.tables.StateSummary;
 
@@ -53,7 +53,7 @@ record Report(PrintStream out) {
   }
 
   private static String time(StateSummary state) {
-    return state.timeOfDay() == LogClock.UNKNOWN
+    return state.timeOfDay() == TimeOfDay.UNKNOWN
         ? ""
         : " of " + Instant.ofEpochMilli(state.timeOfDay()).truncatedTo(ChronoUnit.SECONDS);
   }

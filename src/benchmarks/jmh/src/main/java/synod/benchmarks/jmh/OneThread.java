@@ -23,6 +23,7 @@ import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.paxos.Snapshots;
 import synod.paxos.StateMachine;
+import synod.paxos.TimeOfDay;
 import synod.paxos.admission.AdmittedAcceptor;
 import synod.paxos.catchup.CatchUpLearner;
 
@@ -124,7 +125,7 @@ final class OneThread {
 
       @Override
       public long timeOfDay() {
-        return LogClock.UNKNOWN;
+        return TimeOfDay.UNKNOWN;
       }
     }
 
