@@ -102,7 +102,7 @@ final class CommandsTest extends ServerFixture {
   void changesTheMembers() throws IOException {
     try (RawClient client = new RawClient(server)) {
       String before = client.call("SYNOD", "MEMBERS").reply();
-      assertTrue(before.startsWith("[epoch, 0, first_slot, 1, level, 8, quorums, 2 2, "), before);
+      assertTrue(before.startsWith("[epoch, 0, first_slot, 1, level, 9, quorums, 2 2, "), before);
       assertTrue(
           before.contains(
               "member.1, host=10.0.0.1 artery=2551 link=2561 client=7001 priority=0 role=voter"
