@@ -132,10 +132,19 @@ public final class DataDirectory implements AutoCloseable {
               + " slot counts"
               + " them anew, and nothing is lost");
     }
-    state.attach(log, new SnapshotSchedule(options.retainedBytes()));
-    this.backups = new Backups(path, state);
     if (!check.isNew()) {
       identity.write(path);
+    }
+    state.followLevel(this::raiseFormat);
+    state.attach(log, new SnapshotSchedule(options.retainedBytes()));
+    this.backups = new Backups(path, state);
+  }
+
+  private synchronized void raiseFormat(int levelOfSnapshot) {
+    Identity next = identity.withLevel(levelOfSnapshot);
+    if (!next.equals(identity)) {
+      next.write(path);
+      identity = next;
     }
   }
 
@@ -238,7 +247,7 @@ public final class DataDirectory implements AutoCloseable {
   /** Records that the replica is a newcomer of this cluster. It is durable when this returns. */
   public synchronized void join(long clusterId) {
     Invariant.check(identity.clusterId() == 0, "a directory of a cluster joins another one");
-    Identity next = new Identity(identity.owner().joining(), clusterId, identity.history());
+    Identity next = identity.joined(clusterId);
     next.write(path);
     identity = next;
   }

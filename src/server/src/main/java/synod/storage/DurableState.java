@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import synod.base.StoreException;
 import synod.paxos.Acceptance;
@@ -18,6 +19,7 @@ import synod.storage.FailureLatch.BackgroundThread;
 import synod.store.KvStateMachine;
 import synod.store.StateRepair;
 import synod.store.tables.MalformedException;
+import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 
 /**
@@ -54,6 +56,7 @@ final class DurableState implements KvStateMachine.Storage {
   private final AtomicLong operationsSinceSnapshot = new AtomicLong();
   private volatile SnapshotSchedule schedule = new SnapshotSchedule(0);
   private volatile Optional<Log> log = Optional.empty();
+  private volatile IntConsumer levelFollower = level -> {};
   private final Path recount;
 
   private DurableState(
@@ -134,6 +137,16 @@ final class DurableState implements KvStateMachine.Storage {
     return Files.exists(recount);
   }
 
+  /** The follower hears the level of the state whenever a snapshot here may have reached it. */
+  void followLevel(IntConsumer follower) {
+    levelFollower = follower;
+    snapshots.newest().ifPresent(loaded -> tellLevel());
+  }
+
+  private void tellLevel() {
+    levelFollower.accept(StateSummary.read(tables).level());
+  }
+
   /** Connects the log, which may release the slots that a snapshot has. */
   void attach(Log opened, SnapshotSchedule when) {
     schedule = when;
@@ -200,6 +213,7 @@ final class DurableState implements KvStateMachine.Storage {
 
   private void onSnapshot(long slot, long coveredBytes) {
     truncatableBytes.addAndGet(-coveredBytes);
+    tellLevel();
     DurableFiles.delete(recount);
     log.ifPresent(attached -> attached.onSnapshot(slot));
   }
@@ -231,6 +245,7 @@ final class DurableState implements KvStateMachine.Storage {
   @Override
   public void install() {
     tables = snapshots.takeReceived();
+    background.run(this::tellLevel);
   }
 
   @Override

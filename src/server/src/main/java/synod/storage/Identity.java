@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import synod.base.Level;
 import synod.base.StoreException;
 import synod.paxos.Incarnation;
 import synod.paxos.IncarnationHistory;
@@ -34,8 +35,10 @@ import synod.store.log.SessionId;
  *     used
  * @param clusterId the number on which all replicas of the cluster agree; 0 if it is not known yet
  * @param history the incarnation that opened the directory last, and those before it
+ * @param hasLevel9 whether a snapshot here may be of {@link Level#RUNS} or later
  */
-record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory history) {
+record Identity(
+    DataDirectory.Owner owner, long clusterId, IncarnationHistory history, boolean hasLevel9) {
   static final String FILE = "identity";
 
   /**
@@ -47,6 +50,9 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
 
   private static final int OLDEST_FORMAT = 5;
   private static final int FORMAT_OF_JOINED = 7;
+
+  /** The lines of 6 or 7. Earlier versions would take the snapshots for damaged. */
+  private static final int FORMAT_OF_LEVEL_9 = 8;
 
   /** The package {@code synod.tools.migrate} reads it. */
   private static final int FORMAT_IN_ROCKSDB = 3;
@@ -85,7 +91,7 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
     Incarnation first =
         new Incarnation(
             directory == 0 ? 1 : directory, 1 + random.nextLong(HIGHEST_FIRST_INCARNATION));
-    return new Identity(owner, 0, IncarnationHistory.of(first));
+    return new Identity(owner, 0, IncarnationHistory.of(first), false);
   }
 
   Incarnation incarnation() {
@@ -99,7 +105,7 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
   /** The identity for the next process on the directory. */
   Identity next(DataDirectory.Owner configured) {
     long number = nextIncarnation(incarnation().number(), new SecureRandom());
-    return new Identity(configured, clusterId, history.next(number));
+    return new Identity(configured, clusterId, history.next(number), hasLevel9);
   }
 
   /**
@@ -117,7 +123,17 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
   }
 
   Identity withClusterId(long id) {
-    return new Identity(owner, id, history);
+    return new Identity(owner, id, history, hasLevel9);
+  }
+
+  /** The identity of a newcomer of this cluster. */
+  Identity joined(long id) {
+    return new Identity(owner.joining(), id, history, hasLevel9);
+  }
+
+  /** The identity of a directory that has a snapshot of this level. */
+  Identity withLevel(int level) {
+    return new Identity(owner, clusterId, history, hasLevel9 || level >= Level.RUNS);
   }
 
   // ---------------------------------------------------------------- the file
@@ -152,13 +168,20 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
     DurableFiles.rename(draft, file);
   }
 
+  private int format() {
+    if (hasLevel9) {
+      return FORMAT_OF_LEVEL_9;
+    }
+    return owner.joins() ? FORMAT_OF_JOINED : FORMAT;
+  }
+
   private String text() {
     Quorums quorums = members().quorums();
     String lines =
         String.join(
             "\n",
             FIRST_LINE,
-            "format=" + (owner.joins() ? FORMAT_OF_JOINED : FORMAT),
+            "format=" + format(),
             "cluster=" + owner.cluster(),
             String.format(Locale.ROOT, "cluster-id=%016x", clusterId),
             "replica=" + owner.replica(),
@@ -180,7 +203,7 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
     if (lines.isEmpty() || !checksum(lines).equals(end.group(1))) {
       throw damaged(file);
     }
-    requireFormat(file, lines);
+    int format = readFormat(file, lines);
     Matcher fields = LINES.matcher(lines);
     if (!fields.matches()) {
       throw damaged(file);
@@ -189,10 +212,11 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
         parseOwner(fields),
         Long.parseUnsignedLong(fields.group("clusterId"), 16),
         new IncarnationHistory(
-            split(fields.group("earlier"), Long::valueOf), parseIncarnation(fields)));
+            split(fields.group("earlier"), Long::valueOf), parseIncarnation(fields)),
+        format >= FORMAT_OF_LEVEL_9);
   }
 
-  private static void requireFormat(Path file, String lines) {
+  private static int readFormat(Path file, String lines) {
     Matcher format = FORMAT_LINE.matcher(lines);
     int found = format.find() ? Integer.parseInt(format.group(1)) : FORMAT;
     if (found == FORMAT_IN_ROCKSDB) {
@@ -201,7 +225,7 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
               + " is of commit d908e0a: './run-cluster.sh migrate' takes its data over into a new"
               + " directory, and keeps the old one");
     }
-    if (found < OLDEST_FORMAT || found > FORMAT_OF_JOINED) {
+    if (found < OLDEST_FORMAT || found > FORMAT_OF_LEVEL_9) {
       throw new StoreException(
           String.format(
               Locale.ROOT,
@@ -209,8 +233,9 @@ record Identity(DataDirectory.Owner owner, long clusterId, IncarnationHistory hi
                   + " wrote it",
               file,
               found,
-              FORMAT));
+              FORMAT_OF_LEVEL_9));
     }
+    return found;
   }
 
   private static DataDirectory.Owner parseOwner(Matcher fields) {

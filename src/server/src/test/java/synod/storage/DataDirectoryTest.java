@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
@@ -110,14 +112,36 @@ class DataDirectoryTest {
     assertEquals(List.of(before.number()), earlier());
   }
 
+  /** Version 0.2.0 reads the formats up to 7. */
+  @Test
+  void getsFormat8WithItsFirstSnapshotOfLevel9AndKeepsIt() throws IOException {
+    try (DataDirectory data = DataDirectory.open(path, OWNER)) {
+      assertTrue(identityAfterSnapshot(data, 8).contains("format=6"));
+      assertTrue(identityAfterSnapshot(data, 9).contains("format=8"));
+      data.setClusterId(7);
+    }
+    DataDirectory.open(path, OWNER).close();
+
+    assertTrue(Files.readString(identity).contains("format=8"));
+  }
+
+  private String identityAfterSnapshot(DataDirectory data, int level) throws IOException {
+    Directories.apply(data, new Batch(level, 1, 1, Bytes.EMPTY));
+    data.machine().snapshots().make();
+    CompletableFuture<Boolean> made = new CompletableFuture<>();
+    data.backups().read(0, 0, none -> made.complete(true));
+    made.join();
+    return Files.readString(identity);
+  }
+
   @Test
   void refusesALaterFormat() throws IOException {
     DataDirectory.open(path, OWNER).close();
     String lines = Files.readString(identity).replaceAll("checksum=.*\n", "");
 
-    write(lines.replace("format=6", "format=8") + "colour=unheard of\n");
+    write(lines.replace("format=6", "format=9") + "colour=unheard of\n");
 
-    assertTrue(refusal(OWNER).contains("has format 8, and this version of Synod reads format 6"));
+    assertTrue(refusal(OWNER).contains("has format 9, and this version of Synod reads format 8"));
   }
 
   @Test
