@@ -32,7 +32,7 @@ import synod.store.recorded.RecordedLog.Slot;
  * the old behaviour below the newest level.
  */
 class RecordedLogsTest {
-  private static final int NEWEST_RELEASED = 8;
+  static final int NEWEST_RELEASED = 8;
 
   static List<Integer> levels() {
     return IntStream.rangeClosed(Level.OLDEST_SPOKEN, NEWEST_RELEASED)

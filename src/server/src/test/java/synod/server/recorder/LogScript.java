@@ -219,7 +219,7 @@ final class LogScript {
     return inside;
   }
 
-  /** The errors of the last command in a trial, without their numbers. */
+  /** The errors of the last command in a trial, without their numbers, and its slots. */
   private String errorsAt(long number, String lines) {
     LogScript trial = new LogScript(log.copy(), templates, 0);
     trial.settings.putAll(settings);
@@ -228,7 +228,7 @@ final class LogScript {
     trial.runAll(lines.replace("<n>", "" + number));
     List<Answer> answers = trial.log.answers();
     Matcher numbers = NUMBERS.matcher(errorsIn(answers.get(answers.size() - 1)));
-    return numbers.replaceAll("");
+    return numbers.replaceAll("") + " in slots: " + trial.log.slots().size();
   }
 
   private static String errorsIn(Answer answer) {

@@ -71,10 +71,10 @@ final class Recorder {
     for (Script script : scriptsOf(level)) {
       if (logs.stream().noneMatch(log -> log.name().equals(script.name))) {
         logs.add(script.record(level));
-        RecordedLog.write(logs, file);
         System.out.println(
             script.name + ": " + logs.get(logs.size() - 1).slots().size() + " slots");
       }
     }
+    RecordedLog.write(logs, file);
   }
 }
