@@ -203,9 +203,8 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
       return;
     }
     Optional<Envelope<?>> heard = checks.hear(envelope);
-    if (heard.isEmpty()) {
-      checks.answer(envelope).ifPresent(this::send);
-    } else if (isInEpoch(heard.get())) {
+    checks.answer(envelope).ifPresent(this::send);
+    if (heard.isPresent() && isInEpoch(heard.get())) {
       arrived(heard.get(), connection, position);
     }
   }

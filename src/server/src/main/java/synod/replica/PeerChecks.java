@@ -19,17 +19,18 @@ import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.admission.ClusterId;
+import synod.paxos.admission.StartingState;
 import synod.paxos.admission.StateComparison;
 import synod.paxos.admission.StateComparison.Divergence;
 import synod.ring.ClockRates;
 import synod.store.KvStateMachine;
 
 /**
- * Checks that this replica and its peers have one history. It connects {@link ClusterId} and {@link
- * StateComparison} to the storage and the clock, compares the {@link ClockRates}, and tells an
- * operator what they find.
+ * Checks that this replica and its peers have one history. It connects {@link ClusterId}, {@link
+ * StartingState} and {@link StateComparison} to the storage and the clock, compares the {@link
+ * ClockRates}, and tells an operator what they find.
  */
-final class PeerChecks implements ClusterId.Host, StateComparison.Host {
+final class PeerChecks implements ClusterId.Host, StateComparison.Host, StartingState.Host {
   private static final Logger LOG = LoggerFactory.getLogger(PeerChecks.class);
 
   /** A replica with an empty disk hears the leader of its cluster within this time. */
@@ -41,6 +42,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   private final Membership membership;
   private final ClusterId cluster;
   private final StateComparison comparison;
+  private final StartingState start;
   private final ClockRates rates = new ClockRates();
   private volatile Runnable rebuildRoles = () -> {};
 
@@ -57,6 +59,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
     this.membership = membership;
     this.cluster = new ClusterId(storage.disk().clusterId(), this);
     this.comparison = new StateComparison(self, storage.disk().divergence(), this);
+    this.start = new StartingState(storage.journal().incarnation(), this);
     // The last process may have ended between its first slot and the write of the id.
     applied(1);
     comparison.divergence().ifPresent(found -> LOG.error("{}", describe(found)));
@@ -79,9 +82,9 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
 
   // ---------------------------------------------------------------- messages
 
-  /** See {@link StateComparison#maySend}. */
+  /** See {@link StateComparison#maySend} and {@link StartingState#maySend}. */
   boolean maySend(Envelope<?> envelope) {
-    return comparison.maySend(envelope);
+    return comparison.maySend(envelope) && start.maySend(envelope);
   }
 
   /** See {@link StateComparison#withChecksum}. */
@@ -95,7 +98,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
     if (cluster.hear(envelope, now)) {
       Optional<Envelope<?>> heard = comparison.hear(envelope, now);
       heard.ifPresent(this::compareClocks);
-      return heard;
+      return heard.filter(plain -> start.hear(plain, now));
     }
     if (cluster.showsWrongGuess(envelope)) {
       comparison.stop(new Divergence(1, List.of(envelope.from())));
@@ -114,9 +117,9 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
     return storage.clock().source().elapsed();
   }
 
-  /** See {@link ClusterId#answer}. */
-  Optional<Envelope<?>> answer(Envelope<?> refused) {
-    return cluster.answer(refused);
+  /** What these checks reply to a message: see {@link ClusterId#answer}. */
+  Optional<Envelope<?>> answer(Envelope<?> heard) {
+    return cluster.admits(heard) ? start.question(heard) : cluster.answer(heard);
   }
 
   /** Whether a role may hear this message of another replica. */
@@ -167,6 +170,11 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   @Override
   public OptionalLong checksum(long slot) {
     return machine.summary(slot).stream().mapToLong(state -> state.checksum()).findFirst();
+  }
+
+  @Override
+  public void stop(Divergence found) {
+    comparison.stop(found);
   }
 
   @Override

@@ -20,9 +20,13 @@ import synod.store.tables.StateSummary;
  *       has heard of a later epoch begins no history.
  *   <li>I23: only a replica with a wrong state stops for it. Afterwards it only pings, and judges
  *       disks.
+ *   <li>I30: no replica takes a state that an operator has put on the disk of another.
  * </ol>
  */
 final class HistoryCheck implements Observer {
+  /** The first slot of a restored state. No run reaches it. */
+  static final long FOREIGN_SLOT = 1L << 40;
+
   private final Map<Long, Map<Long, Long>> checksums = new TreeMap<>();
   private final Set<ReplicaId> warned = new TreeSet<>();
   private final Set<ReplicaId> wrong = new TreeSet<>();
@@ -51,6 +55,8 @@ final class HistoryCheck implements Observer {
     if (!(event instanceof Event.Applied) || at.state().applied() == 0 || isExcused(at)) {
       return;
     }
+    Invariant.check(
+        at.state().applied() < FOREIGN_SLOT, "I30: %s has taken a foreign state", at.self());
     long cluster = at.checks().clusterId();
     Invariant.check(
         checksums.containsKey(cluster) || !warned.contains(at.self()),

@@ -13,13 +13,16 @@ import synod.paxos.Invariant;
 import synod.paxos.Members;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.store.StateRepair;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.store.tables.Tables;
 
 /**
  * A run with an operator who errs ({@link Knob#MISTAKES}). The operator changes the members, and
  * starts replicas on empty disks with any file that the cluster has ever had. Some of these begin a
- * second cluster, so {@link HistoryCheck} takes the place of the usual invariants.
+ * second cluster, so {@link HistoryCheck} takes the place of the usual invariants. The operator
+ * also restores an old backup for one replica, with the id of the living cluster.
  *
  * <p>In the end the operator follows the manual: strangers and replicas with a wrong state join
  * anew. All voters then have every write that the first cluster has acknowledged (I12, I14).
@@ -37,6 +40,7 @@ final class MistakesRun {
   private final SplittableRandom random;
   private final List<Members> files = new ArrayList<>();
   private final List<String> acknowledged = new ArrayList<>();
+  private Tables backup = new Tables();
   private long cluster;
   private int writes;
 
@@ -56,7 +60,11 @@ final class MistakesRun {
     } catch (RuntimeException | Error e) {
       failure = Optional.of(Run.Failure.of(e));
     }
-    long slots = world.replicas().stream().mapToLong(one -> one.state().applied()).max().orElse(0);
+    long slots =
+        world.replicas().stream()
+            .mapToLong(one -> one.state().applied() % HistoryCheck.FOREIGN_SLOT)
+            .max()
+            .orElse(0);
     return new Run.Result(
         failure, Math.toIntExact(slots), 0, acknowledged.size(), 0, 0, false, Map.of());
   }
@@ -82,6 +90,7 @@ final class MistakesRun {
         () -> world.replicas().stream().allMatch(one -> one.state().applied() > 0),
         "no cluster begins");
     cluster = world.voters().get(0).checks().clusterId();
+    backup = world.voters().get(0).state().tables();
   }
 
   // ---------------------------------------------------------------- mistakes
@@ -113,10 +122,11 @@ final class MistakesRun {
 
   private void act() {
     SimulatedReplica one = any(world.replicas());
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(10)) {
       case 0, 1, 2 -> changeMembers();
       case 3, 4, 5 -> loseDisk(one);
       case 6 -> spoilState(one);
+      case 7, 8 -> restoreOne(one);
       default -> rejoinIfStranger(one);
     }
   }
@@ -167,14 +177,57 @@ final class MistakesRun {
   }
 
   /** Only a majority of other voters can tell that a state is wrong. */
-  private void spoilState(SimulatedReplica one) {
+  private boolean isOutvoted(SimulatedReplica one) {
     List<SimulatedReplica> voters = world.voters();
-    boolean isSettled = !world.isChanging() && !world.mayStillChange();
-    if (voters.size() < 3
-        || !voters.contains(one)
-        || !isSettled
-        || !voters.stream().allMatch(voter -> isRight(voter) && voter.votes())
-        || !world.canSpare(one)) {
+    return voters.size() >= 3
+        && voters.contains(one)
+        && !world.isChanging()
+        && !world.mayStillChange()
+        && voters.stream().allMatch(voter -> isRight(voter) && voter.votes())
+        && world.canSpare(one);
+  }
+
+  /**
+   * The restored state gets a new directory, or is copied into the old one. The others may have no
+   * leader for a while, unless they trust that directory.
+   */
+  private void restoreOne(SimulatedReplica one) {
+    boolean isNew = random.nextBoolean();
+    boolean isListed = files.get(0).replicas().contains(one.self());
+    if (!isListed || !isOutvoted(one) || (!isNew && one.leads())) {
+      return;
+    }
+    world.log(() -> "-- " + one.self() + " is restored with the id of the cluster");
+    one.kill("it is restored");
+    if (isNew) {
+      one.wipe();
+      one.forgetJoining();
+    }
+    Tables restored = backup.copy();
+    StateRepair.skipTo(HistoryCheck.FOREIGN_SLOT, HistoryCheck.FOREIGN_SLOT / 8, restored);
+    one.plant(restored, cluster);
+    history.excuse(one);
+    if (isNew && random.nextBoolean()) {
+      separateAllBut(one);
+    }
+    one.start();
+    pass(random.nextLong(6_000_000));
+    world.network().heal();
+    await(() -> leader().isPresent(), "no leader beside a restored replica");
+    boolean stops = holdsWithin(2 * STOPPED_WITHIN, one.checks()::isDiverged);
+    // A directory that belongs to other members than those of the file refuses the start.
+    Invariant.check(stops || !one.isUp(), "I23: %s goes on with a foreign state", one.self());
+    rejoinIfStranger(one);
+  }
+
+  private void separateAllBut(SimulatedReplica one) {
+    List<SimulatedReplica> others = new ArrayList<>(world.replicas());
+    others.remove(one);
+    others.forEach(from -> others.forEach(to -> world.network().cut(from.self(), to.self())));
+  }
+
+  private void spoilState(SimulatedReplica one) {
+    if (!isOutvoted(one)) {
       return;
     }
     world.log(() -> "-- " + one.self() + " applies its next slot wrongly");

@@ -8,13 +8,14 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.paxos.admission.ClusterId;
+import synod.paxos.admission.StartingState;
 import synod.paxos.admission.StateComparison;
 import synod.paxos.admission.StateComparison.Divergence;
 import synod.store.tables.StateSummary;
 import synod.tools.sim.Storage.Identity;
 
-/** The {@link ClusterId} and the {@link StateComparison} of one process, on a simulated disk. */
-final class PeerChecks implements ClusterId.Host, StateComparison.Host {
+/** The checks of one process that it has the history of its peers, on a simulated disk. */
+final class PeerChecks implements ClusterId.Host, StateComparison.Host, StartingState.Host {
   /** So long a write of the identity takes, in microseconds. A process may end meanwhile. */
   private static final long WRITE = 20_000;
 
@@ -23,6 +24,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   private final World world;
   private final ClusterId cluster;
   private final StateComparison comparison;
+  private final StartingState start;
 
   PeerChecks(SimulatedReplica replica, Storage storage, World world) {
     this.replica = replica;
@@ -30,6 +32,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
     this.world = world;
     this.cluster = new ClusterId(storage.identity().clusterId(), this);
     this.comparison = new StateComparison(replica.self(), storage.identity().divergence(), this);
+    this.start = new StartingState(storage.disk().incarnation(), this);
   }
 
   long clusterId() {
@@ -51,7 +54,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   }
 
   boolean maySend(Envelope<?> envelope) {
-    return comparison.maySend(envelope);
+    return comparison.maySend(envelope) && start.maySend(envelope);
   }
 
   Envelope<?> withChecksum(Envelope<?> envelope) {
@@ -61,7 +64,11 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
   /** Returns the message as a role takes it; empty if no role may. */
   Optional<Envelope<?>> hear(Envelope<?> envelope) {
     long now = replica.clock();
-    return cluster.hear(envelope, now) ? comparison.hear(envelope, now) : Optional.empty();
+    if (!cluster.hear(envelope, now)) {
+      return Optional.empty();
+    }
+    start.question(envelope).ifPresent(world.network()::send);
+    return comparison.hear(envelope, now).filter(plain -> start.hear(plain, now));
   }
 
   @Override
@@ -99,12 +106,17 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host {
 
   @Override
   public long applied() {
-    return replica.state().applied();
+    return storage.state().applied();
   }
 
   @Override
   public OptionalLong checksum(long slot) {
     return replica.state().summary(slot).stream().mapToLong(StateSummary::checksum).findFirst();
+  }
+
+  @Override
+  public void stop(Divergence found) {
+    comparison.stop(found);
   }
 
   @Override

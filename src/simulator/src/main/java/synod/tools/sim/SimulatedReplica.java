@@ -29,6 +29,7 @@ import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest.Execute;
 import synod.store.log.Command.SessionRequest.Refuse;
 import synod.store.log.Outcome;
+import synod.store.tables.Tables;
 
 /**
  * The machine of one replica: its disk and its clocks, which outlive processes, and the {@link
@@ -364,6 +365,11 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
     wipe();
     joins = Optional.of(Epoch.unknown(without.members(), without.quorums()));
     start();
+  }
+
+  /** See {@link Storage#plant}. The replica is dead. */
+  void plant(Tables foreign, long clusterId) {
+    storage.plant(foreign, clusterId);
   }
 
   /** The next start is none of a newcomer, although the machine was erased. */

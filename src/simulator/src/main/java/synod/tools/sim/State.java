@@ -69,6 +69,12 @@ final class State implements StateMachine {
     reload();
   }
 
+  /** Starts with a state that the log here has not led to. */
+  void become(Tables other) {
+    keep(other, StateSummary.read(other).applied());
+    reload();
+  }
+
   /** The state that a process would load now from a copy of the disk. */
   State copy(Disk copied) {
     State copy = new State(copied, listener, random, locale);

@@ -10,6 +10,7 @@ import synod.paxos.Incarnation;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.paxos.admission.StateComparison.Divergence;
+import synod.store.tables.Tables;
 
 /** The disk of a replica with its journal and its state, and the faults that spoil the disk. */
 final class Storage {
@@ -144,6 +145,13 @@ final class Storage {
     disk = newDisk(DiskStatus.Kind.FRESH);
     state = new State(disk, listener, random.split(), MachineLocale.of(self));
     identity = Identity.NEW;
+    spoiled = true;
+  }
+
+  /** Gives the disk a state of another history, and the id of this cluster. */
+  void plant(Tables foreign, long clusterId) {
+    state.become(foreign);
+    identity = new Identity(clusterId, false, Optional.empty());
     spoiled = true;
   }
 
