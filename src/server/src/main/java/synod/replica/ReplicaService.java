@@ -254,6 +254,11 @@ final class ReplicaService implements Replica, AutoCloseable {
         parts.checks().status());
   }
 
+  @Override
+  public List<ReplicaId> leastMemory() {
+    return machine.capacities().leastMemory();
+  }
+
   /** The acceptor of a diverged replica does not know that it hears nobody. */
   private List<Status.Role> roles() {
     return board.roles().stream()

@@ -1,5 +1,7 @@
 package synod.store.keys;
 
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -57,6 +59,16 @@ public final class StoredCapacities {
   /** Empty if the replica has announced nothing since it became a member. */
   public Optional<Capacity> of(ReplicaId replica) {
     return Optional.ofNullable(members.get(replica));
+  }
+
+  /** The members whose limit of memory holds for all; empty if no other has a higher one. */
+  public List<ReplicaId> leastMemory() {
+    List<ReplicaId> least =
+        members.entrySet().stream()
+            .filter(member -> member.getValue().maxMemory() == agreed.maxMemory())
+            .map(Map.Entry::getKey)
+            .toList();
+    return least.size() == members.size() ? List.of() : least;
   }
 
   StoredCapacities with(ReplicaId replica, Capacity capacity) {

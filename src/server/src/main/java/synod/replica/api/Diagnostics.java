@@ -58,6 +58,11 @@ public interface Diagnostics {
     return new LeaseUse(0, 0);
   }
 
+  /** The members whose limit of memory holds for all; empty if no other has a higher one. */
+  default List<ReplicaId> leastMemory() {
+    return List.of();
+  }
+
   /** The free disk, and the ages of snapshots, backups and certificates. */
   default Upkeep upkeep() {
     return Upkeep.IN_MEMORY;

@@ -141,6 +141,8 @@ public final class MemberCommands {
             .collect(Collectors.joining(" "));
     fields.put("non_voting", nonVoters);
     fields.put("learners", nonVoters);
+    fields.put("maxmemory_of", StatusFields.line(replica.leastMemory()));
+    fields.put("disk_wait_ms", Long.toString(replica.flightRecorder().waitsForDisk() / 1_000));
     fields.putAll(LeaseCommands.fields(replica));
     fields.putAll(BackupFields.of(replica));
     if (isNonVoting(replica)) {

@@ -44,6 +44,8 @@ import synod.paxos.ReplicaId;
  *   busy                                        the client that takes much of its time, if any
  *   non_voting     6                            the members that do not vote
  *   learners       6                            the same, under the name that all versions have
+ *   maxmemory_of   3                            the members whose limit holds, unless all have it
+ *   disk_wait_ms   0                            how long the present sync has lasted
  *   leases         on                           or off
  *   lease_ms       63                           for how long it may still read under its lease
  *   lease_reads    4711                         rounds that its leases have spared
@@ -104,7 +106,7 @@ public final class StatusFields {
     return fields;
   }
 
-  private static String line(List<ReplicaId> replicas) {
+  static String line(List<ReplicaId> replicas) {
     return replicas.stream().map(ReplicaId::toString).collect(Collectors.joining(" "));
   }
 

@@ -24,8 +24,8 @@ import synod.tools.console.shell.Screen;
  * Starts the console. {@code run-cluster.sh} calls it with {@link Options}.
  *
  * <p>Exit codes: 0 if all commands succeeded, 1 if one failed. {@code status} has its own: 0 if all
- * replicas are up and the store serves, 1 if it serves and some are down or refuse to store more, 2
- * if it does not serve, 3 if no replica runs, 4 if the console cannot log in.
+ * replicas are up and the store serves, 1 if it serves and some are down, do not vote or refuse to
+ * store more, 2 if it does not serve, 3 if no replica runs, 4 if the console cannot log in.
  */
 public final class Main {
   private static final int DEGRADED = 1;
@@ -103,7 +103,7 @@ public final class Main {
   }
 
   private int status() {
-    ClusterStatus status = ClusterStatus.query(commands.client().replicas());
+    ClusterStatus status = ClusterStatus.querySettled(commands.client().replicas());
     if (options.commands().contains("--json")) {
       screen.beginJson();
     }
@@ -112,10 +112,12 @@ public final class Main {
     if (status.areAllDown()) {
       return NONE_RUNS;
     }
-    if (status.isForbidden()) {
-      return CANNOT_LOG_IN;
-    }
-    return status.serves() ? (status.isWhole() ? 0 : DEGRADED) : NOT_SERVING;
+    return switch (status.verdict().service()) {
+      case WHOLE -> 0;
+      case DEGRADED -> DEGRADED;
+      case ELECTING, NO_QUORUM -> NOT_SERVING;
+      case UNKNOWN -> CANNOT_LOG_IN;
+    };
   }
 
   /**

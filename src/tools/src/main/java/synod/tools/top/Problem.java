@@ -25,12 +25,41 @@ public record Problem(String kind, int replica, String text) {
           .forEach(
               (id, status) -> {
                 String text = kind.equals("state") ? state(status, statuses) : text(field, status);
-                if (!List.of("", "right").contains(text)) {
+                if (field.equals("memory") && !text.isEmpty()) {
+                  problems.addAll(ofMemory(id, status, statuses));
+                } else if (!List.of("", "right").contains(text)) {
                   problems.add(new Problem(kind, id, text));
                 }
               });
     }
+    return problems.stream().distinct().toList();
+  }
+
+  /** The smallest limit of all members holds for all, also while that member is down. */
+  private static List<Problem> ofMemory(
+      int id, ReplicaStatus full, Map<Integer, ReplicaStatus> all) {
+    List<Integer> smallest = full.ids("maxmemory_of");
+    if (smallest.isEmpty()) {
+      return List.of(new Problem("memory", id, text("memory", full)));
+    }
+    List<Problem> problems = new ArrayList<>();
+    for (int member : smallest) {
+      boolean isUp =
+          all.containsKey(member) && all.get(member).presence() == ReplicaStatus.Presence.UP;
+      String text =
+          "its limit of "
+              + size(full.number("maxmemory"))
+              + " holds for all, so they refuse to store more: "
+              + (isUp ? "raise its" : "start it with a higher")
+              + " store.max-memory"
+              + (isUp ? "" : ", or remove it from the members");
+      problems.add(new Problem("memory", member, text));
+    }
     return problems;
+  }
+
+  private static String size(long bytes) {
+    return bytes < MEBIBYTE ? bytes + " bytes" : bytes / MEBIBYTE + " MiB";
   }
 
   /** A difference from a replica that has stopped is no problem of the others. */
@@ -57,10 +86,10 @@ public record Problem(String kind, int replica, String text) {
       return isFull
           ? String.format(
               Locale.ROOT,
-              "%sits keys take %d MiB, and %d are allowed (store.max-memory)",
+              "%sits keys take %s, and %s are allowed (store.max-memory)",
               REFUSES,
-              status.number("memory") / MEBIBYTE,
-              status.number("maxmemory") / MEBIBYTE)
+              size(status.number("memory")),
+              size(status.number("maxmemory")))
           : "";
     }
     return (isFull ? REFUSES : "") + status.field(kind);

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One answer of a replica to {@code SYNOD STATUS}, or the reason why there is none.
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
  */
 public record ReplicaStatus(Presence presence, Map<String, String> fields, long atNs) {
   private static final int ROUND_BITS = 32;
+
+  /** No healthy disk takes so long for a sync. */
+  private static final long STALLED_MS = 2_000;
 
   /** Whether the replica answered. */
   public enum Presence {
@@ -139,6 +143,44 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
 
   boolean reaches(int peer) {
     return !part("peer." + peer, "reachable").equals("no");
+  }
+
+  boolean isTokenBlockedTo(int peer) {
+    return part("peer." + peer, "token").equals("blocked");
+  }
+
+  /** The members, as far as this replica knows them. */
+  List<Integer> peers() {
+    return fields.keySet().stream()
+        .filter(name -> name.matches("peer[.][0-9]{1,9}"))
+        .map(name -> Integer.valueOf(name.substring("peer.".length())))
+        .toList();
+  }
+
+  /** The value of a field that lists replicas. */
+  List<Integer> ids(String name) {
+    return Arrays.stream(field(name).split(" ", -1))
+        .filter(id -> id.matches("[0-9]{1,9}"))
+        .map(Integer::valueOf)
+        .toList();
+  }
+
+  boolean refusesAny() {
+    return fields.keySet().stream().anyMatch(name -> name.startsWith("refused."));
+  }
+
+  /** Whether it has the state of the others, and stores what clients send. */
+  boolean isSound() {
+    return !refusesAny()
+        && Stream.of("full", "diverged", "differs_from").allMatch(name -> field(name).isEmpty());
+  }
+
+  boolean hasStalledDisk() {
+    return number("disk_wait_ms") >= STALLED_MS;
+  }
+
+  boolean isYoungerThan(long ms) {
+    return !field("uptime_ms").isEmpty() && number("uptime_ms") < ms;
   }
 
   /** The state of a peer in Akka Cluster, as this replica sees it. */

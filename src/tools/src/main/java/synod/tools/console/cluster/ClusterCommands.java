@@ -82,7 +82,7 @@ public final class ClusterCommands {
   // ---------------------------------------------------------------- what the replicas do
 
   private void status() throws Command.Failed {
-    ClusterStatus status = ClusterStatus.query(client.replicas());
+    ClusterStatus status = ClusterStatus.querySettled(client.replicas());
     status.printTo(screen);
     if (status.up().isEmpty()) {
       Poll.requireAdmission(client.replicas());

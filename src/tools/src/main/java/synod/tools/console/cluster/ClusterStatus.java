@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import synod.tools.console.follow.UnfinishedImport;
 import synod.tools.console.remote.Address;
@@ -17,9 +18,9 @@ import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.Table;
-import synod.tools.top.MissingQuorum;
 import synod.tools.top.Problem;
 import synod.tools.top.ReplicaStatus;
+import synod.tools.top.Verdict;
 
 /** The status of all replicas at one moment, as {@code status} shows it. */
 public final class ClusterStatus {
@@ -28,12 +29,16 @@ public final class ClusterStatus {
   /** As long as a command of a client waits for a leader. */
   private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(10);
 
+  /** A start admits all disks within this time, also if some machines are dead. */
+  private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(3);
+
   private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final List<Address> replicas;
   private final Map<Integer, ReplicaStatus> statuses;
   private final Map<Integer, ReplicaFields> up = new TreeMap<>();
   private final ReplicaFields.Refusals refusals;
+  private final Verdict verdict;
 
   private ClusterStatus(List<Address> replicas, Map<Integer, ReplicaStatus> statuses) {
     this.replicas = replicas;
@@ -45,6 +50,13 @@ public final class ClusterStatus {
           }
         });
     this.refusals = new ReplicaFields.Refusals(up.values());
+    this.verdict =
+        new Verdict(
+            statuses,
+            replicas.stream()
+                .filter(one -> !one.hasRoute())
+                .map(Address::id)
+                .collect(Collectors.toSet()));
   }
 
   /** Asks all replicas at the same time. */
@@ -58,16 +70,29 @@ public final class ClusterStatus {
 
   /** Asks again for a while if replicas answer and the store does not serve. */
   static ClusterStatus queryAfterElection(List<Address> replicas) {
+    return queryWhile(replicas, ELECTION_NS, status -> !status.serves() && !status.up.isEmpty());
+  }
+
+  /** Asks again for a moment if a replica has just started, and is not yet a part of the whole. */
+  public static ClusterStatus querySettled(List<Address> replicas) {
+    return queryWhile(replicas, SETTLING_NS, status -> status.verdict.isSettling());
+  }
+
+  private static ClusterStatus queryWhile(
+      List<Address> replicas, long nanos, Predicate<ClusterStatus> again) {
     long began = System.nanoTime();
     ClusterStatus status = query(replicas);
-    while (!status.serves()
-        && !status.up.isEmpty()
-        && System.nanoTime() - began < ELECTION_NS
+    while (again.test(status)
+        && System.nanoTime() - began < nanos
         && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(POLL_NS);
       status = query(replicas);
     }
     return status;
+  }
+
+  public Verdict verdict() {
+    return verdict;
   }
 
   /** The replicas that answered. */
@@ -89,54 +114,20 @@ public final class ClusterStatus {
         .allMatch(status -> status.presence() == ReplicaStatus.Presence.DOWN);
   }
 
-  /** The leader according to the replica with the highest ballot, if that leader is up. */
+  /** See {@link Verdict#leader}. */
   public Optional<Integer> leader() {
-    return up.values().stream()
-        .filter(replica -> replica.has("leader"))
-        .max(Comparator.comparingLong(replica -> replica.round("ballot")))
-        .map(replica -> Integer.parseInt(replica.text("leader")))
-        .filter(id -> up.containsKey(id) || isUpElsewhere(id));
-  }
-
-  /** Whether the console has no route to a replica, which one of the others reaches. */
-  private boolean isUpElsewhere(int id) {
-    return replicas.stream().anyMatch(one -> one.id() == id && !one.hasRoute())
-        && up.values().stream().anyMatch(one -> one.text("peer." + id).contains("reachable=yes"));
+    return verdict.leader();
   }
 
   private List<Integer> running() {
     return replicas.stream()
         .map(Address::id)
-        .filter(id -> up.containsKey(id) || isUpElsewhere(id))
+        .filter(id -> up.containsKey(id) || verdict.isElsewhere(id))
         .toList();
   }
 
-  /** Whether there is a leader, and it reaches enough others to get its proposals chosen. */
   public boolean serves() {
-    List<String> quorums = up.values().stream().map(replica -> replica.text("quorums")).toList();
-    long needed = ReplicaStatus.Quorums.of(quorums, replicas.size()).serve();
-    return leader().filter(leader -> reachedBy(leader) >= needed).isPresent();
-  }
-
-  private long reachedBy(int leader) {
-    ReplicaFields from = fields(leader);
-    return running().stream()
-        .filter(id -> id == leader || !from.text("peer." + id).contains("reachable=no"))
-        .filter(id -> !from.ids("cut").contains(id))
-        .filter(id -> !Objects.requireNonNull(statuses.get(id)).isNonVoting())
-        .filter(id -> up.containsKey(id) || !isNonVoting(id))
-        .count();
-  }
-
-  /** Whether all replicas are up and store what clients send. */
-  public boolean isWhole() {
-    return running().size() == replicas.size()
-        && up.keySet().stream().noneMatch(id -> isFull(id) || differs(id))
-        && refusals.lines().isEmpty();
-  }
-
-  private boolean differs(int id) {
-    return fields(id).has("diverged") || fields(id).has("differs_from");
+    return verdict.serves();
   }
 
   private boolean isFull(int id) {
@@ -160,7 +151,7 @@ public final class ClusterStatus {
       return;
     }
     screen.print(table());
-    serviceLines().forEach(screen::print);
+    verdict.lines().forEach(screen::print);
     ringLines().forEach(screen::print);
     if (leader().filter(leader -> field(leader, "leases").equals("on")).isPresent()) {
       screen.print("leases: on");
@@ -208,7 +199,7 @@ public final class ClusterStatus {
     }
     ReplicaStatus status = Objects.requireNonNull(statuses.get(id));
     String state = isFull(id) ? "read-only" : status.presence().toString().toLowerCase(Locale.ROOT);
-    String shown = isUpElsewhere(id) ? "no route" : state;
+    String shown = verdict.isElsewhere(id) ? "no route" : state;
     return leader().filter(leader -> leader == id).isPresent() ? shown + " *" : shown;
   }
 
@@ -217,48 +208,9 @@ public final class ClusterStatus {
     return role.replaceFirst(" restarts=0$", "").replaceFirst(" restarts=", " +");
   }
 
-  /** Says that the store does not serve, why, and what to type; nothing if it serves. */
-  List<String> serviceLines() {
-    if (serves()) {
-      return List.of();
-    }
-    if (isForbidden()) {
-      return List.of("whether the store serves is unknown: the replicas refuse this console");
-    }
-    Optional<MissingQuorum> missing = MissingQuorum.of(statuses);
-    if (missing.isEmpty()) {
-      return List.of("the store does not serve: an election runs; 'explain leader' tells more");
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "the store does not serve: %d of %d replicas reach each other, %d are needed",
-            missing.get().together(),
-            missing.get().replicas(),
-            missing.get().needed()));
-    missing.get().causes().forEach(cause -> lines.add("  " + cause));
-    if (!missing.get().remedies().isEmpty()) {
-      lines.add("  type in the console: " + String.join(", ", missing.get().remedies()));
-    }
-    if (!up.isEmpty() && missing.get().cut().isEmpty() && !showsOnlyStrangers()) {
-      lines.add(
-          "  if no quorum can come back: 'recover' makes a cluster of the survivors"
-              + " (docs/operate/recovery.md)");
-    }
-    return lines;
-  }
-
   /** Whether the replicas that run refuse this console, so that it knows nothing. */
-  public boolean isForbidden() {
-    return up.isEmpty()
-        && statuses.values().stream()
-            .anyMatch(status -> status.presence() == ReplicaStatus.Presence.FORBIDDEN);
-  }
-
-  /** Whether the file lists only replicas that a running cluster has stopped. */
-  private boolean showsOnlyStrangers() {
-    return !refusals.lines().isEmpty() && up.values().stream().allMatch(one -> one.has("diverged"));
+  private boolean isForbidden() {
+    return verdict.service() == Verdict.Service.UNKNOWN;
   }
 
   /** The ring, with silent replicas in brackets, and one line for each problem. */
@@ -289,7 +241,9 @@ public final class ClusterStatus {
         .filter(reason -> !reason.isEmpty())
         .distinct()
         .forEach(reason -> lines.add("forbidden: " + reason));
-    cutLinks().ifPresent(lines::add);
+    if (!verdict.cutLinks().isEmpty()) {
+      lines.add("cut: " + verdict.cutLinks());
+    }
     Problem.of(statuses).forEach(problem -> lines.add(problem.line()));
     return lines;
   }
@@ -322,12 +276,5 @@ public final class ClusterStatus {
       }
     }
     return lines;
-  }
-
-  private Optional<String> cutLinks() {
-    Map<Integer, String> fields = new TreeMap<>();
-    up.forEach((id, replica) -> fields.put(id, replica.text("cut")));
-    String links = ReplicaStatus.cutLinks(fields);
-    return links.isEmpty() ? Optional.empty() : Optional.of("cut: " + links);
   }
 }

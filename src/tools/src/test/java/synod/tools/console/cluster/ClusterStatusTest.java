@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.Address;
+import synod.tools.top.Verdict;
 
 final class ClusterStatusTest {
 
@@ -61,7 +62,7 @@ final class ClusterStatusTest {
               "  cut by command: 1-3 2-3",
               "  down: 4 5",
               "  type in the console: heal, start 4, start 5"),
-          status.serviceLines());
+          status.verdict().lines());
     }
   }
 
@@ -83,7 +84,7 @@ final class ClusterStatusTest {
 
       assertEquals(
           List.of("whether the store serves is unknown: the replicas refuse this console"),
-          status.serviceLines());
+          status.verdict().lines());
       String said = String.join("\n", status.ringLines());
       assertTrue(said.contains("SYNOD_PASSWORD"), said);
     }
@@ -100,7 +101,7 @@ final class ClusterStatusTest {
           ClusterStatus.query(List.of(one.address(1), FakeReplica.closed(2), three.address(3)));
 
       assertFalse(status.serves());
-      assertTrue(status.serviceLines().get(0).contains(": 1 of 2 replicas"), status::toString);
+      assertTrue(status.verdict().lines().get(0).contains(": 1 of 2 replicas"), status::toString);
     }
   }
 
@@ -119,7 +120,7 @@ final class ClusterStatusTest {
               "  type in the console: start 2",
               "  if no quorum can come back: 'recover' makes a cluster of the survivors"
                   + " (docs/operate/recovery.md)"),
-          status.serviceLines());
+          status.verdict().lines());
     }
   }
 
@@ -128,7 +129,7 @@ final class ClusterStatusTest {
   void aFounderThatHasGuessedWrongIsNotToldToRecover() throws IOException {
     String[] fields = {"role.acceptor", "diverged", "diverged", "alone", "refused.2", "other id"};
     try (FakeReplica one = new FakeReplica(arguments -> status(1, 0, fields))) {
-      String said = ClusterStatus.query(List.of(one.address(1))).serviceLines().toString();
+      String said = ClusterStatus.query(List.of(one.address(1))).verdict().lines().toString();
 
       assertTrue(said.contains("does not serve") && !said.contains("recover"), said);
     }
@@ -187,12 +188,12 @@ final class ClusterStatusTest {
               List.of(one.address(1), two.address(2), three.address(3), four.address(4)));
 
       assertTrue(status.serves());
-      assertFalse(status.isWhole());
+      assertEquals(Verdict.Service.DEGRADED, status.verdict().service());
       assertTrue(status.table().lines(80).get(2).contains(" read-only "));
       assertEquals(
           List.of(
               "disk: replica 2: refuses to store more: " + reason,
-              "memory: replica 3: refuses to store more: its keys take 8 MiB, and 7 are allowed"
+              "memory: replica 3: refuses to store more: its keys take 8 MiB, and 7 MiB are allowed"
                   + " (store.max-memory)",
               "pauses: replica 4: " + pauses),
           status.ringLines().subList(1, 4));
@@ -227,13 +228,15 @@ final class ClusterStatusTest {
             "role.proposer",
             id == 2 ? "leading restarts=3" : "idle restarts=0",
             "role.acceptor",
-            "ready restarts=0",
+            "voting restarts=0",
             "role.learner",
             "following restarts=0",
             "role.elector",
             "following restarts=0",
             "peer.1",
             "host=h door=1 reachable=yes member=up",
+            "peer.2",
+            "host=h door=2 reachable=yes member=up",
             "peer.3",
             "host=h door=3 reachable=no member=absent");
     StringBuilder wire = new StringBuilder("*" + fields.size() + "\r\n");
@@ -286,7 +289,7 @@ final class ClusterStatusTest {
               .toList());
       assertEquals(List.of(), status.up());
       assertFalse(status.serves() || status.areAllDown());
-      assertEquals(List.of("ring: (1) > (2) > (3) > (4) > 1"), status.ringLines());
+      assertEquals(Verdict.Service.UNKNOWN, status.verdict().service());
     }
   }
 

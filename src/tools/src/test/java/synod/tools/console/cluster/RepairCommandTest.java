@@ -41,7 +41,21 @@ final class RepairCommandTest extends ConsoleFixture {
     }
     return questions.incrementAndGet() == leaderlessAt
         ? items("applied", "7")
-        : items("applied", "7", "leader", "1", "ballot", "1.1", "peer.2", "reachable=yes");
+        : items(
+            "applied",
+            "7",
+            "leader",
+            "1",
+            "ballot",
+            "1.1",
+            "peer.2",
+            "reachable=yes",
+            "quorums",
+            "1 1",
+            "role.proposer",
+            "leading",
+            "role.acceptor",
+            "voting");
   }
 
   private String answerAsDiverged(List<String> request) {

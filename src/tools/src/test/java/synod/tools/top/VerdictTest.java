@@ -1,0 +1,118 @@
+package synod.tools.top;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import synod.tools.top.ReplicaStatus.Presence;
+import synod.tools.top.Verdict.Service;
+
+/** Three voters, of which the first leads. {@code VerdictSeedsTest} tries simulated clusters. */
+class VerdictTest {
+  private final Map<Integer, ReplicaStatus> statuses = new TreeMap<>();
+
+  VerdictTest() {
+    List.of(1, 2, 3).forEach(this::reports);
+  }
+
+  private void reports(int id, String... more) {
+    Map<String, String> fields = new TreeMap<>();
+    fields.putAll(Map.of("leader", "1", "ballot", "4.1", "quorums", "2 2", "applied", "9"));
+    fields.put("role.proposer", (id == 1 ? "leading" : "idle") + " restarts=0");
+    fields.put("role.acceptor", "voting restarts=0");
+    List.of(1, 2, 3).forEach(peer -> fields.put("peer." + peer, "reachable=yes"));
+    for (int i = 0; i < more.length; i += 2) {
+      fields.put(more[i], more[i + 1]);
+    }
+    statuses.put(id, ReplicaStatus.up(fields, 0));
+  }
+
+  private void are(Presence presence, Integer... ids) {
+    List.of(ids).forEach(id -> statuses.put(id, ReplicaStatus.withoutAnswer(presence, 0)));
+  }
+
+  private Verdict verdict() {
+    return new Verdict(statuses, Set.of());
+  }
+
+  private String said() {
+    return String.join("\n", verdict().lines());
+  }
+
+  @Test
+  void aWholeClusterSaysHowManyMayFail() {
+    assertEquals(Service.WHOLE, verdict().service());
+    assertEquals("the store serves, and survives the failure of 1 voter", said());
+  }
+
+  /** After an interrupted repair the replica takes itself for a non-voting member. */
+  @Test
+  void aVoterThatOnlyLearnsIsNoReserve() {
+    reports(3, "role.acceptor", "learning restarts=0", "learners", "3", "applied", "2");
+
+    assertEquals(Service.DEGRADED, verdict().service());
+    assertEquals(
+        "the store serves, and does not survive the failure of a voter\n"
+            + "  replica 3 does not vote (learning): when its lag is small, type 'member replace 3'",
+        said());
+  }
+
+  @Test
+  void neitherAStalledDiskNorABlockedTokenIsAReserve() {
+    reports(3, "disk_wait_ms", "5000");
+    assertEquals(0, verdict().reserve());
+
+    reports(3, "peer.2", "reachable=yes token=blocked");
+    assertEquals(0, verdict().reserve());
+    assertEquals(Service.DEGRADED, verdict().service());
+  }
+
+  @Test
+  void replicasWithAllTheirClientsAreNoOutage() {
+    are(Presence.FULL, 1, 2);
+    assertEquals(Service.DEGRADED, verdict().service());
+    assertTrue(said().contains("may not survive") && said().contains("max-connections"), said());
+
+    are(Presence.FULL, 3);
+    assertEquals(Service.UNKNOWN, verdict().service());
+    assertFalse(said().contains("recover"), said());
+  }
+
+  @Test
+  void namesRecoverOnlyIfTheMissingVotersAreKnownToHaveEnded() {
+    are(Presence.DOWN, 2);
+    are(Presence.SILENT, 3);
+    assertEquals(Service.NO_QUORUM, verdict().service());
+    assertFalse(said().contains("recover"), said());
+
+    are(Presence.DOWN, 3);
+    assertTrue(said().contains("'recover'"), said());
+  }
+
+  @Test
+  void aReplicaThatHasJustStartedMaySettle() {
+    reports(3, "role.acceptor", "returning restarts=0", "uptime_ms", "900");
+    assertTrue(verdict().isSettling());
+
+    reports(3, "role.acceptor", "quarantined restarts=0", "uptime_ms", "900");
+    assertFalse(verdict().isSettling());
+  }
+
+  @Test
+  void theLimitOfADeadMemberIsBlamedOnThatMember() {
+    reports(1, "full", "memory", "maxmemory", "1024", "maxmemory_of", "3");
+    reports(2, "full", "memory", "maxmemory", "1024", "maxmemory_of", "3");
+    are(Presence.DOWN, 3);
+
+    assertEquals(
+        List.of(
+            "memory: replica 3: its limit of 1024 bytes holds for all, so they refuse to store"
+                + " more: start it with a higher store.max-memory, or remove it from the members"),
+        Problem.of(statuses).stream().map(Problem::line).toList());
+  }
+}
