@@ -23,7 +23,8 @@ package synod.base;
  *       command is applied. A slot defers the commands for which it has no time. The log knows
  *       databases, functions, subscribers, fields that expire, and all other commands for data of
  *       Redis 7.4 and Valkey 9.</td></tr>
- *   <tr><td>9</td><td>The rules of version 0.3.</td></tr>
+ *   <tr><td>9</td><td>The rules of version 0.3. Only an unbroken run advances the time. An
+ *       expiry keeps its time of day. A refusal is a code with fields.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
