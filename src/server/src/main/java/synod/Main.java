@@ -17,6 +17,7 @@ import synod.config.SettingsFile;
 import synod.logging.ProcessLog;
 import synod.paxos.ReplicaId;
 import synod.server.Server;
+import synod.storage.DataDirectory;
 import synod.tls.CertificateFileException;
 import synod.transport.TcpNetwork;
 
@@ -26,7 +27,7 @@ import synod.transport.TcpNetwork;
  *
  * <p>Exit codes: 143 after a TERM signal (128 plus the number of the signal), 129 if its terminal
  * closes, 1 if the replica cannot go on, 2 for a wrong command line or configuration, 3 for a data
- * directory or a port that cannot be used.
+ * directory or a port that cannot be used, 4 if the data directory has gone while the replica ran.
  */
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
@@ -43,7 +44,9 @@ public final class Main {
   private enum Exit {
     CANNOT_GO_ON(1),
     BAD_SETTINGS(2),
-    CANNOT_START(3);
+    CANNOT_START(3),
+    /** A supervisor must not restart it: replicas on empty directories begin an empty store. */
+    DIRECTORY_GONE(4);
 
     private final int code;
 
@@ -110,7 +113,8 @@ public final class Main {
         () -> started.thenAcceptAsync(Synod::reloadAfterSignal), Main::endWithTerminal);
     Synod synod = Synod.start(file, self, log);
     started.complete(synod);
-    synod.failure().thenAccept(reason -> endSoon(describe(self, reason)));
+    Path data = file.atStart().dataOf(self.id());
+    synod.failure().thenAccept(reason -> endSoon(describe(self, reason), data));
     Optional<ServiceReport> report =
         Optional.ofNullable(System.getenv("NOTIFY_SOCKET"))
             .map(socket -> synod.reportTo(socket, START_PATIENCE));
@@ -166,10 +170,15 @@ public final class Main {
   }
 
   /** Exits on a new thread, since the shutdown waits for the replica's threads, which call this. */
-  private static void endSoon(String why) {
+  private static void endSoon(String why, Path data) {
     LOG.error("{}", why);
     haltLater(Exit.CANNOT_GO_ON.code, why);
-    new Thread(() -> System.exit(Exit.CANNOT_GO_ON.code), "synod-end").start();
+    new Thread(() -> System.exit(exitAfterFailure(data).code), "synod-end").start();
+  }
+
+  /** May wait for the disk. */
+  private static Exit exitAfterFailure(Path data) {
+    return DataDirectory.isGone(data) ? Exit.DIRECTORY_GONE : Exit.CANNOT_GO_ON;
   }
 
   private static void end(Exit exit, String why) {

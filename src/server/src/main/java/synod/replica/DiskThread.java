@@ -32,6 +32,9 @@ final class DiskThread implements ReplicaParts.Disk {
   private static final Logger LOG = LoggerFactory.getLogger(DiskThread.class);
   private static final int RESERVE_MEBIBYTES = 16;
 
+  /** How long a replica waits for a data directory that was moved away. */
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
   /** The neighbours are counted anew once in so many questions: within seconds. */
   private static final int FREE_PER_COUNT = 50;
 
@@ -138,7 +141,8 @@ final class DiskThread implements ReplicaParts.Disk {
             RESERVE_MEBIBYTES,
             settings.log().maxBytes(),
             fatal,
-            why -> LOG.warn("{}", why)));
+            why -> LOG.warn("{}", why),
+            PATIENCE));
   }
 
   @Override

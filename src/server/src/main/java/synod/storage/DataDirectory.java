@@ -30,6 +30,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private final Path path;
   private final CloseStack closing;
+  private final FailureLatch latch;
   private final DurableState state;
   private final KvStateMachine machine;
   private final Log log;
@@ -65,15 +66,17 @@ public final class DataDirectory implements AutoCloseable {
    * @param fatal receives the reason of a failure on a background thread. The process must end
    *     then, even if some of its threads hang in the store.
    * @param warn receives messages for the operator about damage that the directory survives
+   * @param patience how long writes wait for a directory that was moved away, before they fail
    */
   public record Options(
       boolean sync,
       int reserveMebibytes,
       long retainedBytes,
       Consumer<String> fatal,
-      Consumer<String> warn) {
+      Consumer<String> warn,
+      Duration patience) {
     public Options(boolean sync, int reserveMebibytes, Consumer<String> fatal) {
-      this(sync, reserveMebibytes, 0, fatal, why -> {});
+      this(sync, reserveMebibytes, 0, fatal, why -> {}, Duration.ZERO);
     }
   }
 
@@ -96,7 +99,7 @@ public final class DataDirectory implements AutoCloseable {
     if (check.isNew()) {
       identity.write(path);
     }
-    FailureLatch latch = resources.latch();
+    this.latch = resources.latch();
     LogBounds bounds = closing.push(LogBounds.open(path, check.bounds()));
     BackgroundThread logThread = closing.push(new BackgroundThread("synod-log", latch));
     BackgroundThread snapshotThread = closing.push(new BackgroundThread("synod-snapshots", latch));
@@ -143,7 +146,7 @@ public final class DataDirectory implements AutoCloseable {
   private synchronized void raiseFormat(int levelOfSnapshot) {
     Identity next = identity.withLevel(levelOfSnapshot);
     if (!next.equals(identity)) {
-      next.write(path);
+      latch.write(() -> next.write(path));
       identity = next;
     }
   }
@@ -168,7 +171,8 @@ public final class DataDirectory implements AutoCloseable {
       reserve.makeRoom();
       Optional<String> repaired = DivergedDirectory.repair(path);
       DirectoryCheck check = DirectoryCheck.run(path, owner);
-      FailureLatch latch = new FailureLatch(reserve::release, options.fatal());
+      DirectoryWatch watch = new DirectoryWatch(path, options.patience(), options.warn());
+      FailureLatch latch = new FailureLatch(reserve::release, options.fatal(), watch::awaitInPlace);
       DataDirectory directory =
           new DataDirectory(
               path, check, options, new Resources(closing, latch, options.warn(), segmentBytes));
@@ -189,6 +193,11 @@ public final class DataDirectory implements AutoCloseable {
   /** Whether a replica has ever opened this directory. */
   public static boolean exists(Path path) {
     return Files.exists(path.resolve(Identity.FILE));
+  }
+
+  /** Whether it is certain that no replica's files are there. A failing disk leaves that open. */
+  public static boolean isGone(Path path) {
+    return Files.notExists(path.resolve(Identity.FILE));
   }
 
   /** Where a migration prepares the directory that takes the place of an old one. */
@@ -239,7 +248,7 @@ public final class DataDirectory implements AutoCloseable {
     }
     if (known == 0) {
       Identity next = identity.withClusterId(clusterId);
-      next.write(path);
+      latch.write(() -> next.write(path));
       identity = next;
     }
   }
@@ -248,7 +257,7 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized void join(long clusterId) {
     Invariant.check(identity.clusterId() == 0, "a directory of a cluster joins another one");
     Identity next = identity.joined(clusterId);
-    next.write(path);
+    latch.write(() -> next.write(path));
     identity = next;
   }
 
@@ -259,16 +268,21 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Records that the state differs from those of the others. It is durable when this returns. */
   public void markDiverged(Divergence found) {
-    DivergedDirectory.mark(path, found);
+    latch.write(() -> DivergedDirectory.mark(path, found));
   }
 
   /** The next process sets the store aside, and begins as a newcomer. */
   public void askForRepair() {
-    DivergedDirectory.askForRepair(path);
+    latch.write(() -> DivergedDirectory.askForRepair(path));
   }
 
-  /** The free bytes on the disk. May wait for the disk. */
+  /**
+   * The free bytes on the disk. May wait for the disk.
+   *
+   * @throws StoreException if the directory has left its path. So an idle replica notices that too.
+   */
   public long free() {
+    latch.write(() -> {});
     return DiskReserve.free(path);
   }
 

@@ -23,6 +23,8 @@ import synod.storage.DurableFiles.CloseStack;
  * its name. Windows opens no directory; it does not drop locks in that way either.
  */
 final class DirectoryLock implements AutoCloseable {
+  static final String FILE = "lock";
+
   private final CloseStack closing = new CloseStack();
 
   private DirectoryLock() {}
@@ -35,7 +37,7 @@ final class DirectoryLock implements AutoCloseable {
   static DirectoryLock take(Path directory) {
     DirectoryLock lock = new DirectoryLock();
     try {
-      if (!lock.takeShared(directory) || !lock.takeExclusive(directory.resolve("lock"))) {
+      if (!lock.takeShared(directory) || !lock.takeExclusive(directory.resolve(FILE))) {
         throw inUse(directory);
       }
       return lock;
@@ -53,7 +55,7 @@ final class DirectoryLock implements AutoCloseable {
    */
   static DirectoryLock takeToRead(Path directory) {
     DirectoryLock lock = new DirectoryLock();
-    Path file = directory.resolve("lock");
+    Path file = directory.resolve(FILE);
     try {
       if (!lock.takeShared(directory) || (Files.exists(file) && !lock.takeShared(file))) {
         throw inUse(directory);

@@ -20,16 +20,19 @@ final class FailureLatch {
   private final AtomicReference<@Nullable StoreException> first = new AtomicReference<>();
   private final Runnable diskFull;
   private final Consumer<String> fatal;
+  private final Runnable awaitInPlace;
 
   /**
    * Creates a latch without a failure.
    *
    * @param diskFull runs when the first failure is a full disk
    * @param fatal receives the reason of a failure that has no caller
+   * @param awaitInPlace see {@link DirectoryWatch#awaitInPlace}
    */
-  FailureLatch(Runnable diskFull, Consumer<String> fatal) {
+  FailureLatch(Runnable diskFull, Consumer<String> fatal, Runnable awaitInPlace) {
     this.diskFull = diskFull;
     this.fatal = fatal;
+    this.awaitInPlace = awaitInPlace;
   }
 
   /** Whether nothing has failed, and the directory is not closed. */
@@ -69,6 +72,15 @@ final class FailureLatch {
         () -> {
           task.run();
           return this;
+        });
+  }
+
+  /** Like {@link #run}, for a task that needs the directory at its path. May wait for that. */
+  void write(Runnable task) {
+    run(
+        () -> {
+          awaitInPlace.run();
+          task.run();
         });
   }
 
@@ -135,6 +147,7 @@ final class FailureLatch {
         return;
       }
       try {
+        latch.awaitInPlace.run();
         task.run();
       } catch (StoreException e) {
         latch.setFatal(e);

@@ -215,7 +215,7 @@ final class Log implements Journal, AutoCloseable {
   @Override
   public void sync() {
     synchronized (disk) {
-      context.latch().run(this::writeGroup);
+      context.latch().write(this::writeGroup);
     }
   }
 

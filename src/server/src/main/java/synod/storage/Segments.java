@@ -40,6 +40,7 @@ final class Segments implements AutoCloseable {
   int append(RecordGroup group, long number, LogState state) {
     int size = group.finish(state);
     Segment last = inUse.getLast();
+    last.name.requireInPlace();
     if (last.end() > 0 && last.end() + size > segmentBytes) {
       last = spare.orElseGet(() -> create(inUse.getLast().number() + 1));
       spare = Optional.empty();
@@ -113,6 +114,7 @@ final class Segments implements AutoCloseable {
 
     private final long number;
     private final Path path;
+    private final OpenFile name;
     private final FileChannel file;
     private long end;
     private long length;
@@ -123,6 +125,7 @@ final class Segments implements AutoCloseable {
     private Segment(long number, Path path, FileChannel file, long length) {
       this.number = number;
       this.path = path;
+      this.name = OpenFile.at(path);
       this.file = file;
       this.length = length;
     }

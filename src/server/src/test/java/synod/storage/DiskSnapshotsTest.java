@@ -55,7 +55,7 @@ class DiskSnapshotsTest extends SnapshotsContractTest {
   }
 
   private DurableState open(String name) {
-    FailureLatch latch = new FailureLatch(() -> {}, failures::add);
+    FailureLatch latch = new FailureLatch(() -> {}, failures::add, () -> {});
     BackgroundThread background = closing.push(new BackgroundThread("snapshots", latch));
     return DurableState.open(
         Directories.make(temporary.resolve(name)), background, latch, warnings::add);

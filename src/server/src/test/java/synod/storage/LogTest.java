@@ -81,7 +81,7 @@ class LogTest extends JournalContractTest {
     Path beside = Directories.make(temporary.resolve(name + ".bounds"));
     BoundsRecord initial = LogBounds.read(beside).newest().orElse(BoundsRecord.first(1, VOTING));
     LogBounds bounds = closing.push(LogBounds.open(beside, initial.reopened()));
-    FailureLatch latch = new FailureLatch(() -> {}, why -> {});
+    FailureLatch latch = new FailureLatch(() -> {}, why -> {}, () -> {});
     BackgroundThread background = closing.push(new BackgroundThread("log", latch));
     machine = new RecordingMachine((slot, batch) -> {});
     for (long slot = 1; slot <= snapshot; slot++) {
@@ -131,7 +131,7 @@ class LogTest extends JournalContractTest {
   /** After the error it is unknown what is on disk. No later sync may succeed. */
   @Test
   void anErrorOfTheProcessIsFinal() {
-    FailureLatch latch = new FailureLatch(() -> {}, why -> {});
+    FailureLatch latch = new FailureLatch(() -> {}, why -> {}, () -> {});
     Runnable outOfMemory =
         () -> {
           throw new OutOfMemoryError("no direct memory");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,8 @@ class SnapshotScheduleTest {
 
   @Test
   void aDirectoryWaitsLongerOnlyWhileTheCommandsAreLarge(@TempDir Path path) {
-    var options = new DataDirectory.Options(false, 0, 64 << 20, why -> {}, why -> {});
+    var options =
+        new DataDirectory.Options(false, 0, 64 << 20, why -> {}, why -> {}, Duration.ZERO);
     try (DataDirectory data = DataDirectory.open(path, Directories.OWNER, options)) {
       assertEquals(16, mebibytesUntilSnapshot(data, 256));
       assertEquals(32, mebibytesUntilSnapshot(data, 16 << 10));

@@ -1,0 +1,71 @@
+package synod.storage;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import synod.base.StoreException;
+
+/**
+ * Holds back all writes to a data directory that is no longer at its path. Thread-safe.
+ *
+ * <p>A missing directory counts as a disk that hangs, for a limited time: a move that is taken back
+ * then costs no restart, and no supervisor starts the replica on an empty directory meanwhile.
+ */
+final class DirectoryWatch {
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private final Path data;
+  private final OpenFile lock;
+  private final Duration patience;
+  private final Consumer<String> warn;
+
+  /** By {@link System#nanoTime}. All threads wait until the same moment. */
+  private OptionalLong missingSince = OptionalLong.empty();
+
+  /** The caller holds the {@link DirectoryLock}. */
+  DirectoryWatch(Path data, Duration patience, Consumer<String> warn) {
+    this.data = data;
+    this.lock = OpenFile.at(data.resolve(DirectoryLock.FILE));
+    this.patience = patience;
+    this.warn = warn;
+  }
+
+  /**
+   * Returns when the directory is at its path.
+   *
+   * @throws StoreException if another one is there, or none has come back in time
+   */
+  void awaitInPlace() {
+    if (lock.find() != OpenFile.Found.SAME) {
+      awaitReturn();
+    }
+  }
+
+  private synchronized void awaitReturn() {
+    while (lock.find() == OpenFile.Found.MISSING && mayWait()) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    lock.requireInPlace();
+    if (missingSince.isPresent()) {
+      missingSince = OptionalLong.empty();
+      warn.accept("the data directory " + data + " is back, and the replica goes on");
+    }
+  }
+
+  private boolean mayWait() {
+    if (missingSince.isEmpty()) {
+      missingSince = OptionalLong.of(System.nanoTime());
+      warn.accept(
+          "the data directory "
+              + data
+              + " was moved or deleted: the replica writes nothing more, and ends unless it is back"
+              + " within "
+              + patience.toSeconds()
+              + " s");
+    }
+    return System.nanoTime() - missingSince.getAsLong() < patience.toNanos();
+  }
+}
