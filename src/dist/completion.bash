@@ -19,7 +19,7 @@ _synod() {
       ;;
     restore | recover)
       local options='--until --until-slot --cluster-id'
-      [ "${COMP_WORDS[1]}" = restore ] || options='--to --from --dry-run'
+      [ "${COMP_WORDS[1]}" = restore ] || options='--to --from --no-backups --dry-run'
       [[ $word != -* ]] || mapfile -t COMPREPLY < <(compgen -W "--above $options" -- "$word")
       compopt -o default 2>/dev/null || true
       ;;

@@ -19,7 +19,7 @@ case $words[2] in
     ;;
   restore|recover)
     flags=(--above --until --until-slot --cluster-id)
-    [[ $words[2] == restore ]] || flags=(--above --to --from --dry-run)
+    [[ $words[2] == restore ]] || flags=(--above --to --from --no-backups --dry-run)
     if [[ $words[CURRENT] == -* ]]; then compadd -a flags; else _files; fi
     ;;
   backups|migrate|check|export|certificates) _files ;;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -119,11 +120,20 @@ class BackupIT {
     return new String((byte[]) bytes, UTF_8);
   }
 
-  private int restored(int id, Path backup) {
+  private int restored(int id, Path backup) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of(backup.toString(), Integer.toString(id)));
+    if (id > 1) {
+      arguments.addAll(List.of("--cluster-id", firstClusterId()));
+    }
     try (ReplicaProcess process =
-        ReplicaProcess.restore(processes.conf(), id, processes.data(id), backup)) {
+        ReplicaProcess.restore(processes.conf(), id, processes.data(id), arguments)) {
       return process.exitCode();
     }
+  }
+
+  private String firstClusterId() throws IOException {
+    String printed = Files.readString(processes.conf().resolveSibling("1.out"));
+    return printed.replaceFirst("(?s).*\ncluster-id ([0-9a-f]{16}).*", "$1");
   }
 
   /** With one flipped bit. */

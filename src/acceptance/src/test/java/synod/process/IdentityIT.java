@@ -135,8 +135,7 @@ class IdentityIT {
     for (int id : THREE) {
       away.wipe(id);
       var owner = new DataDirectory.Owner("synod", new ReplicaId(id), members);
-      (id == 3 ? older : newer).prepare(processes.data(id), owner, cluster);
-      BackupRestore.finish(processes.data(id));
+      (id == 3 ? older : newer).write(processes.data(id), owner, cluster);
     }
     THREE.forEach(processes::start);
     List.of(1, 2).forEach(processes::awaitVoting);

@@ -55,15 +55,9 @@ final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Has a data directory made of a backup, by a process that ends by itself. */
-  static ReplicaProcess restore(Path conf, int id, Path data, Path backup) {
-    List<String> main =
-        List.of(
-            "synod.replica.Restore",
-            conf.toString(),
-            backup.toString(),
-            Integer.toString(id),
-            "--cluster-id",
-            "00000000deadbeef");
+  static ReplicaProcess restore(Path conf, int id, Path data, List<String> arguments) {
+    List<String> main = new ArrayList<>(List.of("synod.tools.restore.Main", conf.toString()));
+    main.addAll(arguments);
     return start(conf, id, data, command(conf, id, List.of("-Xmx192m"), main));
   }
 

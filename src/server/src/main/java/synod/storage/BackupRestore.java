@@ -5,12 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.paxos.Invariant;
+import synod.paxos.ReplicaId;
 import synod.storage.DurableFiles.From;
 import synod.store.SnapshotWriter;
 import synod.store.StateRepair;
@@ -34,8 +36,11 @@ import synod.store.tables.Tables;
 public final class BackupRestore {
   private static final int RANDOM_BITS = 24;
 
-  /** So many of the random bits tell the state for which the number was made. */
-  private static final int CHECK_BITS = 14;
+  /** {@link #sign} replaces so many of the random bits. */
+  private static final int SIGNED_BITS = 18;
+
+  /** Two restores above one token have the same time. They differ by up to so many ms instead. */
+  private static final int SPREAD_MS = 1 << 12;
 
   private final Tables tables;
   private final StateSummary state;
@@ -83,7 +88,7 @@ public final class BackupRestore {
 
     /** The warning for a restored cluster that {@code --above} has put ahead of the clock. */
     public Optional<String> warningFor(long clusterId) {
-      Instant until = Instant.ofEpochMilli(RestoreOffset.START_OF_2026 + offset(clusterId).ms());
+      Instant until = madeAt(clusterId);
       return token.isEmpty() || until.toEpochMilli() <= now
           ? Optional.empty()
           : Optional.of(
@@ -140,15 +145,20 @@ public final class BackupRestore {
   }
 
   /**
-   * A number for a cluster that is restored now: 40 bits of time, and 24 random bits. It
-   * {@linkplain #fits fits} this state.
+   * A number for a cluster that is restored now: 40 bits of time, and 24 random bits.
    *
    * @throws StoreException if the operator has named no token, and the clock is visibly wrong or
    *     behind the slots of an earlier store
    */
   public long newClusterId(Known known) {
     long ms = known.token().isPresent() ? byToken(known) : byClock(known);
-    return withCheck(ms << RANDOM_BITS | new SecureRandom().nextInt(1 << RANDOM_BITS));
+    return ms << RANDOM_BITS | new SecureRandom().nextInt(1 << RANDOM_BITS);
+  }
+
+  /** A {@linkplain #newClusterId new number}, or the given one after {@link #requireAbove}. */
+  public long clusterId(OptionalLong given, Known known) {
+    given.ifPresent(id -> requireAbove(known, id));
+    return given.orElseGet(() -> newClusterId(known));
   }
 
   /** The clock still counts: the operator may not know the last token. */
@@ -157,7 +167,10 @@ public final class BackupRestore {
     RestoreOffset above =
         RestoreOffset.farAbove(reached)
             .orElseThrow(() -> new StoreException("no fencing tokens follow slot " + reached));
-    return Math.max(above.ms(), clock(known).map(RestoreOffset::ms).orElse(0L));
+    long spread = above.ms() + new SecureRandom().nextInt(SPREAD_MS);
+    return Math.max(
+        RestoreOffset.of(spread).orElse(above).ms(),
+        clock(known).map(RestoreOffset::ms).orElse(0L));
   }
 
   private long byClock(Known known) {
@@ -212,15 +225,36 @@ public final class BackupRestore {
     }
   }
 
-  /** Whether {@link #newClusterId} has made the number for this state, and not another one. */
-  public boolean fits(long clusterId) {
-    return withCheck(clusterId) == clusterId;
+  /**
+   * Ties a new number to this state, to the cluster's name and members, and to the replica that is
+   * restored first. Other machines can then tell it from any other number. This guards against
+   * mistakes, not against forgery.
+   */
+  public long sign(long clusterId, DataDirectory.Owner first) {
+    long rest = clusterId >>> SIGNED_BITS;
+    String owner = first.cluster() + " " + first.replica() + " of " + first.members();
+    long hash =
+        owner.chars().asLongStream().reduce(Hash64.mix(state.checksum(), rest), Hash64::mix);
+    return rest << SIGNED_BITS | hash >>> (Long.SIZE - SIGNED_BITS);
   }
 
-  /** The complement keeps numbers of version 0.2.0 from fitting: they stand for other slots. */
-  private long withCheck(long clusterId) {
-    long rest = clusterId >>> CHECK_BITS;
-    return rest << CHECK_BITS | Hash64.mix(state.checksum(), ~rest) >>> (Long.SIZE - CHECK_BITS);
+  /**
+   * The replica for which {@link #sign} has made the number; empty if it has not made it for this
+   * state and the cluster of {@code any}.
+   */
+  public Optional<ReplicaId> signer(long clusterId, DataDirectory.Owner any) {
+    return any.members().replicas().stream()
+        .filter(
+            first ->
+                clusterId
+                    == sign(
+                        clusterId, new DataDirectory.Owner(any.cluster(), first, any.members())))
+        .findFirst();
+  }
+
+  /** The time of the restore that has made this number, or the later one of {@code --above}. */
+  public static Instant madeAt(long clusterId) {
+    return Instant.ofEpochMilli(RestoreOffset.START_OF_2026 + offset(clusterId).ms());
   }
 
   /** The first slot of the cluster with this number. */
@@ -233,39 +267,57 @@ public final class BackupRestore {
   }
 
   /**
-   * Checks that a data directory is empty. The root of a file system counts as empty, and so does
-   * an unfinished restore.
+   * Checks that a data directory is empty. The root of a file system counts as empty, and so do the
+   * drafts of an interrupted restore.
    *
    * @throws StoreException if it is not
    */
   public static void requireEmpty(Path data) {
-    boolean empty =
-        DurableFiles.list(data).stream()
-            .allMatch(path -> path.equals(draft(data)) || path.endsWith("lost+found"));
-    if (Files.exists(data) && !(Files.isDirectory(data) && empty)) {
+    DirectorySwap.requireNotInterrupted(data);
+    List<Path> harmless =
+        List.of(
+            DirectorySwap.Command.RESTORE.draft(data),
+            data.resolve(DirectoryLock.FILE),
+            data.resolve("lost+found"));
+    if (Files.exists(data)
+        && !(Files.isDirectory(data) && harmless.containsAll(DurableFiles.list(data)))) {
       throw new StoreException(
-          data + " is not empty, and a restore replaces nothing: move it away first");
+          data
+              + " is not empty, and a restore replaces nothing: move it away first"
+              + unused(data));
     }
   }
 
+  /** A restore may have been ended after its work, and before it has printed the id. */
+  private static String unused(Path data) {
+    return DirectoryContent.identity(data)
+        .filter(identity -> identity.clusterId() != 0 && identity.history().earlier().isEmpty())
+        .filter(identity -> !Files.exists(data.resolve("log")))
+        .map(
+            identity ->
+                String.format(
+                    Locale.ROOT,
+                    ". It has a finished restore or recovery with the cluster-id %016x, on which no"
+                        + " replica has started yet",
+                    identity.clusterId()))
+        .orElse("");
+  }
+
   /**
-   * Writes the new directory as a draft within {@code data}, which may be a mount point and thus
-   * cannot be renamed. {@link #finish} moves the files to their place.
+   * Writes the files of a data directory to an empty place. An interruption leaves some of them, so
+   * a tool writes a draft, as {@link DirectorySwap} does.
    *
    * @param clusterId from {@link #newClusterId}, the same for all replicas
    * @return the state with which the replica begins
    */
-  public StateSummary prepare(Path data, DataDirectory.Owner self, long clusterId) {
+  public StateSummary write(Path data, DataDirectory.Owner self, long clusterId) {
     requireEmpty(data);
-    Path draft = draft(data);
-    DurableFiles.delete(draft);
-    Path snapshots = SnapshotFile.directory(draft);
+    Path snapshots = SnapshotFile.directory(data);
     DurableFiles.create(data);
-    DurableFiles.create(draft);
     DurableFiles.create(snapshots);
     Identity identity = Identity.create(self).withClusterId(clusterId);
-    identity.write(draft);
-    LogBounds.open(draft, DirectoryCheck.freshBounds(identity)).close();
+    identity.write(data);
+    LogBounds.open(data, DirectoryCheck.freshBounds(identity)).close();
     if (preparedFor.isEmpty()) {
       StateRepair.startEpoch(offset(clusterId), tables);
       preparedFor = OptionalLong.of(clusterId);
@@ -278,25 +330,5 @@ public final class BackupRestore {
           "the disk of " + data + " damages what is written: " + e.getMessage(), e);
     }
     return StateSummary.read(tables);
-  }
-
-  /**
-   * Moves the files of {@link #prepare} to their place. The identity comes last, since a replica
-   * refuses to start without it.
-   */
-  public static void finish(Path data) {
-    Path draft = draft(data);
-    Path identity = draft.resolve(Identity.FILE);
-    for (Path path : DurableFiles.list(draft)) {
-      if (!path.equals(identity)) {
-        DurableFiles.rename(path, data.resolve(path.getFileName()));
-      }
-    }
-    DurableFiles.rename(identity, data.resolve(Identity.FILE));
-    DurableFiles.delete(draft);
-  }
-
-  private static Path draft(Path data) {
-    return data.resolve("restoring");
   }
 }

@@ -51,6 +51,7 @@ record DirectoryCheck(
     if (last.isEmpty()) {
       requireNoStoreWithoutIdentity(data);
       requireNoMigration(data);
+      requireNoRestore(data);
       Identity created = Identity.create(owner);
       return new DirectoryCheck(created, freshBounds(created), true, Optional.empty(), List.of());
     }
@@ -138,6 +139,13 @@ record DirectoryCheck(
     if (Files.exists(next)) {
       throw new StoreException(
           next + " is there, so a migration was interrupted: repeat './run-cluster.sh migrate'");
+    }
+  }
+
+  /** An empty store would serve in the place of the restored one. */
+  private static void requireNoRestore(Path data) {
+    if (Files.exists(DirectorySwap.Command.RESTORE.draft(data))) {
+      throw DirectorySwap.Command.RESTORE.interrupted(data);
     }
   }
 

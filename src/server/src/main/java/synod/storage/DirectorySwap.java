@@ -6,49 +6,71 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.storage.DurableFiles.CloseStack;
 
 /**
- * Gives data directories a {@link RecoveredState}, and keeps their files. Everything happens within
- * each directory, which may be a mount point and thus cannot be renamed.
+ * Gives data directories the state of a new cluster, and keeps their files. Everything happens
+ * within each directory, which may be a mount point and thus cannot be renamed.
  *
  * <pre>
- *   DATA/recovering.tmp/             the new files, while they are written
- *   DATA/recovering/                 the same, once those of all directories are complete
- *   DATA/recovering/originals/       the old files, while they are moved
- *   DATA/before-recovery.N/          the old files: a whole data directory
+ *   DATA/DRAFT/                 the new files, while they are written
+ *   DATA/COMPLETE/              the same, once those of all directories are complete
+ *   DATA/COMPLETE/originals/    the old files, while they are moved
+ *   DATA/before-recovery.N/     the old files: a whole data directory
  * </pre>
  *
  * <p>The names tell what is left to do after an interruption. No replica starts on a directory that
- * has {@code recovering}.
+ * has COMPLETE. The swap is decided when the last DRAFT has that name. Until then old replicas may
+ * have gone on, so the next run begins anew.
  */
 public final class DirectorySwap implements AutoCloseable {
-  private static final String DRAFT = "recovering.tmp";
-  private static final String COMPLETE = "recovering";
   private static final String SCRATCH = "recovering.state";
   private static final String ORIGINALS = "originals";
   private static final String KEPT = "before-recovery.";
 
-  /** The files of a replica, the identity first. */
-  private static final List<String> FILES =
-      List.of(
-          Identity.FILE,
-          "fence.1",
-          "fence.2",
-          "log",
-          "snapshots",
-          "incoming",
-          DurableState.RECOUNT,
-          DivergedDirectory.MARK,
-          DivergedDirectory.ASKED);
-
   private final CloseStack locks = new CloseStack();
+  private final Command command;
   private final List<Path> targets;
 
-  private DirectorySwap(List<Path> targets) {
+  /** Each command has its own names for DRAFT and COMPLETE, and finishes only its own work. */
+  public enum Command {
+    RESTORE("restore", "restoring", "restored"),
+    RECOVER("recover", "recovering.tmp", "recovering");
+
+    private final String word;
+    private final String draft;
+    private final String complete;
+
+    Command(String word, String draft, String complete) {
+      this.word = word;
+      this.draft = draft;
+      this.complete = complete;
+    }
+
+    Path draft(Path data) {
+      return data.resolve(draft);
+    }
+
+    private Path complete(Path data) {
+      return data.resolve(complete);
+    }
+
+    /** Whether this command was interrupted in the directory after its new files were complete. */
+    public boolean hasCommitted(Path data) {
+      return Files.exists(complete(data));
+    }
+
+    StoreException interrupted(Path data) {
+      return new StoreException("'" + word + "' was interrupted in " + data + ": repeat it");
+    }
+  }
+
+  private DirectorySwap(Command command, List<Path> targets) {
+    this.command = command;
     this.targets = List.copyOf(targets);
   }
 
@@ -57,16 +79,16 @@ public final class DirectorySwap implements AutoCloseable {
    *
    * @param targets the directories to replace; missing ones are made
    * @param others the directories that are only read
-   * @throws StoreException if a replica runs on one of them
+   * @throws StoreException if a replica runs on one of them, or if it is half replaced and this
+   *     command cannot finish that
    */
-  public static DirectorySwap lock(List<Path> targets, List<Path> others) {
-    DirectorySwap swap = new DirectorySwap(targets);
+  public static DirectorySwap lock(Command command, List<Path> targets, List<Path> others) {
+    DirectorySwap swap = new DirectorySwap(command, targets);
     try {
       others.forEach(other -> swap.locks.push(DirectoryLock.takeToRead(other)));
-      for (Path target : targets) {
-        DurableFiles.create(target);
-        swap.locks.push(DirectoryLock.take(target));
-      }
+      others.forEach(DirectorySwap::requireNotInterrupted);
+      targets.forEach(swap::lock);
+      swap.takeBackIfUndecided();
       return swap;
     } catch (RuntimeException e) {
       swap.locks.closeAfter(e);
@@ -74,24 +96,55 @@ public final class DirectorySwap implements AutoCloseable {
     }
   }
 
-  /** Whether a replica has left any of its files in the directory. */
-  public static boolean hasData(Path data) {
-    return FILES.stream().map(data::resolve).anyMatch(Files::exists);
+  private void lock(Path target) {
+    DurableFiles.create(target);
+    locks.push(DirectoryLock.take(target));
+    if (!command.hasCommitted(target)) {
+      requireNotInterrupted(target);
+    }
+  }
+
+  private void takeBackIfUndecided() {
+    List<Path> committed = targets.stream().filter(command::hasCommitted).toList();
+    if (targets.stream().map(command::draft).anyMatch(Files::exists)
+        && committed.stream().allMatch(this::hasMovedNothing)) {
+      committed.forEach(one -> DurableFiles.rename(command.complete(one), command.draft(one)));
+    }
+  }
+
+  private boolean hasMovedNothing(Path target) {
+    Path originals = command.complete(target).resolve(ORIGINALS);
+    return Files.exists(originals) && DurableFiles.list(originals).isEmpty();
   }
 
   /** Such a directory has some old files and some new ones. */
   public static void requireNotInterrupted(Path data) {
-    if (Files.exists(data.resolve(COMPLETE))) {
-      throw new StoreException("'recover' was interrupted in " + data + ": repeat it");
+    for (Command command : Command.values()) {
+      if (command.hasCommitted(data)) {
+        throw command.interrupted(data);
+      }
     }
   }
 
-  /** Whether an earlier run has begun to move files. {@link #finish} does the rest. */
+  /** Whether an earlier run has decided the swap. {@link #finish} does the rest. */
   public boolean wasInterrupted() {
-    return targets.stream().anyMatch(target -> Files.exists(target.resolve(COMPLETE)));
+    return targets.stream().anyMatch(command::hasCommitted);
   }
 
-  /** A free place for a state that no other machine needs. It is deleted by {@link #close}. */
+  /** The id that all targets have after {@link #finish}; empty if they do not have the same. */
+  public OptionalLong clusterId() {
+    List<Long> ids = targets.stream().map(this::nextClusterId).distinct().toList();
+    return ids.size() == 1 && ids.get(0) != 0 ? OptionalLong.of(ids.get(0)) : OptionalLong.empty();
+  }
+
+  private long nextClusterId(Path target) {
+    return DirectoryContent.identity(command.complete(target))
+        .or(() -> DirectoryContent.identity(target))
+        .map(Identity::clusterId)
+        .orElse(0L);
+  }
+
+  /** A free place for a state that no other machine needs. It lasts until {@link #commit}. */
   public Path scratch() {
     Path scratch = targets.get(0).resolve(SCRATCH);
     DurableFiles.delete(scratch);
@@ -103,29 +156,34 @@ public final class DirectorySwap implements AutoCloseable {
    *
    * @param owners by their directories. A target without an owner is left empty
    */
-  public void prepare(RecoveredState state, Map<Path, DataDirectory.Owner> owners) {
+  public void prepare(BackupRestore state, long clusterId, Map<Path, DataDirectory.Owner> owners) {
     for (Path target : targets) {
-      Path draft = target.resolve(DRAFT);
-      DurableFiles.delete(draft);
-      Optional.ofNullable(owners.get(target)).ifPresent(owner -> state.makeDirectory(draft, owner));
+      DurableFiles.create(command.draft(target));
+    }
+    for (Path target : targets) {
+      Path draft = command.draft(target);
+      DurableFiles.list(draft).forEach(DurableFiles::delete);
+      Optional.ofNullable(owners.get(target))
+          .ifPresent(owner -> state.write(draft, owner, clusterId));
       DurableFiles.create(draft.resolve(ORIGINALS));
     }
   }
 
+  /** Decides for the prepared files. After this no replica starts on the old ones. */
+  public void commit() {
+    DurableFiles.delete(targets.get(0).resolve(SCRATCH));
+    targets.forEach(one -> DurableFiles.rename(command.draft(one), command.complete(one)));
+  }
+
   /**
-   * Puts the prepared files in force.
+   * Puts the committed files in force.
    *
    * @return the directories with the old files
    */
   public List<Path> finish() {
-    for (Path target : targets) {
-      if (Files.exists(target.resolve(DRAFT))) {
-        DurableFiles.rename(target.resolve(DRAFT), target.resolve(COMPLETE));
-      }
-    }
     List<Path> kept = new ArrayList<>();
     for (Path target : targets) {
-      Path complete = target.resolve(COMPLETE);
+      Path complete = command.complete(target);
       if (Files.exists(complete.resolve(ORIGINALS))) {
         keepOriginals(target, complete.resolve(ORIGINALS)).ifPresent(kept::add);
       }
@@ -137,19 +195,23 @@ public final class DirectorySwap implements AutoCloseable {
   }
 
   private static Optional<Path> keepOriginals(Path data, Path originals) {
-    move(FILES.stream().map(data::resolve).filter(Files::exists), originals);
+    move(DirectoryContent.FILES.stream().map(data::resolve).filter(Files::exists), originals);
     if (DurableFiles.list(originals).isEmpty()) {
       DurableFiles.delete(originals);
       return Optional.empty();
     }
-    Path kept =
-        IntStream.iterate(1, number -> number + 1)
-            .mapToObj(number -> data.resolve(KEPT + number))
-            .filter(path -> !Files.exists(path))
-            .findFirst()
-            .orElseThrow();
+    Path kept = firstFree(data, KEPT);
     DurableFiles.rename(originals, kept);
     return Optional.of(kept);
+  }
+
+  /** The prefix with the lowest number from 1 on that no file in the directory has. */
+  static Path firstFree(Path data, String prefix) {
+    return IntStream.iterate(1, number -> number + 1)
+        .mapToObj(number -> data.resolve(prefix + number))
+        .filter(path -> !Files.exists(path))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static void move(Stream<Path> files, Path to) {
@@ -164,7 +226,7 @@ public final class DirectorySwap implements AutoCloseable {
       for (Path target : targets) {
         DurableFiles.delete(target.resolve(SCRATCH));
         if (!needsDrafts) {
-          DurableFiles.delete(target.resolve(DRAFT));
+          DurableFiles.delete(command.draft(target));
         }
       }
     }

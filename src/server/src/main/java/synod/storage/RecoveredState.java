@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import synod.base.StoreException;
-import synod.paxos.Members;
+import synod.paxos.ReplicaId;
 import synod.storage.DurableFiles.CloseStack;
 import synod.store.SnapshotWriter;
 import synod.store.tables.MalformedException;
@@ -27,15 +29,21 @@ import synod.store.tables.Tables;
  *   backup    the state, in the format of a backup
  *   recovery  text: the new cluster and its id, the digest of the state, the directories read
  * </pre>
+ *
+ * <p>The second file is named {@code recovery.tmp} until the first machine has decided for this
+ * state. A run that is interrupted before that has given no other machine anything, and the next
+ * run replaces its files.
  */
 public final class RecoveredState {
   private static final String BACKUP = "backup";
   private static final String DESCRIPTION = "recovery";
+  private static final String DRAFT = "recovery.tmp";
   private static final Pattern LINES =
       Pattern.compile(
           """
           cluster=(?<cluster>.+)
           cluster-id=(?<clusterId>[0-9a-f]{16})
+          former-cluster-id=(?<former>[0-9a-f]{16})
           digest=(?<digest>[0-9a-f]{16})
           applied=(?<applied>\\d{1,18})
           read=(?<read>[0-9a-f./ ]*)
@@ -44,6 +52,7 @@ public final class RecoveredState {
   private final BackupRestore backup;
   private final String cluster;
   private final long clusterId;
+  private final long formerClusterId;
 
   /** All slots up to this one were chosen, and are in the state. */
   private final long applied;
@@ -51,32 +60,39 @@ public final class RecoveredState {
   /** The {@link #fingerprint} of each directory that was read. */
   private final List<String> read;
 
-  /** The new cluster, as a configuration has it. */
-  public record Cluster(String name, Members members) {
-    private String text() {
-      return name + " with the replicas " + members;
-    }
-  }
-
-  /** The new cluster with its id. */
-  record Named(Cluster cluster, long id) {}
+  /**
+   * How a state was found, and the cluster that it begins.
+   *
+   * @param first the replica of the machine that has found it
+   * @param applied all slots up to this one were chosen
+   */
+  record Origin(DataDirectory.Owner first, long id, long formerId, long applied) {}
 
   private RecoveredState(BackupRestore backup, Matcher fields) {
     this.backup = backup;
     this.cluster = fields.group("cluster");
     this.clusterId = Long.parseUnsignedLong(fields.group("clusterId"), 16);
+    this.formerClusterId = Long.parseUnsignedLong(fields.group("former"), 16);
     this.applied = Long.parseLong(fields.group("applied"));
     this.read = List.of(fields.group("read").split(" ", -1));
   }
 
   /**
-   * Checks that a result can be written to this directory.
+   * Checks that a result can be written to this directory, and deletes one that was not published.
    *
-   * @throws StoreException if it exists and is not empty, or if the directory above is missing
+   * @throws StoreException if it has other files, or if the directory above is missing
    */
-  public static void requireFree(Path to) {
-    if (Files.exists(to) && !(Files.isDirectory(to) && DurableFiles.list(to).isEmpty())) {
-      throw new StoreException(to + " is there already: name a new or empty directory");
+  public static void makeRoom(Path to) {
+    List<Path> files = DurableFiles.list(to);
+    if (files.contains(to.resolve(DRAFT)) && files.stream().allMatch(RecoveredState::isOfDraft)) {
+      files.stream().filter(file -> !file.endsWith(DRAFT)).forEach(DurableFiles::delete);
+    } else if (Files.exists(to) && !(Files.isDirectory(to) && files.isEmpty())) {
+      throw new StoreException(
+          to
+              + " is there already: name a new or empty directory"
+              + (files.contains(to.resolve(DESCRIPTION))
+                  ? ". It has the result of a recovery, which other machines take with --from"
+                  : ""));
     }
     Path above = to.resolveSibling(".").normalize();
     if (!Files.isDirectory(above)) {
@@ -84,25 +100,36 @@ public final class RecoveredState {
     }
   }
 
-  /** The description comes last: a directory without it is not complete. */
-  static void write(Path to, Tables state, List<Survivor> survivors, Named cluster) {
+  private static boolean isOfDraft(Path file) {
+    String name = String.valueOf(file.getFileName());
+    return name.equals(DRAFT) || name.equals(BACKUP) || SnapshotFile.isName(name);
+  }
+
+  /** The empty draft comes first, and tells the next run whose files these are. */
+  static void write(Path to, Tables state, List<Survivor> survivors, Origin origin) {
     DurableFiles.create(to);
+    describe(to, "");
     try (SnapshotWriter writer = new SnapshotWriter(state)) {
       Path written = SnapshotFile.write(writer, to, () -> false).orElseThrow().path();
       DurableFiles.rename(written, to.resolve(BACKUP));
     } catch (MalformedException e) {
       throw new StoreException("cannot write the state to " + to + ": " + e.getMessage(), e);
     }
-    String text =
+    describe(
+        to,
         String.format(
             Locale.ROOT,
-            "cluster=%s\ncluster-id=%016x\ndigest=%016x\napplied=%d\nread=%s\n",
-            cluster.cluster().text(),
-            cluster.id(),
+            "cluster=%s\ncluster-id=%016x\nformer-cluster-id=%016x\ndigest=%016x\napplied=%d\nread=%s\n",
+            clusterOf(origin.first()),
+            origin.id(),
+            origin.formerId(),
             StateSummary.read(state).wholeDigest(),
-            survivors.stream().mapToLong(one -> one.state().applied()).max().orElse(0),
-            survivors.stream().map(RecoveredState::fingerprint).collect(Collectors.joining(" ")));
-    Path file = to.resolve(DESCRIPTION);
+            origin.applied(),
+            survivors.stream().map(RecoveredState::fingerprint).collect(Collectors.joining(" "))));
+  }
+
+  private static void describe(Path to, String text) {
+    Path file = to.resolve(DRAFT);
     try {
       Files.writeString(file, text, StandardCharsets.ISO_8859_1);
       DurableFiles.sync(file);
@@ -110,6 +137,17 @@ public final class RecoveredState {
       throw DurableFiles.failure("write", file, e);
     }
     DurableFiles.syncNames(to);
+  }
+
+  private static String clusterOf(DataDirectory.Owner owner) {
+    return owner.cluster() + " with the replicas " + owner.members();
+  }
+
+  /** Lets other machines {@link #read} the result. Does nothing the second time. */
+  public static void publish(Path to) {
+    if (Files.exists(to.resolve(DRAFT))) {
+      DurableFiles.rename(to.resolve(DRAFT), to.resolve(DESCRIPTION));
+    }
   }
 
   /** Is equal for a directory and its copy, until a replica writes to one of them. */
@@ -124,32 +162,66 @@ public final class RecoveredState {
    */
   public static RecoveredState read(Path from) {
     Path file = from.resolve(DESCRIPTION);
+    if (Files.exists(from.resolve(DRAFT))) {
+      throw new StoreException(
+          "the 'recover --to' that wrote " + from + " was interrupted: repeat it on its machine");
+    }
     if (Files.notExists(file) || Files.isRegularFile(from)) {
       throw new StoreException(
           "there is no file " + file + ": name a directory that 'recover --to' has written");
     }
-    Matcher fields;
-    try {
-      fields = LINES.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-    } catch (IOException e) {
-      throw DurableFiles.failure("read", file, e);
-    }
+    return read(from, file);
+  }
+
+  /** For the machine that has just written the result. */
+  public static RecoveredState readDraft(Path from) {
+    return read(from, from.resolve(DRAFT));
+  }
+
+  private static RecoveredState read(Path from, Path description) {
+    Matcher fields = fields(description);
     BackupRestore backup = BackupRestore.read(from.resolve(BACKUP));
     if (!fields.matches()
         || Long.parseUnsignedLong(fields.group("digest"), 16) != backup.state().wholeDigest()) {
-      throw new StoreException(file + " does not describe the backup beside it: copy both again");
-    }
-    RecoveredState recovered = new RecoveredState(backup, fields);
-    if (!backup.fits(recovered.clusterId)) {
       throw new StoreException(
-          file + " was changed, or is of another version: use one version on all machines");
+          description
+              + " does not describe the backup beside it: copy both again, and use one version on"
+              + " all machines");
     }
-    return recovered;
+    return new RecoveredState(backup, fields);
+  }
+
+  private static Matcher fields(Path description) {
+    try {
+      return LINES.matcher(Files.readString(description, StandardCharsets.ISO_8859_1));
+    } catch (IOException e) {
+      throw DurableFiles.failure("read", description, e);
+    }
+  }
+
+  /** The id of the new cluster in a result, published or not; empty if there is no result. */
+  public static OptionalLong clusterIdIn(Path directory) {
+    return Stream.of(DESCRIPTION, DRAFT)
+        .map(directory::resolve)
+        .filter(Files::exists)
+        .map(RecoveredState::fields)
+        .filter(Matcher::matches)
+        .mapToLong(fields -> Long.parseUnsignedLong(fields.group("clusterId"), 16))
+        .findFirst();
   }
 
   /** The id of the new cluster. */
   public long clusterId() {
     return clusterId;
+  }
+
+  /** The id of the cluster whose state this is. */
+  public long formerClusterId() {
+    return formerClusterId;
+  }
+
+  public BackupRestore backup() {
+    return backup;
   }
 
   public StateSummary state() {
@@ -159,17 +231,23 @@ public final class RecoveredState {
   /**
    * Checks that this machine has the configuration of the first. With other members, each could
    * have a quorum of its own under one cluster id.
+   *
+   * @return the replica of the first machine
    */
-  public void requireFor(Cluster configured) {
-    if (!cluster.equals(configured.text())) {
+  public ReplicaId requireFor(DataDirectory.Owner configured) {
+    if (!cluster.equals(clusterOf(configured))) {
       throw new StoreException(
           String.format(
               Locale.ROOT,
               "the state was recovered for the cluster %s, and the configuration here has %s: use"
                   + " the same file on all machines",
               cluster,
-              configured.text()));
+              clusterOf(configured)));
     }
+    return backup
+        .signer(clusterId, configured)
+        .orElseThrow(
+            () -> new StoreException("the cluster id of the result was changed: copy it again"));
   }
 
   /**
@@ -189,7 +267,10 @@ public final class RecoveredState {
       throw new StoreException(
           survivor.path() + " belongs to the recovered cluster already: start the replica");
     }
-    boolean isKnown = survivor.lastSlot() <= applied || read.contains(fingerprint(survivor));
+    // Slots of another cluster are not in the state, however low their numbers are.
+    long id = survivor.identity().clusterId();
+    long covered = id == formerClusterId || id == 0 ? applied : 0;
+    boolean isKnown = survivor.lastSlot() <= covered || read.contains(fingerprint(survivor));
     if (!isKnown && !DivergedDirectory.isMarked(survivor.path())) {
       throw new StoreException(
           String.format(
@@ -201,11 +282,5 @@ public final class RecoveredState {
               survivor.path(),
               survivor.lastSlot()));
     }
-  }
-
-  /** Makes a data directory in a place that is empty. */
-  void makeDirectory(Path data, DataDirectory.Owner owner) {
-    backup.prepare(data, owner, clusterId);
-    BackupRestore.finish(data);
   }
 }

@@ -20,7 +20,8 @@ import synod.store.tables.Tables;
 /**
  * Finds the newest state in the data directories of stopped replicas. It takes the state with the
  * highest slot, and applies the later slots as a new leader would choose them: the batch that is
- * known to be chosen, or else the one with the highest ballot (Paxos Made Simple, 2.2).
+ * known to be chosen, or else the one with the highest ballot (Paxos Made Simple, 2.2). An {@link
+ * Archive} comes in between, with the chosen slots that it has beyond that state.
  *
  * <ol>
  *   <li>It writes to none of the directories.
@@ -39,6 +40,39 @@ public final class Recovery {
   private final List<ReplicaId> unheard = new ArrayList<>();
   private Tables tables = new Tables();
   private long applied;
+
+  /** The last slot that the archive knows of; 0 if it has none of this cluster. */
+  private long archived;
+
+  /** Chosen slots outside the data directories. */
+  public interface Archive {
+    /** It has nothing. */
+    Archive NONE =
+        new Archive() {
+          @Override
+          public long lastSlot(long clusterId) {
+            return 0;
+          }
+
+          @Override
+          public Tables advance(long clusterId, Tables state) {
+            return state;
+          }
+        };
+
+    /** The highest slot of the cluster that it knows of, or 0. */
+    long lastSlot(long clusterId);
+
+    /**
+     * Returns the newest state of the cluster that it can reach. It may change the given one.
+     *
+     * @throws StoreException if it contradicts the given state
+     */
+    Tables advance(long clusterId, Tables state);
+  }
+
+  /** {@code directories}: data directories, which the caller has locked. */
+  public record Sources(List<Path> directories, Archive archive) {}
 
   /** Why a directory may lack something that its replica has acknowledged. */
   public enum Flaw {
@@ -66,7 +100,7 @@ public final class Recovery {
    *
    * @param unreadable the directories without a whole identity, which were left out
    * @param diverged those that were left out since their states differed from a majority
-   * @param applied the highest slot that a replica had applied; the rest was only in the logs
+   * @param applied the highest slot that was known to be chosen; the rest was only in the logs
    * @param unheard the voters that may have acknowledged writes which the state lacks; empty if it
    *     has all
    */
@@ -81,29 +115,50 @@ public final class Recovery {
   private Recovery() {}
 
   /**
-   * Reads the directories, which the caller has locked. Needs the memory of two states.
+   * Reads the sources. Needs the memory of two states.
    *
-   * @param cluster as the configuration has it
+   * @param first the replica of this machine, as the configuration has it
    * @param saveTo receives the state, see {@link RecoveredState}; empty to write nothing
    * @throws StoreException if the directories have no state, or are not of one history, or as in
    *     {@link BackupRestore#newClusterId}
    */
   public static Findings run(
-      List<Path> directories,
-      RecoveredState.Cluster cluster,
+      Sources sources,
+      DataDirectory.Owner first,
       Optional<Path> saveTo,
       BackupRestore.Known known) {
     Recovery recovery = new Recovery();
     try (CloseStack closing = new CloseStack()) {
-      recovery.readAll(directories, closing);
-      recovery.requireOneHistory(cluster.name());
+      recovery.readAll(sources.directories(), closing);
+      recovery.requireOneHistory(first.cluster());
+      recovery.advance(sources.archive());
       Findings findings = recovery.findings(recovery.applyRest());
-      long reached = recovery.survivors.stream().mapToLong(Survivor::lastSlot).max().orElse(0);
-      long id = new BackupRestore(recovery.tables).newClusterId(known.withSlot(reached));
-      var named = new RecoveredState.Named(cluster, id);
-      saveTo.ifPresent(to -> RecoveredState.write(to, recovery.tables, recovery.survivors, named));
+      long reached = Math.max(recovery.lastSlot(), recovery.archived);
+      BackupRestore restore = new BackupRestore(recovery.tables);
+      long id = restore.sign(restore.newClusterId(known.withSlot(reached)), first);
+      var origin = new RecoveredState.Origin(first, id, recovery.clusterId(), recovery.applied);
+      saveTo.ifPresent(to -> RecoveredState.write(to, recovery.tables, recovery.survivors, origin));
       return findings;
     }
+  }
+
+  /** 0 if no directory knows it. */
+  private long clusterId() {
+    return survivors.stream()
+        .mapToLong(survivor -> survivor.identity().clusterId())
+        .filter(id -> id != 0)
+        .findFirst()
+        .orElse(0);
+  }
+
+  private long lastSlot() {
+    return survivors.stream().mapToLong(Survivor::lastSlot).max().orElse(0);
+  }
+
+  private void advance(Archive archive) {
+    archived = archive.lastSlot(clusterId());
+    tables = archive.advance(clusterId(), tables);
+    applied = StateSummary.read(tables).applied();
   }
 
   /** A state that differed from those of a majority is better only than none. */
@@ -233,6 +288,9 @@ public final class Recovery {
         .forEach(survivor -> missing.remove(survivor.replica()));
     if (missing.size() >= epoch.quorums().phase2()) {
       unheard.addAll(missing);
+    } else if (archived > lastSlot()) {
+      // A quorum has accepted a slot that none of these directories has: they are old copies.
+      unheard.addAll(epoch.voters().replicas());
     }
   }
 

@@ -1,8 +1,8 @@
 /**
  * The data directory of a replica: one log on disk, and snapshots of the state in memory. The
- * replica package opens and closes {@link synod.storage.DataDirectory}, and restores backups by
- * {@link synod.storage.BackupRestore}. {@link synod.storage.Recovery} and {@link
- * synod.storage.DirectorySwap} make a new cluster from the directories of stopped replicas.
+ * replica package opens and closes {@link synod.storage.DataDirectory}. Tools make a new cluster
+ * from a backup ({@link synod.storage.BackupRestore}) or from the directories of stopped replicas
+ * ({@link synod.storage.Recovery}), and put it in place by {@link synod.storage.DirectorySwap}.
  *
  * <ol>
  *   <li>A directory belongs to one replica of one cluster. One process at a time has it open.
@@ -16,6 +16,8 @@
  *       then does not vote. Synod refuses to open a log or a snapshot that is damaged.
  *   <li>After a failed write or sync every further call fails, and the process ends ({@link
  *       synod.storage.FailureLatch}).
+ *   <li>No sync begins while the directory is not at its path ({@link
+ *       synod.storage.DirectoryWatch}).
  * </ol>
  *
  * <pre>

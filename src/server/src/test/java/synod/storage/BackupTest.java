@@ -81,9 +81,7 @@ class BackupTest {
     Path fresh = temporary.resolve("fresh");
 
     BackupRestore restore = BackupRestore.read(backup);
-    StateSummary begun = restore.prepare(fresh, owner(1), CLUSTER);
-    assertEquals(List.of(fresh.resolve("restoring")), DurableFiles.list(fresh));
-    BackupRestore.finish(fresh);
+    StateSummary begun = restore.write(fresh, owner(1), CLUSTER);
 
     assertEquals(state, restore.state());
     assertEquals(state.keys(), begun.keys());
@@ -107,8 +105,7 @@ class BackupTest {
     DataDirectory.Owner one = new DataDirectory.Owner("synod", new ReplicaId(1), three);
     Path fresh = temporary.resolve("fresh");
 
-    StateSummary begun = BackupRestore.read(backup).prepare(fresh, one, CLUSTER);
-    BackupRestore.finish(fresh);
+    StateSummary begun = BackupRestore.read(backup).write(fresh, one, CLUSTER);
 
     assertEquals(state.digest(), begun.digest());
     assertEquals(three, Identity.read(fresh).orElseThrow().members());
@@ -137,8 +134,7 @@ class BackupTest {
 
   private long versionAfterRestore(String name, long cluster) {
     Path fresh = temporary.resolve(name);
-    BackupRestore.read(backup).prepare(fresh, SELF, cluster);
-    BackupRestore.finish(fresh);
+    BackupRestore.read(backup).write(fresh, SELF, cluster);
     try (DataDirectory restored = DataDirectory.open(fresh, SELF)) {
       KvStateMachine machine = restored.machine();
       machine.apply(machine.applied() + 1, Transfers.put(501, "f"));
@@ -158,10 +154,8 @@ class BackupTest {
         BackupRestore.read(backup)
             .newClusterId(BackupRestore.Known.fromClock(OptionalLong.empty()));
 
-    StateSummary one =
-        BackupRestore.read(backup).prepare(temporary.resolve("1"), owner(1), cluster);
-    StateSummary two =
-        BackupRestore.read(backup).prepare(temporary.resolve("2"), owner(2), cluster);
+    StateSummary one = BackupRestore.read(backup).write(temporary.resolve("1"), owner(1), cluster);
+    StateSummary two = BackupRestore.read(backup).write(temporary.resolve("2"), owner(2), cluster);
 
     assertEquals(one, two);
   }
@@ -223,12 +217,10 @@ class BackupTest {
     backUpTo(backup);
     Path other = Files.createDirectory(temporary.resolve("other"));
     BackupRestore restore = BackupRestore.read(backup);
-    restore.prepare(other, SELF, CLUSTER);
-    restore.prepare(other, SELF, CLUSTER);
-    BackupRestore.finish(other);
+    restore.write(other, SELF, CLUSTER);
 
     StoreException refusal =
-        assertThrows(StoreException.class, () -> restore.prepare(other, SELF, CLUSTER));
+        assertThrows(StoreException.class, () -> restore.write(other, SELF, CLUSTER));
 
     assertTrue(String.valueOf(refusal.getMessage()).contains("is not empty"));
   }
@@ -256,8 +248,7 @@ class BackupTest {
     Files.createDirectory(mounted.resolve("lost+found"));
     Object before = Files.getAttribute(mounted, "unix:ino");
 
-    BackupRestore.read(backup).prepare(mounted, owner(1), CLUSTER);
-    BackupRestore.finish(mounted);
+    BackupRestore.read(backup).write(mounted, owner(1), CLUSTER);
 
     assertEquals(before, Files.getAttribute(mounted, "unix:ino"));
     try (DataDirectory restored = DataDirectory.open(mounted, owner(1))) {

@@ -68,8 +68,7 @@ class FirstReleaseTest {
   void itsBackupIsRestored() throws IOException {
     BackupRestore backup = BackupRestore.read(home.resolve("backup"));
     Path restored = home.resolve("restored");
-    backup.prepare(restored, OWNER, 1);
-    BackupRestore.finish(restored);
+    backup.write(restored, OWNER, 1);
 
     assertIsReleased(backup.state());
     try (DataDirectory data = DataDirectory.open(restored, OWNER)) {
@@ -80,11 +79,10 @@ class FirstReleaseTest {
   /** The replica had accepted one more no-op when it was killed. */
   @Test
   void itsDirectoryIsRecovered() {
-    var cluster = new RecoveredState.Cluster(OWNER.cluster(), OWNER.members());
     StateSummary state =
         Recovery.run(
-                List.of(home.resolve("data")),
-                cluster,
+                new Recovery.Sources(List.of(home.resolve("data")), Recovery.Archive.NONE),
+                OWNER,
                 Optional.empty(),
                 BackupRestore.Known.fromClock(OptionalLong.empty()))
             .state();

@@ -63,9 +63,8 @@ class ReleasedDataTest {
     BackupRestore backup = BackupRestore.read(unpack("ordinary").resolve("backup"));
     Path data = temporary.resolve("restored");
     StateSummary restored =
-        backup.prepare(
+        backup.write(
             data, OWNER, backup.newClusterId(BackupRestore.Known.fromClock(OptionalLong.empty())));
-    BackupRestore.finish(data);
 
     assertEquals("e5cf6cc31233d2e7", Long.toHexString(backup.state().wholeDigest()));
     assertHolds(data, restored.applied(), Long.toHexString(restored.wholeDigest()));

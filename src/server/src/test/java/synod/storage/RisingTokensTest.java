@@ -152,13 +152,11 @@ class RisingTokensTest {
     story.add("restore the file of slot " + saved.slot());
     BackupRestore first = BackupRestore.read(saved.file());
     choose(first.state().applied(), first::newClusterId);
-    StateSummary begun = first.prepare(data, SELF, clusterId);
-    BackupRestore.finish(data);
+    StateSummary begun = first.write(data, SELF, clusterId);
 
     BackupRestore second = BackupRestore.read(saved.file());
     second.requireAbove(new Known(0, OptionalLong.empty(), 0), clusterId);
-    assertTrue(second.fits(clusterId));
-    assertEquals(begun, second.prepare(fresh("second"), SELF, clusterId));
+    assertEquals(begun, second.write(fresh("second"), SELF, clusterId));
   }
 
   private void restoreMoment(Path data) {
@@ -168,8 +166,7 @@ class RisingTokensTest {
     PastRestore past = new PastRestore(catalog, new Target.Slot(saved.slot()), story::add);
     long newest = backups.get(backups.size() - 1).slot();
     choose(newest, known -> past.clusterId(OptionalLong.empty(), known));
-    past.restoration().prepare(data, SELF, clusterId);
-    BackupRestore.finish(data);
+    past.restoration().write(data, SELF, clusterId);
   }
 
   /** The survivor may be far behind the others, or a member of an earlier cluster. */
@@ -182,15 +179,15 @@ class RisingTokensTest {
     try (SnapshotWriter writer = new SnapshotWriter(state)) {
       SnapshotFile.write(writer, SnapshotFile.directory(survivor), () -> false);
     }
-    var cluster = new RecoveredState.Cluster("synod", SELF.members());
+    var sources = new Recovery.Sources(List.of(survivor), Recovery.Archive.NONE);
     Path result = fresh("recovered");
     choose(
         StateSummary.read(state).applied(),
         known -> {
-          Recovery.run(List.of(survivor), cluster, Optional.of(result), known);
-          return RecoveredState.read(result).clusterId();
+          Recovery.run(sources, SELF, Optional.of(result), known);
+          return RecoveredState.readDraft(result).clusterId();
         });
-    RecoveredState.read(result).makeDirectory(data, SELF);
+    RecoveredState.readDraft(result).backup().write(data, SELF, clusterId);
   }
 
   /** Runs a tool that sees slots up to {@code seen}, and takes the id of its new cluster. */

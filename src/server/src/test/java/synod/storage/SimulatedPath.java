@@ -16,14 +16,17 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A path on a {@link SimulatedDisk}. It has the syntax of a path of this machine. */
+/**
+ * A path on a {@link SimulatedDisk} or a {@link MortalDisk}. It has the syntax of a path of this
+ * machine.
+ */
 record SimulatedPath(SimulatedPath.Files files, Path plain) implements Path {
 
   /** The file system that leads from a path to its disk. */
   static final class Files extends FileSystem {
-    private final SimulatedDisk disk;
+    private final FileSystemProvider disk;
 
-    Files(SimulatedDisk disk) {
+    Files(FileSystemProvider disk) {
       this.disk = disk;
     }
 

@@ -201,29 +201,4 @@ final class PastRestoreTest {
     assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.empty(), behind));
     assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.of(0xdeadbeefL), LATER));
   }
-
-  @Test
-  void aMachineWithAnotherEndOfTheLogRefusesTheIdUntilItIsToldTheSlot() throws IOException {
-    OptionalLong id = OptionalLong.empty();
-    PastRestore first = restore(directory, NEWEST);
-    history.slot("set later 1");
-    PastRestore longer = restore(directory, NEWEST);
-    // One id in 2^14 fits another state too.
-    while (id.isEmpty() || longer.restoration().fits(id.getAsLong())) {
-      id = OptionalLong.of(first.clusterId(OptionalLong.empty(), LATER));
-      assertEquals(id.getAsLong(), first.clusterId(id, LATER));
-    }
-    OptionalLong printed = id;
-
-    assertThrows(StoreException.class, () -> longer.clusterId(printed, LATER));
-    assertEquals(id.getAsLong(), restore(directory, slot(9)).clusterId(id, LATER));
-    assertEquals(List.of(), notes);
-  }
-
-  @Test
-  void theIdOfTheOldClusterIsRefused() {
-    PastRestore past = restore(directory, slot(5));
-
-    assertThrows(StoreException.class, () -> past.clusterId(OptionalLong.of(0xa), LATER));
-  }
 }

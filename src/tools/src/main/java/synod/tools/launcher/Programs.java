@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import synod.tools.offline.RunningReplicas;
 
 /** The commands that run in a JVM of their own, in the foreground. */
 record Programs(Installation installation) {
@@ -66,9 +67,10 @@ record Programs(Installation installation) {
       needNoReplica(
           ", and move their data away (it lies in "
               + installation.run().resolve("data")
-              + ", unless configured otherwise)");
+              + ", unless configured otherwise). "
+              + RunningReplicas.FOR_ONE_DISK);
       List<String> options =
-          withConfiguration(installation.classPath(), "synod.replica.Restore", arguments);
+          withConfiguration(installation.classPath(), "synod.tools.restore.Main", arguments);
       options.add(options.indexOf("-cp"), EXPLAINS_FULL_HEAP);
       int exitCode = Jvm.run(installation, options);
       if (exitCode == 0) {

@@ -1,8 +1,6 @@
 package synod.tools.launcher;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +13,11 @@ import java.util.Optional;
 import synod.config.Listen;
 import synod.config.Settings;
 import synod.config.Settings.Member;
+import synod.tools.offline.Ports;
 
 /** Starts, stops and signals the configured replicas on this machine. */
 final class Replicas {
   private static final int POLL_MS = 50;
-  private static final int FIRST_FREE_PORT = 1024;
-  private static final int ANY_PORT = 0;
   private static final int LAST_WORDS = 12;
 
   private final Installation installation;
@@ -109,7 +106,7 @@ final class Replicas {
     settings.discovery().sentinelPort(member).ifPresent(ports::add);
     for (int port : ports) {
       boolean isForReplicas = port == at.linkPort() || port == at.arteryPort();
-      if (isTaken(isForReplicas ? at.host() : at.clientHost(), port)) {
+      if (Ports.isTaken(isForReplicas ? at.host() : at.clientHost(), port)) {
         DataInUse.refuse(installation.run(), member.id().toString());
         throw new Refused(
             Refused.FAILED,
@@ -122,20 +119,6 @@ final class Replicas {
                 PortOwner.find(port),
                 installation.configuration()));
       }
-    }
-  }
-
-  /** On another address of this machine the port may be in use: a replica listens on its host. */
-  static boolean isTaken(String host, int port) {
-    return !canListen(host, port) && port >= FIRST_FREE_PORT && canListen(host, ANY_PORT);
-  }
-
-  private static boolean canListen(String host, int port) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(host, port));
-      return true;
-    } catch (IOException e) {
-      return false;
     }
   }
 

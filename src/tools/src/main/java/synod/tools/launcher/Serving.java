@@ -1,25 +1,19 @@
 package synod.tools.launcher;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.BufferedReader;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import synod.client.ErrorCode;
+import synod.tools.offline.Ports;
 
 /**
- * Asks replicas whether the store serves through them.
+ * Asks replicas whether the store serves through them. The questions need neither TLS nor a
+ * password on this machine.
  *
  * @param limit how long a start may take
  */
 record Serving(Duration limit) {
-  private static final int TIMEOUT_MS = 2_000;
   private static final String YES = "+OK";
 
   /** What a replica says about itself. */
@@ -40,7 +34,7 @@ record Serving(Duration limit) {
 
   static Answer ask(String host, int port) {
     try {
-      String line = line(host, port, "SYNOD READY WHY");
+      String line = Ports.line(host, port, "SYNOD READY WHY");
       if (line.equals(YES)) {
         return Answer.SERVES;
       }
@@ -57,27 +51,12 @@ record Serving(Duration limit) {
 
   /** Version 0.1.0 refuses {@code WHY}. Only this fixed text tells that it is no member. */
   private static Answer askEarlierVersion(String host, int port) throws IOException {
-    return switch (line(host, port, "SYNOD READY")) {
+    return switch (Ports.line(host, port, "SYNOD READY")) {
       case YES -> Answer.SERVES;
       case "-BUSY this replica is no member of the cluster and only learns: ask another one" ->
           Answer.LEARNS;
       default -> Answer.NONE;
     };
-  }
-
-  /** The questions need neither TLS nor a password on this machine. */
-  private static String line(String host, int port, String question) throws IOException {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
-      socket.setSoTimeout(TIMEOUT_MS);
-      socket.getOutputStream().write((question + "\r\n").getBytes(UTF_8));
-      String line =
-          new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
-      if (line == null || line.isEmpty()) {
-        throw new EOFException();
-      }
-      return line;
-    }
   }
 
   /** In seconds with one decimal. */

@@ -127,8 +127,7 @@ public final class Migration {
         Path next = replacement.places().get(i).next();
         var replica = settings.replicas().get(i).id();
         var owner = new DataDirectory.Owner(settings.cluster(), replica, settings.members());
-        restore.prepare(next, owner, clusterId);
-        BackupRestore.finish(next);
+        restore.write(next, owner, clusterId);
       }
       say("migrated " + describe(restore.state()));
     } finally {

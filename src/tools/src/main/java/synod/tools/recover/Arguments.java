@@ -8,12 +8,13 @@ import java.util.OptionalLong;
 import synod.config.BadSettings;
 import synod.paxos.ReplicaId;
 import synod.storage.BackupRestore;
+import synod.tools.offline.Surroundings;
 
 /**
  * The command line of {@code recover}.
  *
  * @param replica the replica of this machine; empty if all run here
- * @param directories further data directories to read
+ * @param directories further data directories and backup directories to read
  * @param to where to write the state for the other machines
  * @param from where the first machine has written it
  * @param above the highest fencing token that the operator knows
@@ -24,15 +25,20 @@ record Arguments(
     Optional<Path> to,
     Optional<Path> from,
     OptionalLong above,
+    boolean usesBackups,
     boolean isDryRun) {
-  private static final String USAGE =
-      "usage: recover [N] [DIRECTORY...] [--to DIR | --from DIR] [--above TOKEN] [--dry-run]";
+  static final String NO_BACKUPS = "--no-backups";
 
-  static Arguments parse(List<String> arguments) throws BadSettings {
+  private static final String USAGE =
+      "usage: recover [N] [DIRECTORY...] [--to DIR | --from DIR] [--above TOKEN]"
+          + " [--no-backups] [--dry-run]";
+
+  static Arguments parse(List<String> arguments, Surroundings around) throws BadSettings {
     List<String> rest = new ArrayList<>(arguments);
     boolean isDryRun = rest.removeIf("--dry-run"::equals);
-    Optional<Path> to = option("--to", "a directory", rest).map(Arguments::path);
-    Optional<Path> from = option("--from", "a directory", rest).map(Arguments::path);
+    boolean usesBackups = !rest.removeIf(NO_BACKUPS::equals);
+    Optional<Path> to = option("--to", "a directory", rest).map(around::path);
+    Optional<Path> from = option("--from", "a directory", rest).map(around::path);
     OptionalLong above = token(option("--above", "a fencing token", rest));
     Optional<ReplicaId> replica =
         !rest.isEmpty() && rest.get(0).matches("[0-9]{1,9}")
@@ -50,7 +56,7 @@ record Arguments(
       throw wrong("--from takes the tokens as they are: give --above on the first machine");
     }
     return new Arguments(
-        replica, rest.stream().map(Arguments::path).toList(), to, from, above, isDryRun);
+        replica, rest.stream().map(around::path).toList(), to, from, above, usesBackups, isDryRun);
   }
 
   private static OptionalLong token(Optional<String> text) throws BadSettings {
@@ -73,10 +79,6 @@ record Arguments(
     }
     arguments.remove(at);
     return Optional.of(arguments.remove(at));
-  }
-
-  private static Path path(String argument) {
-    return Path.of(argument).toAbsolutePath().normalize();
   }
 
   private static BadSettings wrong(String why) {

@@ -8,13 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import synod.backup.BackupDirectory;
 import synod.base.StoreException;
 import synod.config.BadSettings;
 import synod.config.HostAddress;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory;
-import synod.storage.DirectorySwap;
+import synod.storage.DirectoryContent;
 
 /**
  * The directories on which {@code recover} works. No directory is in the plan twice.
@@ -22,9 +23,14 @@ import synod.storage.DirectorySwap;
  * @param owners the replicas that get the recovered state here, by their directories
  * @param leaving the directories beside these, of replicas that are not configured any more. They
  *     are emptied, so that their replicas cannot continue the old cluster
- * @param given the other directories of the command line, which are only read
+ * @param given the other data directories of the command line, which are only read
+ * @param backups the backup directories of the command line
  */
-record Plan(Map<Path, DataDirectory.Owner> owners, List<Path> leaving, List<Path> given) {
+record Plan(
+    Map<Path, DataDirectory.Owner> owners,
+    List<Path> leaving,
+    List<Path> given,
+    List<Path> backups) {
 
   static Plan of(Arguments arguments, Settings settings) throws BadSettings {
     Map<Path, DataDirectory.Owner> owners = new LinkedHashMap<>();
@@ -36,14 +42,24 @@ record Plan(Map<Path, DataDirectory.Owner> owners, List<Path> leaving, List<Path
     boolean hasAll = arguments.replica().isEmpty() && settings.store().own().isEmpty();
     List<Path> leaving = new ArrayList<>(hasAll ? numbered(settings.store().data()) : List.of());
     leaving.removeAll(owners.keySet());
-    arguments.directories().forEach(Plan::requireData);
+    List<Path> backups = arguments.directories().stream().filter(Plan::isOfBackups).toList();
+    if (!backups.isEmpty() && !arguments.usesBackups()) {
+      throw wrong(
+          Arguments.NO_BACKUPS + " leaves " + backups.get(0) + " out: give only one of them");
+    }
     List<Path> given =
         arguments.directories().stream()
+            .filter(path -> !backups.contains(path))
             .map(Plan::real)
             .filter(path -> !owners.containsKey(path) && !leaving.contains(path))
             .distinct()
             .toList();
-    return new Plan(owners, leaving, given);
+    return new Plan(owners, leaving, given, backups);
+  }
+
+  /** The replicas that get the recovered state here. */
+  List<ReplicaId> replicas() {
+    return owners.values().stream().map(DataDirectory.Owner::replica).toList();
   }
 
   /** The directories whose files are replaced. */
@@ -53,7 +69,7 @@ record Plan(Map<Path, DataDirectory.Owner> owners, List<Path> leaving, List<Path
 
   /** The directories that have something to read. */
   List<Path> sources() {
-    return Stream.concat(targets().stream().filter(DirectorySwap::hasData), given.stream())
+    return Stream.concat(targets().stream().filter(DirectoryContent::hasData), given.stream())
         .toList();
   }
 
@@ -94,15 +110,20 @@ record Plan(Map<Path, DataDirectory.Owner> owners, List<Path> leaving, List<Path
     return new BadSettings(List.of(why));
   }
 
-  /** A mistyped name must not pass for a lost disk. */
-  private static void requireData(Path directory) {
+  /** Refuses what has neither data nor backups: a mistyped name must not pass for a lost disk. */
+  private static boolean isOfBackups(Path directory) {
     if (!Files.notExists(directory) && !Files.isReadable(directory)) {
       throw new StoreException(System.getProperty("user.name") + " may not read " + directory);
     }
-    if (!DirectorySwap.hasData(directory)) {
-      throw new StoreException(
-          directory + " is no data directory: name one that has the file 'identity'");
+    if (DirectoryContent.hasData(directory)) {
+      return false;
     }
+    if (!BackupDirectory.isOne(directory)) {
+      throw new StoreException(
+          directory
+              + " is no data directory: name one that has the file 'identity', or a backup directory");
+    }
+    return true;
   }
 
   private static List<Path> numbered(Path root) {

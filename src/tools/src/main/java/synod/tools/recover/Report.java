@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import synod.base.StoreException;
 import synod.paxos.ReplicaId;
 import synod.paxos.TimeOfDay;
 import synod.storage.Recovery;
@@ -44,6 +45,18 @@ record Report(PrintStream out) {
       case OLD_COPY -> "it is an old copy";
       case DIVERGED -> "ITS STATE HAS DIVERGED from those of a majority, but there is no other";
     };
+  }
+
+  void backups(Path history, long lastSlot) {
+    line("%s: backups up to slot %d", history, lastSlot);
+  }
+
+  void damaged(StoreException why) {
+    line("warning: %s", String.valueOf(why.getMessage()));
+  }
+
+  void otherHistory(Path history, Instant end) {
+    line("%s: left out, backups of another cluster id up to %s", history, end);
   }
 
   void state(StateSummary state) {
@@ -91,7 +104,7 @@ record Report(PrintStream out) {
   }
 
   void resumed() {
-    line("finished the recovery that was interrupted: the replicas are ready to start");
+    line("finished the recovery that was interrupted, with the state that it had found");
   }
 
   void dryRun() {

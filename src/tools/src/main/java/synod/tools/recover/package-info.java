@@ -4,6 +4,7 @@
  * and {@link synod.storage.DirectorySwap} puts it in place.
  *
  * <ol>
+ *   <li>It takes the newest of all that it can see: data directories, and backups.
  *   <li>The members of the new cluster are those of the configuration file.
  *   <li>It has a new cluster id, so replicas of the old one cannot take part in it.
  *   <li>It continues above all slots of the old one, as after a restore, so fencing tokens rise.

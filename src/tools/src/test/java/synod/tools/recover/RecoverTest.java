@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ import synod.paxos.ReplicaId;
 import synod.paxos.admission.StateComparison.Divergence;
 import synod.storage.DataDirectory;
 import synod.store.Transfers;
+import synod.tools.offline.RunningReplicas;
+import synod.tools.offline.RunningReplicas.Presence;
+import synod.tools.offline.Surroundings;
 
 /** {@code recover} on the directories of three replicas, whose logs are written by hand. */
 class RecoverTest {
@@ -395,7 +399,14 @@ class RecoverTest {
     Settings settings =
         Settings.load(Files.writeString(root.resolve("synod.conf"), replicas), Map.of());
     ByteArrayOutputStream said = new ByteArrayOutputStream();
-    new Main(settings, List.of(arguments), new PrintStream(said, true, UTF_8)).run();
+    PrintStream out = new PrintStream(said, true, UTF_8);
+    RunningReplicas none =
+        (file, here) ->
+            file.members().replicas().stream()
+                .collect(Collectors.toMap(id -> id, id -> Presence.ABSENT));
+    new Main(
+            settings, List.of(arguments), new Surroundings(root, Clock.systemUTC(), none, out, out))
+        .run();
     return said.toString(UTF_8);
   }
 

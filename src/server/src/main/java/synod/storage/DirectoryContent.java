@@ -1,0 +1,61 @@
+package synod.storage;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import synod.base.StoreException;
+import synod.paxos.DiskStatus;
+
+/** What a data directory holds, as far as its small files tell. Takes no lock, and only reads. */
+public final class DirectoryContent {
+  /** The files of a replica, the identity first. */
+  static final List<String> FILES =
+      List.of(
+          Identity.FILE,
+          "fence.1",
+          "fence.2",
+          "log",
+          "snapshots",
+          "incoming",
+          DurableState.RECOUNT,
+          DivergedDirectory.MARK,
+          DivergedDirectory.ASKED);
+
+  /** What else a replica or a tool leaves there. The first format has a journal and a state. */
+  private static final Pattern FURTHER =
+      Pattern.compile(
+          "lock|reserve|(identity|diverged)\\.new|set-aside(\\.\\d+)?|before-recovery\\.\\d+"
+              + "|restoring|restored|recovering(\\.tmp|\\.state)?|journal|state");
+
+  private DirectoryContent() {}
+
+  /** Whether a replica has left any of its files in the directory. */
+  public static boolean hasData(Path data) {
+    return FILES.stream().map(data::resolve).anyMatch(Files::exists);
+  }
+
+  /** Whether Synod gives this name to a file in a data directory. */
+  public static boolean isOwn(String name) {
+    return FILES.contains(name) || FURTHER.matcher(name).matches();
+  }
+
+  /** Whether the directory is known to have been a voter of this cluster. */
+  public static boolean hasVotedIn(long clusterId, Path data) {
+    return identity(data).filter(identity -> identity.clusterId() == clusterId).isPresent()
+        && LogBounds.read(data)
+            .newest()
+            .filter(bounds -> !bounds.status().is(DiskStatus.Kind.FRESH))
+            .isPresent();
+  }
+
+  /** Nothing if it is missing or damaged, or if this user may not read it. */
+  static Optional<Identity> identity(Path data) {
+    try {
+      return Identity.read(data);
+    } catch (StoreException unreadable) {
+      return Optional.empty();
+    }
+  }
+}

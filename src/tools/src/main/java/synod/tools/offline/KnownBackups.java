@@ -1,0 +1,52 @@
+package synod.tools.offline;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import synod.backup.BackupDirectory;
+import synod.backup.History;
+import synod.base.StoreException;
+import synod.config.Settings;
+
+/** The histories in the configured backup directory, and in those of a command line. */
+public record KnownBackups(List<History> histories) {
+  public static final KnownBackups NONE = new KnownBackups(List.of());
+
+  /**
+   * Lists the directories. One that cannot be read stops no command: its disk may be the lost one.
+   *
+   * @param warn hears of such a directory
+   */
+  public static KnownBackups of(Settings settings, List<Path> given, Consumer<String> warn) {
+    List<History> found = new ArrayList<>();
+    for (Path directory :
+        Stream.concat(settings.backup().directory().stream(), given.stream()).distinct().toList()) {
+      try {
+        if (!Files.isDirectory(directory)) {
+          throw new StoreException("there is no directory " + directory);
+        }
+        found.addAll(BackupDirectory.histories(directory));
+      } catch (StoreException e) {
+        warn.accept("warning: the backups are left out: " + e.getMessage());
+      }
+    }
+    return new KnownBackups(List.copyOf(found));
+  }
+
+  /** The copies of one history. */
+  public List<History> of(long clusterId) {
+    return histories.stream().filter(history -> history.clusterId() == clusterId).toList();
+  }
+
+  /** The highest slot that a history can restore; 0 if there is no such history. */
+  public long lastSlot(long clusterId) {
+    return of(clusterId).stream()
+        .flatMap(history -> history.ranges().stream())
+        .mapToLong(range -> range.last().slot())
+        .max()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,88 @@
+package synod.tools.restore;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
+import synod.backup.replay.Target;
+import synod.backup.replay.Times;
+import synod.base.UserText;
+import synod.config.Settings;
+import synod.paxos.ReplicaId;
+import synod.storage.BackupRestore.Known;
+import synod.tools.offline.Surroundings;
+
+/**
+ * The command line of {@code restore}.
+ *
+ * @param backup a file, or a backup directory
+ * @param replicas those whose directories are made here
+ * @param above the highest fencing token that the operator knows
+ * @param clusterId as the restore on the first machine has printed it
+ */
+record Arguments(
+    Path backup,
+    List<ReplicaId> replicas,
+    Target target,
+    OptionalLong above,
+    OptionalLong clusterId) {
+  static final String CLUSTER_ID = "--cluster-id";
+
+  private static final String USAGE =
+      "restore BACKUP [REPLICA] " + Target.USAGE + " [--above TOKEN] [--cluster-id ID]";
+
+  static Arguments parse(List<String> arguments, Settings settings, Surroundings around)
+      throws WrongUse {
+    Options options = new Options(arguments);
+    OptionalLong clusterId = clusterId(options);
+    OptionalLong above = above(options);
+    Target target = Target.of(options, Times.ofMachine());
+    List<String> values = options.rest(USAGE);
+    if (values.isEmpty() || values.size() > 2) {
+      throw new WrongUse("usage: " + USAGE);
+    }
+    Path backup = around.path(values.get(0));
+    if (Files.isRegularFile(backup) && !(target instanceof Target.Newest)) {
+      throw new WrongUse(Target.NEEDS_DIRECTORY);
+    }
+    List<ReplicaId> replicas = replicas(settings, values.stream().skip(1).findFirst());
+    return new Arguments(backup, replicas, target, above, clusterId);
+  }
+
+  private static List<ReplicaId> replicas(Settings settings, Optional<String> one) throws WrongUse {
+    List<ReplicaId> all = settings.replicas().stream().map(Settings.Member::id).toList();
+    List<ReplicaId> wanted =
+        all.stream().filter(id -> one.isEmpty() || id.toString().equals(one.get())).toList();
+    if (wanted.isEmpty()) {
+      throw new WrongUse(
+          "no replica " + UserText.show(one.orElse("")) + " is configured: one of " + all);
+    }
+    if (wanted.size() > 1 && settings.store().own().isPresent()) {
+      throw new WrongUse(
+          Settings.DATA + " is the directory of one replica: name that replica, one of " + all);
+    }
+    return wanted;
+  }
+
+  private static OptionalLong clusterId(Options options) throws WrongUse {
+    Optional<String> id = options.text(CLUSTER_ID);
+    if (id.isEmpty()) {
+      return OptionalLong.empty();
+    }
+    if (!id.get().matches("[0-9a-f]{16}") || id.get().equals("0".repeat(16))) {
+      throw new WrongUse(CLUSTER_ID + " takes the 16 digits that the first restore has printed");
+    }
+    return OptionalLong.of(Long.parseUnsignedLong(id.get(), 16));
+  }
+
+  private static OptionalLong above(Options options) throws WrongUse {
+    try {
+      return options.text("--above").stream().mapToLong(Known::parseToken).findAny();
+    } catch (IllegalArgumentException e) {
+      throw new WrongUse(String.valueOf(e.getMessage()));
+    }
+  }
+}
