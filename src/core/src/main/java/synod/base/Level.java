@@ -99,6 +99,9 @@ public final class Level {
   /** Neither the wording of a refusal nor the layout of a slot in memory decides a result. */
   public static final int COUNTED_LIMITS = 9;
 
+  /** The files in a backup directory are compressed, and have receipts. */
+  public static final int COMPRESSED_BACKUPS = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import synod.base.StoreException;
 import synod.storage.DurableFiles;
@@ -33,17 +34,44 @@ public final class BackupDirectory {
    * @throws StoreException if it cannot be read
    */
   public static List<History> histories(Path directory) {
+    return histories(directory, BackupDirectory::fail);
+  }
+
+  /**
+   * As {@link #histories(Path)}, but leaves out a folder that cannot be read: another cluster may
+   * run as another user.
+   */
+  public static List<History> histories(Path directory, Consumer<StoreException> leftOut) {
+    return read(directory, leftOut).stream()
+        .filter(history -> !history.snapshots().isEmpty())
+        .sorted(Comparator.comparing(BackupDirectory::latestSnapshot))
+        .toList();
+  }
+
+  /**
+   * All histories, also those that have lost their snapshots or have none yet.
+   *
+   * @throws StoreException if the directory or one of its folders cannot be read
+   */
+  public static List<History> all(Path directory) {
+    return read(directory, BackupDirectory::fail);
+  }
+
+  private static void fail(StoreException failure) {
+    throw failure;
+  }
+
+  private static List<History> read(Path directory, Consumer<StoreException> failed) {
     List<History> found = new ArrayList<>();
     for (Path folder : folders(directory)) {
       try {
         long clusterId = Long.parseUnsignedLong(name(folder), 16);
         found.add(new History(clusterId, folder, BackupFiles.in(folder)));
       } catch (IOException e) {
-        throw DurableFiles.failure("read", folder, e);
+        failed.accept(DurableFiles.failure("read", folder, e));
       }
     }
-    found.removeIf(history -> history.snapshots().isEmpty());
-    found.sort(Comparator.comparing(BackupDirectory::latestSnapshot));
+    found.removeIf(History::isEmpty);
     return List.copyOf(found);
   }
 

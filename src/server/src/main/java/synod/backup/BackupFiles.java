@@ -1,15 +1,11 @@
 package synod.backup;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -18,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import synod.storage.DurableFiles;
@@ -29,11 +24,22 @@ import synod.storage.DurableFiles;
  * @param snapshots in the order of their slots
  * @param logs in the order of their first slots
  * @param drafts snapshots that are being written, or whose writer has died
+ * @param cluster the name of the cluster; version 0.2.0 did not record it
  */
-public record BackupFiles(List<StoredSnapshot> snapshots, List<LogFile> logs, List<Path> drafts) {
-  public static final BackupFiles NONE = new BackupFiles(List.of(), List.of(), List.of());
+public record BackupFiles(
+    List<StoredSnapshot> snapshots,
+    List<LogFile> logs,
+    List<Path> drafts,
+    List<Receipt> receipts,
+    Optional<String> cluster) {
+  public static final BackupFiles NONE =
+      new BackupFiles(List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
-  private static final Pattern SNAPSHOT = Pattern.compile("snapshot-(\\d{16})-([0-9T.]{19}Z)");
+  private static final String CLUSTER = "cluster-";
+  private static final String GZIP = ".gz";
+
+  private static final Pattern SNAPSHOT =
+      Pattern.compile("snapshot-(\\d{16})-([0-9T.]{19}Z)(?:\\.gz)?");
   private static final Pattern LOG = Pattern.compile("log-(\\d{16})-[0-9a-z-]+");
   private static final Pattern DRAFT = Pattern.compile("snapshot-[0-9a-z-]+\\.tmp");
 
@@ -51,6 +57,10 @@ public record BackupFiles(List<StoredSnapshot> snapshots, List<LogFile> logs, Li
         String.format(Locale.ROOT, "snapshot-%016d-%s", point.slot(), TIME.format(point.time())));
   }
 
+  public static Path compressedSnapshot(Path history, Point point) {
+    return history.resolve(name(snapshot(history, point)) + GZIP);
+  }
+
   public static Path draft(Path history, String writer) {
     return history.resolve("snapshot-" + writer + ".tmp");
   }
@@ -65,11 +75,22 @@ public record BackupFiles(List<StoredSnapshot> snapshots, List<LogFile> logs, Li
     return new BackupFiles(
         all.stream().flatMap(path -> asSnapshot(path).stream()).toList(),
         all.stream().flatMap(path -> asLog(path).stream()).toList(),
-        all.stream().filter(path -> DRAFT.matcher(name(path)).matches()).toList());
+        all.stream().filter(path -> DRAFT.matcher(name(path)).matches()).toList(),
+        all.stream().flatMap(path -> Receipt.parse(path).stream()).toList(),
+        all.stream()
+            .map(BackupFiles::name)
+            .filter(name -> name.matches(CLUSTER + "[\\w-]+"))
+            .map(name -> name.substring(CLUSTER.length()))
+            .findFirst());
   }
 
-  public Optional<StoredSnapshot> newestSnapshot() {
-    return snapshots.stream().reduce((earlier, later) -> later);
+  public List<Receipt> receiptsOf(Path file) {
+    return receipts.stream().filter(receipt -> receipt.file().equals(file)).toList();
+  }
+
+  /** Whether a snapshot of this size is empty, or smaller than it was written. */
+  public boolean isCut(StoredSnapshot snapshot, long bytes) {
+    return bytes < receiptsOf(snapshot.file()).stream().mapToLong(Receipt::extent).min().orElse(1);
   }
 
   /** Slots have a fixed width, so the order of the names is that of the slots. */
@@ -88,7 +109,7 @@ public record BackupFiles(List<StoredSnapshot> snapshots, List<LogFile> logs, Li
     return String.valueOf(path.getFileName());
   }
 
-  private static Optional<StoredSnapshot> asSnapshot(Path path) {
+  static Optional<StoredSnapshot> asSnapshot(Path path) {
     Matcher name = SNAPSHOT.matcher(name(path));
     if (!name.matches()) {
       return Optional.empty();
@@ -101,7 +122,7 @@ public record BackupFiles(List<StoredSnapshot> snapshots, List<LogFile> logs, Li
     }
   }
 
-  private static Optional<LogFile> asLog(Path path) {
+  static Optional<LogFile> asLog(Path path) {
     Matcher name = LOG.matcher(name(path));
     return name.matches()
         ? Optional.of(new LogFile(Long.parseLong(name.group(1)), path))
@@ -116,24 +137,24 @@ public record BackupFiles(List<StoredSnapshot> snapshots, List<LogFile> logs, Li
    */
   public static void createHistory(Path history) throws IOException {
     try {
-      Files.createDirectory(history, permissions(history, "rwx------"));
+      Permissions.createFolder(history);
     } catch (FileAlreadyExistsException madeBefore) {
       return;
     }
     DurableFiles.sync(history.resolve(".."));
   }
 
-  /** Makes a file that only its owner can read, since it will hold the data and the users. */
-  public static FileChannel createPrivate(Path file) throws IOException {
-    var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    return FileChannel.open(file, options, permissions(file, "rw-------"));
+  /** Makes the folder of a history unless it exists, and records the name of its cluster there. */
+  public static void nameHistory(Path history, String cluster) throws IOException {
+    createHistory(history);
+    createEmpty(history.resolve(CLUSTER + cluster));
   }
 
-  private static FileAttribute<?>[] permissions(Path path, String mode) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))
-        }
-        : new FileAttribute<?>[0];
+  static void createEmpty(Path file) throws IOException {
+    try {
+      Permissions.createFile(file).close();
+    } catch (FileAlreadyExistsException madeBefore) {
+      return;
+    }
   }
 }

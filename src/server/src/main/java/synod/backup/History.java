@@ -6,12 +6,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.storage.DurableFiles;
-import synod.store.tables.MalformedException;
 
 /**
  * The backups of one cluster id. It knows the files that were there when it was made, and reads
@@ -21,6 +22,7 @@ public final class History {
   private final long clusterId;
   private final Path path;
   private final BackupFiles files;
+  private Optional<List<LogFile.Extent>> extents = Optional.empty();
 
   History(long clusterId, Path path, BackupFiles files) {
     this.clusterId = clusterId;
@@ -30,6 +32,20 @@ public final class History {
 
   public long clusterId() {
     return clusterId;
+  }
+
+  /** The name of its cluster. Version 0.2.0 did not record it. */
+  public Optional<String> cluster() {
+    return files.cluster();
+  }
+
+  /** The slot at which its oldest log file begins. */
+  public OptionalLong firstLogSlot() {
+    return files.logs().stream().mapToLong(LogFile::first).min();
+  }
+
+  boolean isEmpty() {
+    return snapshots().isEmpty() && files.logs().isEmpty() && files.receipts().isEmpty();
   }
 
   /** Its folder. */
@@ -77,21 +93,35 @@ public final class History {
   /** The slots that can be restored, by the headers of the blocks. See also {@link #verify}. */
   public List<Range> ranges() {
     List<Range.Run> runs = new ArrayList<>();
-    for (LogFile log : files.logs()) {
-      lastOf(log).ifPresent(last -> runs.add(new Range.Run(log.first(), last)));
+    for (LogFile.Extent log : extents()) {
+      log.last().ifPresent(last -> runs.add(new Range.Run(log.file().first(), last)));
     }
     return Range.of(snapshots(), runs);
   }
 
-  private static Optional<Point> lastOf(LogFile log) {
-    Optional<Point> last = Optional.empty();
-    try (LogFile.Blocks blocks = log.open(log.start())) {
-      for (var header = blocks.next(); header.isPresent(); header = blocks.next()) {
-        last = header.map(BlockHeader::last);
-      }
-      return last;
-    } catch (NoSuchFileException | MalformedException restIsLost) {
-      return last;
+  /** The files that are missing or cut, and had slots after this one. */
+  public List<Verification.Damage> lossesAfter(long slot) {
+    return new Losses(files, extents()).after(slot);
+  }
+
+  /** Reads the headers once. A listing may have the receipt of a new file, and not the file. */
+  private List<LogFile.Extent> extents() {
+    if (extents.isEmpty()) {
+      Stream<LogFile> promised = files.receipts().stream().flatMap(one -> one.log().stream());
+      extents =
+          Optional.of(
+              Stream.concat(files.logs().stream(), promised)
+                  .distinct()
+                  .sorted(Comparator.comparingLong(LogFile::first))
+                  .map(History::extent)
+                  .toList());
+    }
+    return extents.get();
+  }
+
+  private static LogFile.Extent extent(LogFile log) {
+    try {
+      return log.extent();
     } catch (IOException e) {
       throw DurableFiles.failure("read", log.path(), e);
     }
@@ -102,7 +132,10 @@ public final class History {
     return new SlotReader(files.logs(), slot);
   }
 
-  /** Reads all files, and verifies their checksums and that they belong together. */
+  /**
+   * Reads all files, and verifies their checksums and that they belong together. See also {@link
+   * #lossesAfter}.
+   */
   public Verification verify() {
     return new Verifier(files).run();
   }

@@ -41,9 +41,13 @@ public record LogBlock(BlockHeader header, List<ChosenSlot> slots) {
             chainBefore,
             chain(chainBefore, slots),
             last.checksum(),
-            bytes,
-            (int) crc.getValue()),
+            new BlockHeader.Body(bytes, (int) crc.getValue(), false)),
         List.copyOf(slots));
+  }
+
+  /** Whether the cluster has reached a level. No replica of an older version runs then. */
+  boolean isOfLevel(int level) {
+    return slots.stream().anyMatch(slot -> slot.batch().level() >= level);
   }
 
   /** The body in pieces, so that a large batch is not copied. */
@@ -62,10 +66,11 @@ public record LogBlock(BlockHeader header, List<ChosenSlot> slots) {
   }
 
   /** Verifies the body by its CRC and by the chain. */
-  static LogBlock decode(BlockHeader header, byte[] body) {
-    if (BlockHeader.crc(body, body.length) != header.bodyCrc()) {
+  static LogBlock decode(BlockHeader header, byte[] stored) {
+    if (BlockHeader.crc(stored, stored.length) != header.body().crc()) {
       throw new MalformedException("the checksum of its slots is wrong");
     }
+    byte[] body = header.body().isCompressed() ? Compression.expand(stored) : stored;
     ByteReader from = ByteReader.of(body, body.length);
     List<ChosenSlot> slots = new ArrayList<>();
     for (long slot = header.first(); slot <= header.last().slot(); slot++) {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -28,6 +30,40 @@ public record LogFile(long first, Path path) {
    * @param slot the first slot of the next block
    */
   public record Position(long offset, long slot) {}
+
+  /**
+   * How far the headers of a file reach.
+   *
+   * @param last empty if it has no whole block
+   * @param bytes its size before it was read
+   * @param isTorn whether it ends within a block
+   */
+  record Extent(LogFile file, Optional<Point> last, Position end, long bytes, boolean isTorn) {
+    /** Whether the file is as large as it was, so that no writer is about to end the block. */
+    boolean standsStill() {
+      try {
+        return Files.size(file.path()) == bytes;
+      } catch (IOException removedMeanwhile) {
+        return false;
+      }
+    }
+  }
+
+  /** Reads all headers. A file ends where one is damaged. */
+  Extent extent() throws IOException {
+    Optional<Point> last = Optional.empty();
+    Position end = start();
+    try (Blocks blocks = open(end)) {
+      long bytes = Files.size(path);
+      for (var header = blocks.next(); header.isPresent(); header = blocks.next()) {
+        last = header.map(BlockHeader::last);
+        end = blocks.position();
+      }
+      return new Extent(this, last, end, bytes, last.isEmpty() || end.offset() < bytes);
+    } catch (NoSuchFileException | MalformedException restIsLost) {
+      return new Extent(this, last, end, end.offset(), false);
+    }
+  }
 
   public Position start() {
     return new Position(TITLE.length, first);
@@ -74,7 +110,7 @@ public record LogFile(long first, Path path) {
         }
         throw damaged(at, e);
       }
-      long end = at + BlockHeader.BYTES + header.bodyBytes();
+      long end = at + BlockHeader.BYTES + header.body().bytes();
       if (!reaches(end)) {
         return Optional.empty();
       }
@@ -100,12 +136,21 @@ public record LogFile(long first, Path path) {
      * @throws MalformedException if it is damaged. The blocks after it can still be read
      */
     public LogBlock read(BlockHeader header) throws IOException {
-      long at = next.offset() - header.bodyBytes();
+      long at = next.offset() - header.body().bytes();
       try {
-        return LogBlock.decode(header, read(at, header.bodyBytes()));
+        return LogBlock.decode(header, read(at, header.body().bytes()));
       } catch (MalformedException e) {
         throw damaged(at - BlockHeader.BYTES, e);
       }
+    }
+
+    /** The size without compression of the block whose header {@link #next} has returned last. */
+    public int plainBytes(BlockHeader header) throws IOException {
+      BlockHeader.Body body = header.body();
+      return BlockHeader.BYTES
+          + (body.isCompressed()
+              ? Compression.plainBytes(read(next.offset() - body.bytes(), Integer.BYTES))
+              : body.bytes());
     }
 
     private static MalformedException damaged(long at, MalformedException why) {

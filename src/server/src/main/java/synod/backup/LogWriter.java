@@ -6,7 +6,12 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import synod.base.Level;
 import synod.storage.DurableFiles;
 
 /** Appends blocks to a new {@link LogFile}. After an error the caller must {@link #abandon} it. */
@@ -16,6 +21,12 @@ public final class LogWriter implements AutoCloseable {
   private final OutputStream buffer;
   private long written;
   private long synced;
+
+  /** The receipts for the blocks that are written, and synced, and the one that is on disk. */
+  private Optional<Receipt> forWritten = Optional.empty();
+
+  private Optional<Receipt> forSynced = Optional.empty();
+  private Optional<Receipt> issued = Optional.empty();
 
   private LogWriter(LogFile file, FileChannel channel) {
     this.file = file;
@@ -32,7 +43,7 @@ public final class LogWriter implements AutoCloseable {
   public static LogWriter create(Path history, long first, String writer) throws IOException {
     BackupFiles.createHistory(history);
     LogFile file = new LogFile(first, BackupFiles.log(history, first, writer));
-    LogWriter log = new LogWriter(file, BackupFiles.createPrivate(file.path()));
+    LogWriter log = new LogWriter(file, Permissions.createFile(file.path()));
     log.write(LogFile.TITLE);
     return log;
   }
@@ -45,11 +56,32 @@ public final class LogWriter implements AutoCloseable {
     return written;
   }
 
-  /** The block is durable after the next {@link #sync}. */
+  /** Compresses the block if its level permits that. It is durable after the next {@link #sync}. */
   public void append(LogBlock block) throws IOException {
-    write(block.header().encode());
-    for (byte[] piece : LogBlock.body(block.slots())) {
+    int bytes = block.header().body().bytes();
+    if (block.isOfLevel(Level.COMPRESSED_BACKUPS) && bytes <= Compression.MOST_BODY_BYTES) {
+      byte[] compressed = Compression.compress(LogBlock.body(block.slots()), bytes);
+      if (compressed.length < bytes) {
+        append(block, block.header().withCompressed(compressed), List.of(compressed));
+        return;
+      }
+    }
+    appendPlain(block);
+  }
+
+  /** As {@link #append}, without the time that compression takes. */
+  public void appendPlain(LogBlock block) throws IOException {
+    append(block, block.header(), LogBlock.body(block.slots()));
+  }
+
+  private void append(LogBlock block, BlockHeader header, List<byte[]> body) throws IOException {
+    write(header.encode());
+    for (byte[] piece : body) {
       write(piece);
+    }
+    // Version 0.2.0 would remove old files, and leave their receipts.
+    if (forWritten.isPresent() || block.isOfLevel(Level.COMPRESSED_BACKUPS)) {
+      forWritten = Optional.of(new Receipt(file.path(), header.last().slot()));
     }
   }
 
@@ -68,6 +100,11 @@ public final class LogWriter implements AutoCloseable {
         DurableFiles.sync(file.path().resolveSibling("."));
       }
       synced = written;
+      forSynced = forWritten;
+      if (issued.isEmpty() && forSynced.isPresent()) {
+        forSynced.get().write();
+        issued = forSynced;
+      }
     }
   }
 
@@ -81,6 +118,7 @@ public final class LogWriter implements AutoCloseable {
         Files.deleteIfExists(file.path());
       } else {
         channel.truncate(synced);
+        extendReceipt();
       }
     }
   }
@@ -89,6 +127,20 @@ public final class LogWriter implements AutoCloseable {
   @Override
   public void close() throws IOException {
     sync();
+    extendReceipt();
     channel.close();
+  }
+
+  /** Runs only when the file ends: a name that changes each second would disturb each copy. */
+  private void extendReceipt() throws IOException {
+    if (issued.isPresent() && !issued.equals(forSynced)) {
+      try {
+        Files.move(
+            issued.get().path(), forSynced.orElseThrow().path(), StandardCopyOption.ATOMIC_MOVE);
+        issued = forSynced;
+      } catch (NoSuchFileException removedWithTheFile) {
+        return;
+      }
+    }
   }
 }

@@ -1,8 +1,6 @@
 package synod.backup;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import synod.base.Bytes;
+import synod.storage.BackupReader;
 import synod.storage.DurableFiles;
 import synod.store.SnapshotAudit;
 import synod.store.tables.MalformedException;
@@ -20,8 +18,6 @@ import synod.store.tables.MalformedException;
  * together: where a snapshot lies or a log file ends, all files must have the same.
  */
 final class Verifier {
-  private static final int PIECE = 1 << 20;
-
   private final BackupFiles files;
   private final List<StoredSnapshot> sound = new ArrayList<>();
   private final List<Range.Run> runs = new ArrayList<>();
@@ -60,9 +56,9 @@ final class Verifier {
 
   private void verify(StoredSnapshot snapshot) throws IOException {
     SnapshotAudit audit = new SnapshotAudit();
-    try (InputStream in = Files.newInputStream(snapshot.file())) {
-      for (byte[] piece = in.readNBytes(PIECE); piece.length > 0; piece = in.readNBytes(PIECE)) {
-        audit.accept(Bytes.of(piece));
+    try (BackupReader.Input in = new BackupReader.Input(snapshot.file())) {
+      for (var piece = in.next(); piece.isPresent(); piece = in.next()) {
+        audit.accept(piece.get());
       }
     }
     if (!audit.isComplete()) {

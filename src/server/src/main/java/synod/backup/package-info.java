@@ -3,9 +3,11 @@
  * synod.backup.BackupDirectory} reads it, and the package {@code writer} keeps it current.
  *
  * <pre>
- *   DIR/CLUSTER-ID/snapshot-SLOT-TIME    the state at one slot, in the format of a backup
- *   DIR/CLUSTER-ID/log-SLOT-WRITER       consecutive slots from this one on, in blocks
- *   DIR/CLUSTER-ID/snapshot-WRITER.tmp   a snapshot that is being written
+ *   DIR/CLUSTER-ID/cluster-NAME            empty: the name of the cluster
+ *   DIR/CLUSTER-ID/snapshot-SLOT-TIME.gz   the state at one slot, in the format of a backup
+ *   DIR/CLUSTER-ID/log-SLOT-WRITER         consecutive slots from this one on, in blocks
+ *   DIR/CLUSTER-ID/has-FILE.EXTENT         empty: the receipt for a snapshot or a log file
+ *   DIR/CLUSTER-ID/snapshot-WRITER.tmp     a snapshot that is being written
  * </pre>
  *
  * <ol>
@@ -14,6 +16,9 @@
  *   <li>A log file holds only chosen slots, and only the process that made it appends to it. So
  *       writers need no lock: files may overlap, and then agree.
  *   <li>A crash or a full disk may tear the last block of a file. The blocks before it are valid.
+ *   <li>A receipt is made after its file is durable, and removed before it.
+ *   <li>Below level 9 nothing is compressed and there are no receipts, so version 0.2.0 can read
+ *       the folder and write to it.
  * </ol>
  */
 @NullMarked

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import synod.base.TextInput;
 
@@ -160,6 +161,19 @@ final class KeyReader {
     long size =
         read(key, Quantities.size(byDefault), parse, "a size from " + least + " to " + most);
     show(key, Quantities.show(size));
+    return size;
+  }
+
+  /** A size, or by default {@code none}. */
+  OptionalLong sizeOrNone(String key, String least) {
+    long low = Quantities.size(least);
+    Function<ConfigValue, Optional<OptionalLong>> parse =
+        value ->
+            Quantities.word(value).filter("none"::equalsIgnoreCase).isPresent()
+                ? Optional.of(OptionalLong.empty())
+                : Quantities.size(value).filter(n -> n >= low).map(OptionalLong::of);
+    OptionalLong size = read(key, OptionalLong.empty(), parse, "none, or a size from " + least);
+    show(key, size.isPresent() ? Quantities.show(size.getAsLong()) : "none");
     return size;
   }
 

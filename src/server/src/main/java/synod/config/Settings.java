@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import synod.base.Level;
 import synod.base.TextInput;
@@ -281,8 +282,10 @@ public record Settings(
    *
    * @param directory empty if they write none
    * @param keep each moment of so long a past stays restorable
+   * @param maxBytes the size of this cluster's backups, for which that past is shortened
    */
-  public record Backup(Optional<Path> directory, Duration snapshotInterval, Duration keep) {}
+  public record Backup(
+      Optional<Path> directory, Duration snapshotInterval, Duration keep, OptionalLong maxBytes) {}
 
   /**
    * The storage of a replica.

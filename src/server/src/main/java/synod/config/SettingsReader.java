@@ -332,7 +332,8 @@ final class SettingsReader {
     return new Settings.Backup(
         keys.directory("backup.directory").map(this::relativeToFile),
         keys.duration("backup.snapshot-interval", "6 h", "1 s", "365 d"),
-        keys.duration("backup.keep", "7 d", "1 s", "3650 d"));
+        keys.duration("backup.keep", "7 d", "1 s", "3650 d"),
+        keys.sizeOrNone("backup.max-bytes", "1 MiB"));
   }
 
   private Security security() {

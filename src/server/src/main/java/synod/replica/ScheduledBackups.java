@@ -29,7 +29,8 @@ final class ScheduledBackups implements Source {
   /** Empty without a backup directory, and for a replica without a disk. */
   static Optional<BackupThread> start(ReplicaParts parts, ResourceGuard resources) {
     Settings.Backup settings = parts.settings().backup();
-    Schedule schedule = new Schedule(settings.snapshotInterval(), settings.keep());
+    Schedule schedule =
+        new Schedule(settings.snapshotInterval(), settings.keep(), settings.maxBytes());
     Optional<Source> source =
         parts.storage().disk().backups().map(disk -> new ScheduledBackups(parts, resources, disk));
     return settings
@@ -45,6 +46,11 @@ final class ScheduledBackups implements Source {
   @Override
   public int rank() {
     return (int) parts.membership().others().stream().filter(id -> id.number() < replica()).count();
+  }
+
+  @Override
+  public String cluster() {
+    return parts.settings().cluster();
   }
 
   @Override

@@ -1,10 +1,17 @@
 package synod.storage;
 
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.paxos.Snapshots;
@@ -17,6 +24,51 @@ import synod.store.tables.Tables;
 /** Reads the keys of a backup. They take as much memory as in a replica. */
 public final class BackupReader {
   private BackupReader() {}
+
+  /** Reads the bytes of a backup piece by piece, and decompresses them if it is a gzip file. */
+  public static final class Input implements AutoCloseable {
+    private static final int PIECE_BYTES = 128 << 10;
+    private static final int MAGIC_BYTES = 2;
+
+    private InputStream in;
+    private boolean hasBegun;
+
+    public Input(Path file) throws IOException {
+      this.in = Files.newInputStream(file);
+    }
+
+    /**
+     * The next piece; empty at the end of the file.
+     *
+     * @throws MalformedException if a gzip file is damaged or cut
+     */
+    public Optional<Bytes> next() throws IOException {
+      try {
+        if (!hasBegun) {
+          hasBegun = true;
+          in = decompressed(in);
+        }
+        byte[] piece = in.readNBytes(PIECE_BYTES);
+        return piece.length == 0 ? Optional.empty() : Optional.of(Bytes.of(piece));
+      } catch (EOFException e) {
+        throw new MalformedException("it ends too early");
+      } catch (ZipException e) {
+        throw new MalformedException("it cannot be decompressed: " + e.getMessage());
+      }
+    }
+
+    private static InputStream decompressed(InputStream file) throws IOException {
+      PushbackInputStream whole = new PushbackInputStream(file, MAGIC_BYTES);
+      byte[] magic = whole.readNBytes(MAGIC_BYTES);
+      whole.unread(magic);
+      return FileKind.of(magic) == FileKind.GZIP ? new GZIPInputStream(whole, PIECE_BYTES) : whole;
+    }
+
+    @Override
+    public void close() throws IOException {
+      in.close();
+    }
+  }
 
   /** A state without a disk. */
   record InMemory(Tables tables) implements KvStateMachine.Storage {

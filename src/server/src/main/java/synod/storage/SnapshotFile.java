@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import synod.base.Bytes;
@@ -24,8 +25,12 @@ import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 
-/** A snapshot in a file. In a data directory the file is named {@code SLOT-ID}. */
-record SnapshotFile(Path path, Snapshot name) {
+/**
+ * A snapshot in a file. In a data directory the file is named {@code SLOT-ID}.
+ *
+ * @param isCompressed only a backup can be
+ */
+record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
   /** A sync of the log may have to wait until so many bytes of a snapshot are written. */
   private static final int BYTES_PER_SYNC = 4 << 20;
 
@@ -34,6 +39,10 @@ record SnapshotFile(Path path, Snapshot name) {
 
   private static final String DRAFT = "making.tmp";
   private static final Pattern NAME = Pattern.compile("[0-8]?\\d{1,18}-[0-9a-f]{16}");
+
+  SnapshotFile(Path path, Snapshot name) {
+    this(path, name, false);
+  }
 
   static Path directory(Path data) {
     return data.resolve("snapshots");
@@ -117,9 +126,32 @@ record SnapshotFile(Path path, Snapshot name) {
       throw new StoreException(refusal.get());
     }
     SnapshotReader reader = SnapshotReader.checking();
-    DurableFiles.read(path, From.CACHE, reader::accept, () -> false);
+    boolean isCompressed = FileKind.of(path) == FileKind.GZIP;
+    if (isCompressed) {
+      decompress(path, reader::accept);
+    } else {
+      DurableFiles.read(path, From.CACHE, reader::accept, () -> false);
+    }
     requireComplete(reader.isComplete());
-    return new SnapshotFile(path, reader.name());
+    return new SnapshotFile(path, reader.name(), isCompressed);
+  }
+
+  private void read(From from, Consumer<Bytes> to, Supplier<Boolean> cancelled) {
+    if (isCompressed) {
+      decompress(path, to);
+    } else {
+      DurableFiles.read(path, from, to, cancelled);
+    }
+  }
+
+  private static void decompress(Path path, Consumer<Bytes> to) {
+    try (BackupReader.Input in = new BackupReader.Input(path)) {
+      for (Optional<Bytes> piece = in.next(); piece.isPresent(); piece = in.next()) {
+        to.accept(piece.get());
+      }
+    } catch (IOException e) {
+      throw DurableFiles.failure("read", path, e);
+    }
   }
 
   /**
@@ -129,7 +161,7 @@ record SnapshotFile(Path path, Snapshot name) {
    */
   void verify(Supplier<Boolean> cancelled) {
     SnapshotAudit audit = new SnapshotAudit();
-    DurableFiles.read(path, From.DISK, audit::accept, cancelled);
+    read(From.DISK, audit::accept, cancelled);
     requireComplete(audit.isComplete());
     requireName(audit.name(), audit.summary());
     requireNone(audit.flaw());
@@ -157,7 +189,7 @@ record SnapshotFile(Path path, Snapshot name) {
   Tables records(From from, Supplier<Boolean> cancelled) {
     Tables tables = new Tables();
     SnapshotReader reader = SnapshotReader.into(tables);
-    DurableFiles.read(path, from, reader::accept, cancelled);
+    read(from, reader::accept, cancelled);
     requireComplete(reader.isComplete());
     requireName(reader.name(), StateSummary.read(tables));
     return tables;

@@ -139,7 +139,11 @@ class HistoryTest {
     snapshot(1);
     Path log = log(2, 5, "k");
     byte[] whole = Files.readAllBytes(log);
-    int firstBlockEnds = (whole.length + LogFile.TITLE.length) / 2;
+    long firstBlockEnds;
+    try (LogFile.Blocks blocks = new LogFile(2, log).open(new LogFile(2, log).start())) {
+      blocks.next();
+      firstBlockEnds = blocks.position().offset();
+    }
 
     for (int length = 0; length < whole.length; length++) {
       Files.write(log, Arrays.copyOf(whole, length));
@@ -148,7 +152,31 @@ class HistoryTest {
       assertEquals(slots(2, last, "k"), after(1));
       assertEquals(List.of("1-" + last), text(history().ranges()));
       assertEquals(List.of(), damaged());
+      assertEquals(List.of(log), lost());
     }
+  }
+
+  private List<Path> lost() {
+    return history().lossesAfter(0).stream().map(Verification.Damage::file).toList();
+  }
+
+  @Test
+  void withoutAReceiptATornBlockIsALossUnlessItIsBeingWrittenOrAnotherFileHasIt()
+      throws IOException {
+    snapshot(1);
+    Path log = log(2, 5, "k");
+    Files.delete(new Receipt(log, 5).path());
+    byte[] whole = Files.readAllBytes(log);
+    Files.write(log, Arrays.copyOf(whole, whole.length - 2));
+    assertEquals(List.of(log), lost());
+
+    History listed = history();
+    assertEquals(List.of("1-3"), text(listed.ranges()));
+    Files.write(log, Arrays.copyOf(whole, whole.length - 1));
+    assertEquals(List.of(), listed.lossesAfter(0));
+
+    log(3, 4, "k");
+    assertEquals(List.of(), lost());
   }
 
   @Test

@@ -170,8 +170,8 @@ public final class MortalDisk extends FileSystemProvider {
   }
 
   @Override
-  public boolean isSameFile(Path one, Path other) {
-    throw new UnsupportedOperationException();
+  public boolean isSameFile(Path one, Path other) throws IOException {
+    return Files.isSameFile(real(one), other instanceof SimulatedPath ? real(other) : other);
   }
 
   @Override

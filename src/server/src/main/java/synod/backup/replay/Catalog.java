@@ -1,5 +1,6 @@
 package synod.backup.replay;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,12 +22,16 @@ public final class Catalog {
   private final Path directory;
   private final Times times;
 
+  /** Also those without a snapshot. */
+  private final List<History> histories;
+
   /** By the time of their ends. */
   private final List<Span> spans;
 
-  private Catalog(Path directory, List<Span> spans, Times times) {
+  private Catalog(Path directory, List<History> histories, Times times) {
     this.directory = directory;
-    this.spans = spans;
+    this.histories = histories;
+    this.spans = spansOf(histories);
     this.times = times;
   }
 
@@ -36,8 +41,8 @@ public final class Catalog {
    * @throws NotRestorable if it has no snapshot
    */
   public static Catalog of(Path directory, Times times) {
-    List<Span> spans = Files.isDirectory(directory) ? spansIn(directory) : List.of();
-    if (spans.isEmpty()) {
+    List<History> all = Files.isDirectory(directory) ? BackupDirectory.all(directory) : List.of();
+    if (all.stream().allMatch(history -> history.snapshots().isEmpty())) {
       String problem =
           Files.isDirectory(directory)
               ? " has no folder ID with a snapshot: name the directory of the setting backup.directory, or a copy that keeps its folders"
@@ -45,12 +50,12 @@ public final class Catalog {
       throw new NotRestorable(
           Reason.NO_BACKUPS, UserText.show(directory.toString()) + problem, List.of(), times);
     }
-    return new Catalog(directory, spans, times);
+    return new Catalog(directory, all, times);
   }
 
-  private static List<Span> spansIn(Path directory) {
+  private static List<Span> spansOf(List<History> histories) {
     List<Span> spans = new ArrayList<>();
-    for (History history : BackupDirectory.histories(directory)) {
+    for (History history : histories) {
       history.ranges().forEach(range -> spans.add(new Span(history, range)));
     }
     spans.sort(Comparator.comparing(span -> span.range().last().time()));
@@ -59,6 +64,11 @@ public final class Catalog {
 
   Times times() {
     return times;
+  }
+
+  /** The histories from which nothing can be restored, since they have no snapshot. */
+  public List<History> withoutSnapshot() {
+    return histories.stream().filter(history -> history.snapshots().isEmpty()).toList();
   }
 
   /** All ranges, the oldest first. */
@@ -72,9 +82,10 @@ public final class Catalog {
    */
   public long highestSlotExcept(long clusterId) {
     Path parent = directory.getParent();
-    boolean isOneHistory = directory.equals(spans.get(0).history().path());
     List<Span> beside =
-        isOneHistory && parent != null && Files.isReadable(parent) ? spansIn(parent) : List.of();
+        isOneHistory() && parent != null && Files.isReadable(parent)
+            ? spansOf(BackupDirectory.histories(parent, ofAnotherUser -> {}))
+            : List.of();
     return Stream.concat(spans.stream(), beside.stream())
         .filter(span -> span.history().clusterId() != clusterId)
         .mapToLong(span -> span.range().last().slot())
@@ -82,39 +93,123 @@ public final class Catalog {
         .orElse(0);
   }
 
+  private boolean isOneHistory() {
+    return directory.equals(spans.get(0).history().path());
+  }
+
   /**
-   * The range that has the target.
+   * Checks that a cluster does not take the backups of another one for its own, just because they
+   * are in its directory. Any other directory, or one folder, is the choice of the operator.
+   *
+   * @param configured the setting {@code backup.directory} of that cluster
+   * @throws NotRestorable if this is that directory, and it has only backups of other clusters
+   */
+  public void requireCluster(String name, Path configured) {
+    if (isAt(configured) && !clusters().isEmpty() && !clusters().contains(name)) {
+      throw ambiguous(
+          "has no backups of the cluster " + name + ", but of " + String.join(" and ", clusters()));
+    }
+  }
+
+  private boolean isAt(Path other) {
+    try {
+      return Files.isSameFile(directory, other);
+    } catch (IOException notOnThisMachine) {
+      return false;
+    }
+  }
+
+  /**
+   * The range that has the target. In a directory with the histories of several stores, only the
+   * operator knows which one is meant: the store that was lost is the one that lacks recent times.
    *
    * @throws NotRestorable if there is none, or if several histories could be meant
    */
   public Span find(Target target) {
-    if (target instanceof Target.Newest) {
-      return requireWhole(newest());
+    if (clusters().size() > 1) {
+      throw ambiguous("has backups of the clusters " + String.join(" and ", clusters()));
     }
-    List<Span> found = spans.stream().filter(span -> span.has(target)).toList();
-    if (found.isEmpty()) {
+    List<Life> lives = lives();
+    Life newest = lives.stream().max(Comparator.comparing(life -> life.end().slot())).orElseThrow();
+    boolean isOneStore = lives.stream().allMatch(life -> life.leadsTo(newest));
+    if (target instanceof Target.Newest && isOneStore) {
+      requireNoneLost(newest);
+      return requireWhole(newest.last());
+    }
+    List<Life> found = having(target, lives);
+    if (found.isEmpty() && isOneStore) {
       throw outOfRange(target);
     }
-    if (found.stream().map(span -> span.history().clusterId()).distinct().count() > 1) {
-      String problem = "several histories have " + describe(target);
-      List<Offer> ends = found.stream().map(Span::last).toList();
-      throw new NotRestorable(
-          Reason.SEVERAL_HISTORIES, problem + ": name the directory of one", ends, times);
+    if (found.size() != 1 || !isMeant(found.get(0), lives)) {
+      throw ambiguous(
+          isOneStore
+              ? "has several histories with " + describe(target)
+              : "has histories that do not continue each other");
     }
-    return found.get(0);
+    return spansIn(found.get(0).history())
+        .filter(span -> span.has(target))
+        .findFirst()
+        .orElseThrow();
   }
 
-  /** The newest history may be that of an empty cluster that was started after the loss. */
-  private Span newest() {
-    Span newest = endOf(spans.get(spans.size() - 1));
-    if (spans.stream().allMatch(span -> span.leadsTo(newest))) {
-      return newest;
+  private List<String> clusters() {
+    return histories.stream()
+        .flatMap(history -> history.cluster().stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** By the time of their ends. */
+  private List<Life> lives() {
+    return spans.stream()
+        .map(Span::history)
+        .distinct()
+        .map(history -> Life.of(spansIn(history).toList()))
+        .sorted(Comparator.comparing(life -> life.end().time()))
+        .toList();
+  }
+
+  private Stream<Span> spansIn(History history) {
+    return spans.stream().filter(span -> span.history().equals(history));
+  }
+
+  /** The time between a restored moment and the restore belongs to the earlier history. */
+  private List<Life> having(Target target, List<Life> lives) {
+    List<Life> found =
+        lives.stream()
+            .filter(life -> spansIn(life.history()).anyMatch(span -> span.has(target)))
+            .toList();
+    return found.size() > 1 && target instanceof Target.Time until
+        ? found.stream().filter(life -> !life.began().isAfter(until.time().instant())).toList()
+        : found;
+  }
+
+  /** A history that began later may be that of an empty cluster that was started after the loss. */
+  private static boolean isMeant(Life life, List<Life> lives) {
+    return lives.stream().allMatch(other -> other.leadsTo(life) || life.endsBefore(other));
+  }
+
+  /** An older history must not stand in for one that has lost its snapshots. */
+  private void requireNoneLost(Life newest) {
+    for (History history : withoutSnapshot()) {
+      if (history.firstLogSlot().stream().noneMatch(newest::wasRestoredAfter)) {
+        String problem =
+            UserText.show(history.path().toString())
+                + " has no snapshot, and may be the newest history";
+        throw new NotRestorable(Reason.DAMAGED, problem, List.of(newest.last().last()), times);
+      }
     }
-    throw new NotRestorable(
+  }
+
+  private NotRestorable ambiguous(String problem) {
+    return new NotRestorable(
         Reason.SEVERAL_HISTORIES,
         UserText.show(directory.toString())
-            + " has histories that do not continue each other: name the directory of one",
-        spans.stream().map(span -> endOf(span).last()).distinct().toList(),
+            + " "
+            + problem
+            + ": name the folder of one history in its place, with any of its times or slots",
+        lives().stream().map(life -> life.last().last()).toList(),
         times);
   }
 
@@ -124,14 +219,6 @@ public final class Catalog {
       throw new NotRestorable(Reason.DAMAGED, flaw.get(), List.of(span.last()), times);
     }
     return span;
-  }
-
-  /** Within a history the slots decide, since a clock may have been set back. */
-  private Span endOf(Span any) {
-    return spans.stream()
-        .filter(span -> span.history().clusterId() == any.history().clusterId())
-        .max(Comparator.comparingLong(span -> span.range().last().slot()))
-        .orElseThrow();
   }
 
   private NotRestorable outOfRange(Target target) {

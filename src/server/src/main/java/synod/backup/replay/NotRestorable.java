@@ -3,7 +3,9 @@ package synod.backup.replay;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import synod.backup.History;
 import synod.backup.Point;
 import synod.base.StoreException;
 import synod.base.UserText;
@@ -25,7 +27,11 @@ public final class NotRestorable extends StoreException {
   }
 
   /** A point that the operator can ask for instead. */
-  public record Offer(Path history, Point point) {
+  public record Offer(Path history, Point point, Optional<String> cluster) {
+    static Offer of(History history, Point point) {
+      return new Offer(history.path(), point, history.cluster());
+    }
+
     /** The arguments of {@code restore} and {@code export} that name this point. */
     public String arguments() {
       return UserText.quoteForShell(history.toString()) + " --until-slot " + point.slot();
@@ -52,9 +58,10 @@ public final class NotRestorable extends StoreException {
             offer ->
                 String.format(
                     Locale.ROOT,
-                    "%n  %s   # %s",
+                    "%n  %s   # %s%s",
                     offer.arguments(),
-                    times.show(offer.point().time())))
+                    times.show(offer.point().time()),
+                    offer.cluster().map(name -> ", cluster " + name).orElse("")))
         .collect(Collectors.joining("", offers.isEmpty() ? "" : ". You can ask for:", ""));
   }
 }

@@ -3,6 +3,7 @@ package synod.backup.replay;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import synod.backup.ChosenSlot;
 import synod.backup.History;
 import synod.backup.Point;
 import synod.backup.StoredSnapshot;
+import synod.backup.Verification;
 import synod.backup.replay.NotRestorable.Offer;
 import synod.backup.replay.NotRestorable.Reason;
 import synod.base.Bytes;
@@ -39,12 +41,29 @@ public record PastState(History history, Point point, Tables tables) {
     Span span = catalog.find(target);
     Target end =
         target instanceof Target.Newest ? new Target.Slot(span.range().last().slot()) : target;
-    return new Attempt(span, end, times).run(notes);
+    PastState state = new Attempt(span, end, times).run(notes);
+    if (target instanceof Target.Newest) {
+      for (Verification.Damage loss : span.history().lossesAfter(state.point().slot())) {
+        notes.accept("warning: the cluster had later slots than this one. " + loss.describe());
+      }
+    }
+    return state;
+  }
+
+  /** Tells the operator which state this is. */
+  public String describe(Times times) {
+    return String.format(
+        Locale.ROOT,
+        "this is the state of %s, slot %d, in history %016x%s",
+        times.show(point.time()),
+        point.slot(),
+        history.clusterId(),
+        history.cluster().map(name -> " of the cluster " + name).orElse(""));
   }
 
   /** The arguments that name this state on each machine. */
   public String arguments() {
-    return new Offer(history.path(), point).arguments();
+    return Offer.of(history, point).arguments();
   }
 
   /**
@@ -123,7 +142,7 @@ public record PastState(History history, Point point, Tables tables) {
               .findFirst();
       List<Offer> offers =
           Stream.concat(reached.stream(), next.stream())
-              .map(point -> new Offer(span.history().path(), point))
+              .map(point -> Offer.of(span.history(), point))
               .toList();
       String hint = offers.isEmpty() ? ": 'backups' shows what can be restored" : "";
       return new NotRestorable(Reason.DAMAGED, problem + hint, offers, times);

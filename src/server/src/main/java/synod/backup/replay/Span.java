@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import synod.backup.BackupFiles;
 import synod.backup.History;
-import synod.backup.Point;
 import synod.backup.Range;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
@@ -13,7 +12,6 @@ import synod.backup.replay.NotRestorable.Offer;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.storage.DurableFiles;
-import synod.store.sessions.RestoreOffset;
 
 /** Consecutive slots of one history, each of which can be restored unless a file is damaged. */
 public record Span(History history, Range range) {
@@ -53,23 +51,14 @@ public record Span(History history, Range range) {
   }
 
   Offer first() {
-    return new Offer(history.path(), range.first());
+    return Offer.of(history, range.first());
   }
 
   Offer last() {
-    return new Offer(history.path(), range.last());
+    return Offer.of(history, range.last());
   }
 
   boolean has(Target target) {
     return target.compare(range.first()) <= 0 && target.compare(range.last()) >= 0;
-  }
-
-  /** Whether the other one is of the same history, or of a store that was restored later. */
-  boolean leadsTo(Span newest) {
-    Point end = range.last();
-    Point start = newest.range().first();
-    return history.clusterId() == newest.history().clusterId()
-        || (!end.time().isAfter(start.time())
-            && RestoreOffset.liesBetween(end.slot(), start.slot()));
   }
 }

@@ -1,6 +1,7 @@
 package synod.backup.writer;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +37,7 @@ final class BackupWriter {
   private final Schedule schedule;
   private final Destination destination;
   private final SnapshotTask snapshots;
+  private final Retention retention;
   private Optional<Folder> folder = Optional.empty();
   private Optional<LogCopy> log = Optional.empty();
   private Turn turn = new Turn();
@@ -57,6 +59,7 @@ final class BackupWriter {
     this.schedule = schedule;
     this.destination = new Destination(directory, source);
     this.snapshots = new SnapshotTask(source, destination, wake);
+    this.retention = new Retention(schedule);
   }
 
   /** The newest point that can be restored from the directory. */
@@ -66,7 +69,12 @@ final class BackupWriter {
 
   /** Why the directory is not kept as it should be; empty if it is. */
   Optional<String> problem() {
-    return failure.map(Failure::reason).or(snapshots::problem).or(() -> removalFailure);
+    return failure
+        .map(Failure::reason)
+        .or(snapshots::problem)
+        .or(() -> folder.flatMap(Folder::damage))
+        .or(() -> removalFailure)
+        .or(() -> folder.flatMap(Folder::base).flatMap(base -> schedule.problem(base.bytes())));
   }
 
   /** Does a bounded amount of work. Returns true if more is waiting. */
@@ -78,12 +86,19 @@ final class BackupWriter {
   void finish() {
     round(true);
     stopWriting();
+    folder.ifPresent(Folder::close);
   }
 
   private boolean round(boolean isLast) {
     try {
       Optional<Folder> seen = look();
       return seen.isPresent() && decide(seen.get(), isLast) && write(seen.get(), isLast);
+    } catch (AccessDeniedException e) {
+      fail(
+          "permission denied for "
+              + e.getFile()
+              + " (docs/operate/backup-directory.md#permissions)");
+      return false;
     } catch (IOException | MalformedException e) {
       fail(DurableFiles.reason(e));
       return false;
@@ -180,6 +195,7 @@ final class BackupWriter {
       // A log that follows no snapshot would only take the room for one.
       snapshots.requireRoom();
     }
+    BackupFiles.nameHistory(seen.path(), source.cluster());
     log = Optional.of(LogCopy.begin(source, destination, seen));
   }
 
@@ -192,7 +208,8 @@ final class BackupWriter {
     }
     removeOld(seen);
     report(seen);
-    return hasMore;
+    // No old file can go until the newest snapshot is read back.
+    return hasMore || seen.base().filter(base -> !base.isDone()).isPresent();
   }
 
   /** One wrong clock must not make all snapshots look old. */
@@ -200,9 +217,9 @@ final class BackupWriter {
     Instant byMachine = Instant.ofEpochMilli(source.clock().source().timeOfDay());
     Instant byLog = source.timeOf(source.machine().summary());
     try {
-      seen.removeExpired(schedule, byLog.isBefore(byMachine) ? byLog : byMachine);
+      retention.removeOld(seen, byLog.isBefore(byMachine) ? byLog : byMachine);
       if (!snapshots.isRunning()) {
-        seen.removeDrafts(source.replica(), byMachine);
+        Retention.removeDrafts(seen, source.replica(), byMachine);
       }
       removalFailure = Optional.empty();
     } catch (IOException e) {

@@ -1,11 +1,9 @@
 package synod.backup.writer;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,18 +21,18 @@ import synod.store.tables.MalformedException;
 
 /**
  * The folder of this cluster's history as it was at the last {@link #look}, whichever replicas
- * write to it. It reads the header of each new block once.
+ * write to it. It reads the header of each new block, and the newest snapshot.
  */
 final class Folder {
   /** Of the log files that begin before the newest snapshot, only the last few can still grow. */
   private static final int EARLIER_FILES = 8;
 
-  /** A draft that has not grown for so long has lost its writer. */
-  private static final Duration DEAD_DRAFT = Duration.ofHours(1);
-
   private final Path path;
   private final Map<LogFile, Scan> scans = new HashMap<>();
   private BackupFiles files = BackupFiles.NONE;
+  private final Map<StoredSnapshot, SnapshotCheck> checks = new HashMap<>();
+  private Optional<SnapshotCheck> base = Optional.empty();
+  private List<LogFile> growing = List.of();
   private List<Tail> recent = List.of();
 
   /** The last block of a log file. */
@@ -44,8 +42,28 @@ final class Folder {
     }
   }
 
-  /** {@code lastCommand}: the end of the last block with commands; 0 if there is none. */
-  private record Scan(LogFile.Position position, Optional<BlockHeader> last, long lastCommand) {}
+  /**
+   * The part of a log file that was read.
+   *
+   * @param beforeLast where its last block begins
+   * @param lastCommand the end of the last block with commands; 0 if there is none
+   * @param plainBytes the size of its blocks without compression
+   */
+  private record Scan(
+      LogFile.Position beforeLast,
+      LogFile.Position position,
+      Optional<BlockHeader> last,
+      long lastCommand,
+      long plainBytes) {
+    Scan with(BlockHeader block, LogFile.Blocks blocks) throws IOException {
+      return new Scan(
+          position,
+          blocks.position(),
+          Optional.of(block),
+          block.hasCommands() ? block.last().slot() : lastCommand,
+          plainBytes + blocks.plainBytes(block));
+    }
+  }
 
   Folder(Path path) {
     this.path = path;
@@ -62,28 +80,71 @@ final class Folder {
       files = BackupFiles.NONE;
     }
     scans.keySet().retainAll(Set.copyOf(files.logs()));
-    long snapshot = files.newestSnapshot().map(one -> one.point().slot()).orElse(Long.MAX_VALUE);
+    findBase();
+    long snapshot = base.map(one -> one.snapshot().point().slot()).orElse(Long.MAX_VALUE);
     int earlier = (int) files.logs().stream().filter(log -> log.first() <= snapshot).count();
+    growing = files.logs().subList(Math.max(0, earlier - EARLIER_FILES), files.logs().size());
     List<Tail> tails = new ArrayList<>();
-    for (LogFile log :
-        files.logs().subList(Math.max(0, earlier - EARLIER_FILES), files.logs().size())) {
+    for (LogFile log : growing) {
       scan(log).last().ifPresent(block -> tails.add(new Tail(log, block)));
     }
     recent = tails;
   }
 
+  private void findBase() throws IOException {
+    base = Optional.empty();
+    for (int i = files.snapshots().size() - 1; i >= 0 && base.isEmpty(); i--) {
+      Optional<SnapshotCheck> check = check(files.snapshots().get(i));
+      if (check.isPresent()) {
+        check.get().step();
+      }
+      base = check.filter(one -> one.flaw().isEmpty());
+    }
+    Set<StoredSnapshot> there = Set.copyOf(files.snapshots());
+    for (SnapshotCheck check : List.copyOf(checks.values())) {
+      boolean isNeeded = check.isDone() || base.equals(Optional.of(check));
+      if (!isNeeded || !there.contains(check.snapshot())) {
+        forget(check.snapshot());
+      }
+    }
+  }
+
+  /** Empty if the file was removed meanwhile. */
+  private Optional<SnapshotCheck> check(StoredSnapshot snapshot) throws IOException {
+    try {
+      SnapshotCheck check = checks.get(snapshot);
+      if (check == null || check.isStale()) {
+        forget(snapshot);
+        check = new SnapshotCheck(snapshot, files);
+        checks.put(snapshot, check);
+      }
+      return Optional.of(check);
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void forget(StoredSnapshot snapshot) {
+    Optional.ofNullable(checks.remove(snapshot)).ifPresent(SnapshotCheck::end);
+  }
+
+  /** Closes the snapshot that is being read. */
+  void close() {
+    base = Optional.empty();
+    List.copyOf(checks.keySet()).forEach(this::forget);
+  }
+
   /** A file ends for a writer where it is damaged: a reader gets no further either. */
   private Scan scan(LogFile log) throws IOException {
-    Scan empty = new Scan(log.start(), Optional.empty(), 0);
+    Scan empty = new Scan(log.start(), log.start(), Optional.empty(), 0, 0);
     Scan scan = scans.getOrDefault(log, empty);
-    try (LogFile.Blocks blocks = log.open(scan.position())) {
-      if (scan.last().isPresent() && Files.size(log.path()) < scan.position().offset()) {
+    try (LogFile.Blocks blocks = log.open(scan.beforeLast())) {
+      if (scan.last().isPresent() && !isNext(scan.last().get(), blocks)) {
         scans.remove(log);
         return scan(log);
       }
       for (var next = blocks.next(); next.isPresent(); next = blocks.next()) {
-        long lastCommand = next.get().hasCommands() ? next.get().last().slot() : scan.lastCommand();
-        scan = new Scan(blocks.position(), next, lastCommand);
+        scan = scan.with(next.get(), blocks);
         scans.put(log, scan);
       }
       return scan;
@@ -92,6 +153,50 @@ final class Folder {
     } catch (NoSuchFileException removedMeanwhile) {
       return empty;
     }
+  }
+
+  /** The size would not show a cut: a writer that goes on fills the hole with zeros. */
+  private static boolean isNext(BlockHeader known, LogFile.Blocks blocks) throws IOException {
+    try {
+      return blocks.next().equals(Optional.of(known));
+    } catch (MalformedException e) {
+      return false;
+    }
+  }
+
+  BackupFiles files() {
+    return files;
+  }
+
+  /** The log files that may still grow. */
+  List<LogFile> growing() {
+    return growing;
+  }
+
+  long lastSlot(LogFile log) throws IOException {
+    return scan(log).position().slot() - 1;
+  }
+
+  /** The newest snapshot in which no flaw was found. A restore of the newest point begins there. */
+  Optional<SnapshotCheck> base() {
+    return base;
+  }
+
+  /** As far as its size or an earlier reading shows. */
+  boolean isDamaged(StoredSnapshot snapshot) throws IOException {
+    return check(snapshot).filter(one -> one.flaw().isEmpty()).isEmpty();
+  }
+
+  /** Names the newest snapshot if it is damaged. */
+  Optional<String> damage() {
+    return files.snapshots().stream()
+        .reduce((earlier, later) -> later)
+        .map(checks::get)
+        .flatMap(
+            newest ->
+                newest
+                    .flaw()
+                    .map(flaw -> newest.snapshot().file().getFileName() + " is damaged: " + flaw));
   }
 
   boolean has(LogFile log) {
@@ -109,7 +214,7 @@ final class Folder {
         recent.stream()
             .map(tail -> new Range.Run(tail.file().first(), tail.block().last()))
             .toList();
-    return files.newestSnapshot().map(newest -> Range.of(List.of(newest), runs).get(0).last());
+    return base.map(newest -> Range.of(List.of(newest.snapshot()), runs).get(0).last());
   }
 
   /** Whether a snapshot and the log after it lead to this slot. */
@@ -117,56 +222,23 @@ final class Folder {
     return restorable().filter(point -> point.slot() >= slot).isPresent();
   }
 
-  boolean isSnapshotDue(Schedule schedule) throws IOException {
-    Optional<StoredSnapshot> newest = files.newestSnapshot();
-    if (newest.isEmpty()) {
+  boolean isSnapshotDue(Schedule schedule) {
+    if (base.isEmpty() || damage().isPresent()) {
       return true;
     }
-    Point from = newest.get().point();
-    long bytes = 0;
+    Point from = base.get().snapshot().point();
+    Schedule.Size log = new Schedule.Size(0, 0);
     boolean hasCommands = false;
     for (Tail tail : recent) {
       Scan scan = scans.get(tail.file());
       if (scan != null && tail.slot() > from.slot()) {
-        bytes += scan.position().offset();
+        log = log.plus(scan.position().offset(), scan.plainBytes());
         hasCommands |= scan.lastCommand() > from.slot();
       }
     }
     Duration time = Duration.between(from.time(), restorable().orElse(from).time());
     return schedule.isDue(
-        Files.size(newest.get().file()), new Schedule.Growth(time, bytes, hasCommands));
-  }
-
-  // ---------------------------------------------------------------- removing
-
-  /** Removes the snapshots first, so that a crash leaves none without its log. */
-  void removeExpired(Schedule schedule, Instant now) throws IOException {
-    List<StoredSnapshot> expired = schedule.expired(files.snapshots(), now);
-    for (StoredSnapshot snapshot : expired) {
-      Files.deleteIfExists(snapshot.file());
-    }
-    if (!files.snapshots().isEmpty()) {
-      removeLogUpTo(files.snapshots().get(expired.size()).point().slot());
-    }
-  }
-
-  private void removeLogUpTo(long slot) throws IOException {
-    List<LogFile> early = files.logs().stream().filter(log -> log.first() <= slot + 1).toList();
-    // The last of them is the one that continues the snapshot, or will.
-    for (LogFile log : early.subList(0, Math.max(0, early.size() - 1))) {
-      if (scan(log).position().slot() <= slot + 1) {
-        Files.deleteIfExists(log.path());
-      }
-    }
-  }
-
-  /** Removes the drafts of this replica, which must not be writing one, and those of dead ones. */
-  void removeDrafts(int replica, Instant now) throws IOException {
-    for (Path draft : files.drafts()) {
-      boolean isOwn = String.valueOf(draft.getFileName()).startsWith("snapshot-" + replica + "-");
-      if (isOwn || draft.toFile().lastModified() < now.minus(DEAD_DRAFT).toEpochMilli()) {
-        Files.deleteIfExists(draft);
-      }
-    }
+        new Schedule.Size(base.get().bytes(), base.get().plainBytes()),
+        new Schedule.Growth(time, log, hasCommands));
   }
 }

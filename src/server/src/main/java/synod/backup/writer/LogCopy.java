@@ -36,6 +36,9 @@ final class LogCopy {
 
   private long chain;
 
+  /** Whether the last round has left slots waiting. Compression must not be the cause of a gap. */
+  private boolean isBehind;
+
   private LogCopy(Source source, Destination destination, Path folder) {
     this.source = source;
     this.destination = destination;
@@ -121,7 +124,8 @@ final class LogCopy {
     if (file.isPresent()) {
       file.get().sync();
     }
-    return blocks == BLOCKS_PER_ROUND;
+    isBehind = blocks == BLOCKS_PER_ROUND;
+    return isBehind;
   }
 
   private boolean copyBlock(long applied) throws IOException {
@@ -131,14 +135,18 @@ final class LogCopy {
     }
     int count = (int) Math.min(batches.size(), applied - slot);
     LogBlock block = LogBlock.of(chain, withTimes(batches.subList(0, count)));
-    destination.requireRoom(block.header().bodyBytes());
+    destination.requireRoom(block.header().body().bytes());
     if (file.filter(open -> open.bytes() > FILE_BYTES).isPresent()) {
       closeFile();
     }
     if (file.isEmpty()) {
       file = Optional.of(LogWriter.create(folder, slot + 1, destination.newName()));
     }
-    file.get().append(block);
+    if (isBehind) {
+      file.get().appendPlain(block);
+    } else {
+      file.get().append(block);
+    }
     after(block.header().last().slot(), block.header().chainAfter());
     return true;
   }

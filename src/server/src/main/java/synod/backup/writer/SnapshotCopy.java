@@ -1,7 +1,9 @@
 package synod.backup.writer;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import synod.backup.BackupFiles;
+import synod.backup.Compression;
+import synod.backup.Permissions;
 import synod.backup.Point;
+import synod.backup.Receipt;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.storage.DurableFiles;
 import synod.store.SnapshotReader;
 import synod.store.tables.MalformedException;
@@ -39,6 +45,7 @@ final class SnapshotCopy {
   private final CompletableFuture<Made> made = new CompletableFuture<>();
   private final SnapshotReader checker = SnapshotReader.checking();
   private Optional<FileChannel> to = Optional.empty();
+  private Optional<Compression.Gzip> gzip = Optional.empty();
   private long bytes;
 
   /** The open file stays readable when a newer snapshot replaces it. */
@@ -92,10 +99,17 @@ final class SnapshotCopy {
     destination.requireRoom(bytes - from.file().position());
     if (to.isEmpty()) {
       BackupFiles.createHistory(folder);
-      to = Optional.of(BackupFiles.createPrivate(draft));
+      to = Optional.of(Permissions.createFile(draft));
+      if (from.state().level() >= Level.COMPRESSED_BACKUPS) {
+        gzip = Optional.of(new Compression.Gzip(Channels.newOutputStream(to.get())));
+      }
     }
     for (int i = 0; i < SYNCS_PER_STEP; i++) {
-      boolean hasMore = copySome(from.file(), to.get());
+      boolean hasMore =
+          copySome(from.file(), gzip.isPresent() ? gzip.get() : Channels.newOutputStream(to.get()));
+      if (!hasMore && gzip.isPresent()) {
+        gzip.get().finish();
+      }
       to.get().force(false);
       if (!hasMore) {
         publish(from.state());
@@ -117,17 +131,14 @@ final class SnapshotCopy {
     return e.getCause() == null ? e : e.getCause();
   }
 
-  private boolean copySome(FileChannel from, FileChannel into) throws IOException {
+  private boolean copySome(FileChannel from, OutputStream into) throws IOException {
     ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
     for (int i = 0; i < PIECES_PER_SYNC; i++) {
       if (from.read(piece.clear()) < 0) {
         return false;
       }
       checker.accept(Bytes.of(Arrays.copyOf(piece.array(), piece.position())));
-      piece.flip();
-      while (piece.hasRemaining()) {
-        into.write(piece);
-      }
+      into.write(piece.array(), 0, piece.position());
     }
     return true;
   }
@@ -136,9 +147,16 @@ final class SnapshotCopy {
     if (!checker.isComplete()) {
       throw new MalformedException("the snapshot in the data directory ends too early");
     }
-    Path name = BackupFiles.snapshot(folder, new Point(state.applied(), source.timeOf(state)));
+    Point point = new Point(state.applied(), source.timeOf(state));
+    Path name =
+        gzip.isPresent()
+            ? BackupFiles.compressedSnapshot(folder, point)
+            : BackupFiles.snapshot(folder, point);
     Files.move(draft, name, StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.sync(folder);
+    if (gzip.isPresent()) {
+      new Receipt(name, to.orElseThrow().size()).write();
+    }
   }
 
   /** Closes the files, and removes the draft if the copy is not done. */
@@ -148,6 +166,7 @@ final class SnapshotCopy {
         made.join().file().close();
       }
     } finally {
+      gzip.ifPresent(Compression.Gzip::end);
       if (to.isPresent()) {
         to.get().close();
         Files.deleteIfExists(draft);

@@ -99,8 +99,8 @@ final class SnapshotTask {
     if (progress == SnapshotCopy.Progress.DONE) {
       cancel();
       folder.look();
-      if (!folder.reaches(logSlot)) {
-        // The log has a new gap already: the directory is slower than the writes.
+      if (!folder.reaches(logSlot) || folder.damage().isPresent()) {
+        // The directory is slower than the writes, so that the log has a new gap, or damages files.
         pause();
       }
     }

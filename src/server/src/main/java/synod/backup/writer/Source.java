@@ -17,6 +17,9 @@ public interface Source {
   /** How many members come before it. They get the first chance to write. */
   int rank();
 
+  /** The name of its cluster. */
+  String cluster();
+
   /** 0 as long as it has none. */
   long clusterId();
 

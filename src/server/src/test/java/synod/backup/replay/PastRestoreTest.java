@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.backup.BackupDirectory;
+import synod.backup.BackupFiles;
 import synod.backup.replay.NotRestorable.Reason;
 import synod.base.StoreException;
 import synod.storage.BackupRestore;
@@ -175,6 +177,101 @@ final class PastRestoreTest {
     assertRefused(slot(2), Reason.SEVERAL_HISTORIES, 9L, 2L);
     assertEquals(history.stateAt(3), state(slot(3)));
     assertEquals(history.stateAt(2), state(after(2000)));
+    assertRefused(after(102_000), Reason.SEVERAL_HISTORIES, 9L, 2L);
+  }
+
+  /** It runs beside the first one, and up to slot 12. */
+  private WrittenHistory otherCluster() throws IOException {
+    WrittenHistory other = new WrittenHistory(directory, 0xb, START);
+    other.slot("set whose other");
+    other.snapshot();
+    for (int slot = 2; slot <= 12; slot++) {
+      other.slot();
+    }
+    return other;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "shop", "test"})
+  void aMomentThatOnlyAnotherClusterHasIsRefused(String name) throws IOException {
+    WrittenHistory other = otherCluster();
+    if (!name.isEmpty()) {
+      history.name("shop");
+      other.name(name);
+    }
+
+    for (Target target : List.of(NEWEST, after(11_000), slot(11), slot(5), slot(99))) {
+      String refusal = assertRefused(target, Reason.SEVERAL_HISTORIES, 9L, 12L).getMessage();
+      assertTrue(name.isEmpty() || refusal.endsWith(", cluster " + name), refusal);
+    }
+    assertEquals(other.stateAt(11), restore(other.folder(), slot(11)).restoration().state());
+  }
+
+  @Test
+  void aRestoredClusterOfAnotherNameDoesNotContinueTheHistory() throws IOException {
+    history.name("shop");
+    long last = restoreAndGoOn(slot(5), START.plusSeconds(100));
+    BackupFiles.nameHistory(BackupDirectory.histories(directory).get(1).path(), "test");
+
+    assertRefused(NEWEST, Reason.SEVERAL_HISTORIES, 9L, last);
+  }
+
+  @Test
+  void theOwnDirectoryWithOnlyTheBackupsOfAnotherClusterIsRefused() throws IOException {
+    history.name("test");
+    Times times = new Times(ZoneOffset.UTC);
+    Catalog catalog = Catalog.of(directory, times);
+
+    assertThrows(NotRestorable.class, () -> catalog.requireCluster("shop", directory));
+    catalog.requireCluster("test", directory);
+    catalog.requireCluster("shop", directory.resolve("elsewhere"));
+    Catalog.of(history.folder(), times).requireCluster("shop", directory);
+  }
+
+  /** Restores slot 5 at this time. The cluster writes a snapshot at once, and then two slots. */
+  private WrittenHistory restoredAt(Instant at) throws IOException {
+    PastRestore past = restore(directory, slot(5));
+    long id = past.clusterId(OptionalLong.empty(), LATER);
+    WrittenHistory next = WrittenHistory.restored(past.state(), id, at);
+    next.snapshotOf(past.state().point().time());
+    next.slot();
+    next.slot("set second life");
+    return next;
+  }
+
+  @Test
+  void afterARestoreEachTimeHasTheStateThatClientsSawThen() throws IOException {
+    WrittenHistory next = restoredAt(START.plusSeconds(100));
+    long last = next.slot();
+
+    assertEquals(next.stateAt(last), state(NEWEST));
+    assertEquals(next.stateAt(last - 1), state(after(102_000)));
+    assertEquals(history.stateAt(5), state(after(5000)));
+    assertEquals(history.stateAt(8), state(after(8000)));
+  }
+
+  @Test
+  void aRestoredCopyThatRanBesideTheClusterIsNotTakenForIt() throws IOException {
+    long last = restoredAt(START.plusSeconds(7)).slot();
+
+    assertRefused(NEWEST, Reason.SEVERAL_HISTORIES, 9L, last);
+  }
+
+  @Test
+  void anOlderHistoryDoesNotStandInForOneWithoutSnapshots() throws IOException {
+    Path folder = restoredAt(START.plusSeconds(100)).folder();
+
+    Files.delete(BackupFiles.in(folder).snapshots().get(0).file());
+
+    assertNames(folder, assertRefused(NEWEST, Reason.DAMAGED, 9L).getMessage());
+  }
+
+  @Test
+  void theNewestPointComesWithAWarningIfLaterSlotsAreLost() throws IOException {
+    Files.delete(history.log(9));
+
+    assertEquals(history.stateAt(8), state(NEWEST));
+    assertNames(history.log(9), String.join("", notes));
   }
 
   /** Restores, and lets the new store write a snapshot and a slot. Returns that slot. */

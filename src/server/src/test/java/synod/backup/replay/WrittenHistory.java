@@ -17,6 +17,7 @@ import synod.backup.ChosenSlot;
 import synod.backup.LogBlock;
 import synod.backup.LogWriter;
 import synod.backup.Point;
+import synod.backup.Receipt;
 import synod.base.Bytes;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
@@ -63,6 +64,14 @@ public final class WrittenHistory {
     this.session =
         new SessionId(new ReplicaId(1), start.toEpochMilli() - RestoreOffset.START_OF_2026).value();
     this.now = start;
+  }
+
+  /** Writes the snapshot with which a restored cluster begins. It has the time of the old state. */
+  void snapshotOf(Instant restored) throws IOException {
+    Instant own = now;
+    now = restored;
+    snapshot();
+    now = own;
   }
 
   /** The history of the store that a restore with this id makes of a state. */
@@ -129,7 +138,13 @@ public final class WrittenHistory {
         out.write(next.get().array());
       }
     }
+    new Receipt(file, Files.size(file)).write();
     return file;
+  }
+
+  /** Records the name of the cluster, as versions after 0.2.0 do. */
+  public void name(String cluster) throws IOException {
+    BackupFiles.nameHistory(folder, cluster);
   }
 
   /** Flips a bit of the byte at this offset; a negative one counts from the end. */

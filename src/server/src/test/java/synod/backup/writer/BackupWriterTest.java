@@ -2,27 +2,34 @@ package synod.backup.writer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.backup.BackupDirectory;
 import synod.backup.BackupFiles;
 import synod.backup.History;
@@ -31,6 +38,8 @@ import synod.backup.Point;
 import synod.backup.Range;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
+import synod.backup.Verification;
+import synod.backup.replay.WrittenHistory;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.fixtures.Tools;
@@ -40,6 +49,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.Run;
 import synod.paxos.TimeOfDay;
 import synod.storage.BackupReader;
+import synod.storage.FileKind;
 import synod.store.KvStateMachine;
 import synod.store.Transfers;
 
@@ -49,9 +59,10 @@ class BackupWriterTest {
 
   private final List<Machine> machines = new ArrayList<>();
   private final Map<Machine, BackupWriter> running = new LinkedHashMap<>();
-  private Schedule schedule = new Schedule(LONG, LONG);
+  private Schedule schedule = schedule(LONG, LONG);
   private Path temporary;
   private Path shared;
+  private int level = Level.NEWEST;
   private long now;
   private int started;
 
@@ -65,6 +76,10 @@ class BackupWriterTest {
   void close() {
     running.values().forEach(BackupWriter::finish);
     machines.forEach(Machine::close);
+  }
+
+  private static Schedule schedule(Duration interval, Duration keep) {
+    return new Schedule(interval, keep, OptionalLong.empty());
   }
 
   private Machine start(int replica, Path directory) {
@@ -102,7 +117,7 @@ class BackupWriterTest {
     long timeOfDay = clocksAgree ? Machine.BEGINNING.toEpochMilli() + now : TimeOfDay.UNKNOWN;
     for (Machine machine : machines) {
       machine.elapsed = now;
-      machine.apply(new Batch(now + 77, timeOfDay, commands));
+      machine.apply(new Batch(level, now + 77, timeOfDay, commands));
     }
     running.forEach(
         (machine, writer) -> {
@@ -229,7 +244,10 @@ class BackupWriterTest {
     assertEquals(List.of("2-9"), ranges(other));
 
     for (Path file : all(history(other).path())) {
-      Files.copy(file, history(shared).path().resolve(file.getFileName()));
+      Files.copy(
+          file,
+          history(shared).path().resolve(file.getFileName()),
+          StandardCopyOption.REPLACE_EXISTING);
     }
 
     assertEquals(List.of("1-9"), ranges(shared));
@@ -288,7 +306,7 @@ class BackupWriterTest {
 
   @Test
   void aRestoredClusterLeavesTheOldHistoryAlone() throws IOException {
-    schedule = new Schedule(Duration.ofSeconds(2), Duration.ofSeconds(2));
+    schedule = schedule(Duration.ofSeconds(2), Duration.ofSeconds(2));
     start(1, shared);
     write(4);
     stopAll();
@@ -389,7 +407,7 @@ class BackupWriterTest {
 
   @Test
   void theLogGoesOnWhileASnapshotDoesNotFit() throws IOException {
-    schedule = new Schedule(Duration.ofSeconds(10), LONG);
+    schedule = schedule(Duration.ofSeconds(10), LONG);
     Machine machine = start(1, shared);
     write(9);
     machine.spareBytes = 200;
@@ -447,7 +465,7 @@ class BackupWriterTest {
 
   @Test
   void keepsExactlyWhatRestoresTheGivenPast() throws IOException {
-    schedule = new Schedule(Duration.ofSeconds(5), Duration.ofSeconds(8));
+    schedule = schedule(Duration.ofSeconds(5), Duration.ofSeconds(8));
     Machine machine = start(1, shared);
     write(2);
     Path foreign = Files.writeString(history(shared).path().resolve("notes.txt"), "mine");
@@ -458,13 +476,15 @@ class BackupWriterTest {
     assertEquals(List.of(11L, 16L, 21L), snapshots());
     assertEquals(List.of(12L, 17L, 22L), files().logs().stream().map(LogFile::first).toList());
     assertEquals(List.of(), files().drafts());
+    assertEquals(6, files().receipts().size());
+    assertEquals(List.of(), history(shared).lossesAfter(0));
     assertTrue(Files.exists(foreign));
     assertRestores(machine, shared);
   }
 
   @Test
   void oneWrongClockRemovesNothing() {
-    schedule = new Schedule(Duration.ofSeconds(3), LONG);
+    schedule = schedule(Duration.ofSeconds(3), LONG);
     start(1, shared).clockAhead = Duration.ofDays(400).toMillis();
 
     write(8);
@@ -474,7 +494,7 @@ class BackupWriterTest {
 
   @Test
   void theLastPointStaysHoweverOldItIs() {
-    schedule = new Schedule(Duration.ofSeconds(3), Duration.ofSeconds(3));
+    schedule = schedule(Duration.ofSeconds(3), Duration.ofSeconds(3));
     Machine machine = start(1, shared);
     write(6);
 
@@ -487,7 +507,7 @@ class BackupWriterTest {
 
   @Test
   void anIdleStoreGetsOneSnapshotInTheTimeThatIsKept() {
-    schedule = new Schedule(Duration.ofSeconds(2), Duration.ofSeconds(10));
+    schedule = schedule(Duration.ofSeconds(2), Duration.ofSeconds(10));
     start(1, shared);
     write(1);
 
@@ -531,18 +551,201 @@ class BackupWriterTest {
     assertEquals(List.of(at(2).time(), at(2).time(), at(3).time()), times);
   }
 
-  @Test
-  void onlyTheOwnerCanReadTheFiles() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"755, 700, 600", "707, 700, 600", "770, 2770, 640", "1777, 2770, 640"})
+  void onlyAGroupThatMayWriteToTheDirectoryCanReadTheFiles(
+      String ofDirectory, String ofFolder, String ofFiles) throws IOException {
+    Files.setAttribute(shared, "unix:mode", Integer.parseInt(ofDirectory, 8));
+    if (Files.getAttribute(shared, "unix:uid").equals(0)) {
+      Files.setAttribute(shared, "unix:gid", 4711);
+    }
     start(1, shared);
     write(3);
 
-    assertEquals("rwx------", mode(history(shared).path()));
+    assertEquals(ofFolder, mode(history(shared).path()));
     for (Path file : all(history(shared).path())) {
-      assertEquals("rw-------", mode(file));
+      assertEquals(ofFiles, mode(file));
+      if (ofFiles.equals("640")) {
+        assertEquals(Files.getAttribute(shared, "unix:gid"), Files.getAttribute(file, "unix:gid"));
+      }
     }
   }
 
   private static String mode(Path path) throws IOException {
-    return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+    return Integer.toOctalString((int) Files.getAttribute(path, "unix:mode") & 07777);
+  }
+
+  private void put(String key, byte[] value) {
+    second(Transfers.put(now / 1_000 + 1, Bytes.of(value), key).commands(), true);
+  }
+
+  @Test
+  void compressionAndReceiptsBeginWhenVersion020CanNoLongerReturn() throws IOException {
+    schedule = schedule(Duration.ofSeconds(4), LONG);
+    level = 8;
+    Machine machine = start(1, shared);
+    write(1);
+    put("a", new byte[100_000]);
+    write(1);
+    long before = history(shared).bytes();
+    assertTrue(before > 100_000, before + " bytes");
+    assertEquals(FileKind.BACKUP, FileKind.of(files().snapshots().get(0).file()));
+    assertEquals(List.of(), files().receipts());
+
+    level = 9;
+    put("b", new byte[100_000]);
+    write(3);
+
+    assertEquals(FileKind.GZIP, FileKind.of(files().snapshots().get(1).file()));
+    assertTrue(history(shared).bytes() < before + 5_000, history(shared).bytes() + " bytes");
+    assertEquals(Optional.of("shop"), history(shared).cluster());
+    assertEquals(List.of("1-7"), ranges(shared));
+    assertRestores(machine, shared);
+  }
+
+  // ---------------------------------------------------------------- the limit in bytes
+
+  private void putRandom(int seconds, int keys) {
+    Random random = new Random(1);
+    for (int i = 0; i < seconds; i++) {
+      byte[] value = new byte[1_000];
+      random.nextBytes(value);
+      put("key" + i % keys, value);
+    }
+  }
+
+  @Test
+  void aLimitShortensThePastAndLeavesOtherClustersAlone() throws IOException {
+    WrittenHistory other = new WrittenHistory(shared, 0xa, WrittenHistory.START);
+    other.slot("set a 1");
+    other.snapshot();
+    List<Path> ofOther = all(other.folder());
+    schedule = new Schedule(LONG, LONG, OptionalLong.of(30_000));
+    Machine machine = start(1, shared);
+    Path folder = BackupFiles.history(shared, machine.clusterId);
+    putRandom(3, 2);
+
+    for (int i = 0; i < 25; i++) {
+      putRandom(2, 2);
+      assertTrue(history(folder).bytes() <= 30_000, history(folder).bytes() + " bytes");
+    }
+
+    assertTrue(history(folder).bytes() > 20_000, history(folder).bytes() + " bytes");
+    assertEquals(1, ranges(folder).size());
+    assertEquals(List.of(), history(folder).lossesAfter(0));
+    assertEquals("", problem(machine));
+    assertRestores(machine, folder);
+    assertEquals(ofOther, all(other.folder()));
+  }
+
+  @Test
+  void aLimitThatIsTooSmallIsReportedAndThePresentStaysRestorable() {
+    schedule = new Schedule(LONG, LONG, OptionalLong.of(5_000));
+    Machine machine = start(1, shared);
+
+    putRandom(20, 10);
+
+    assertTrue(problem(machine).startsWith("backup.max-bytes is too small"), problem(machine));
+    assertEquals(1, snapshots().size());
+    assertRestores(machine, shared);
+  }
+
+  // ---------------------------------------------------------------- damage
+
+  private static void harm(String how, Path file) throws IOException {
+    switch (how) {
+      case "emptied" -> cut(file, (int) Files.size(file));
+      case "cut" -> cut(file, (int) Files.size(file) / 2);
+      case "changed" -> {
+        WrittenHistory.damage(file, (int) Files.size(file) / 2);
+        // The clock of the file system may not have moved since the file was written.
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+      }
+      default -> Files.delete(file);
+    }
+  }
+
+  /** The newest point that a reader of all files finds. */
+  private Optional<Point> trulyRestorable() {
+    return BackupDirectory.all(shared).get(0).verify().ranges().stream()
+        .map(Range::last)
+        .reduce((earlier, later) -> later);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "snapshot, emptied, 9", "snapshot, cut, 9", "snapshot, changed, 9", "snapshot, removed, 9",
+    "snapshot, cut, 8", "log, emptied, 9", "log, cut, 9", "log, removed, 9"
+  })
+  void replicasReportOnlyWhatCanBeRestoredAndThenMendTheBackups(String kind, String how, int of)
+      throws IOException {
+    level = of;
+    Machine first = start(1, shared);
+    Machine second = start(2, shared);
+    write(6);
+    BackupWriter watcher = running.get(second);
+    assertEquals(Optional.of(at(6)), watcher.restorable());
+
+    BackupFiles files = files();
+    harm(how, kind.equals("log") ? files.logs().get(0).path() : files.snapshots().get(0).file());
+    watcher.round();
+
+    assertNotEquals(Optional.of(at(6)), watcher.restorable());
+    assertEquals(trulyRestorable(), watcher.restorable());
+    boolean isThere = kind.equals("snapshot") && !how.equals("removed");
+    assertEquals(isThere, problem(second).contains("is damaged"), problem(second));
+
+    write(4);
+
+    assertEquals(Optional.of(at(10)), trulyRestorable());
+    assertEquals(Optional.of(at(10)), watcher.restorable());
+    assertEquals("", problem(first) + problem(second));
+  }
+
+  @Test
+  void aLogThatWasCutIsNoticedAlsoIfItHasGrownAgain() throws IOException {
+    start(1, shared);
+    Machine second = start(2, shared);
+    write(6);
+    Path log = files().logs().get(0).path();
+    byte[] whole = Files.readAllBytes(log);
+
+    Files.write(log, Arrays.copyOf(Arrays.copyOf(whole, 20), whole.length));
+    running.get(second).round();
+
+    assertEquals(Optional.of(at(1)), running.get(second).restorable());
+  }
+
+  @Test
+  void aDamagedSnapshotDoesNotReplaceAWholeOne() throws IOException {
+    schedule = schedule(Duration.ofSeconds(5), Duration.ofSeconds(3));
+    Machine machine = start(1, shared);
+    write(7);
+    assertEquals(List.of(1L, 6L), snapshots());
+    harm("emptied", files().snapshots().get(1).file());
+
+    write(3);
+
+    assertEquals(List.of(1L, 6L, 8L), snapshots());
+    assertEquals(List.of(new Range(at(1), at(10))), history(shared).verify().ranges());
+    write(2);
+    assertEquals(List.of("8-12"), ranges(shared));
+    assertRestores(machine, shared);
+  }
+
+  @Test
+  void aStopRecordsWhereTheLogEnds() throws IOException {
+    start(1, shared);
+    write(3);
+    Path log = files().logs().get(0).path();
+    long size = Files.size(log);
+    write(2);
+    stopAll();
+
+    cut(log, (int) (Files.size(log) - size));
+
+    assertEquals(
+        List.of(new Verification.Damage(log, "it is cut, and had slots 4 to 5")),
+        history(shared).lossesAfter(0));
   }
 }

@@ -77,6 +77,11 @@ final class Machine implements Source, AutoCloseable {
   }
 
   @Override
+  public String cluster() {
+    return "shop";
+  }
+
+  @Override
   public long clusterId() {
     return clusterId;
   }

@@ -51,7 +51,12 @@ final class Findings {
       return;
     }
     count++;
-    out.println("slot " + match.point().slot() + "  " + times.show(match.point().time()));
+    out.println(
+        "slot "
+            + match.point().slot()
+            + "  "
+            + times.show(match.point().time())
+            + history.cluster().map(name -> "  cluster " + name).orElse(""));
     out.println("  " + match.cause().map(Findings::describe).orElse("the time to live ended"));
     describe(match.effect()).ifPresent(effect -> out.println("  " + effect));
     if (match.cause().isEmpty()) {

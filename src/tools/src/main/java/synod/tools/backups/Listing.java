@@ -4,11 +4,14 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import synod.backup.History;
 import synod.backup.Point;
 import synod.backup.Range;
@@ -22,19 +25,31 @@ import synod.store.tables.StateSummary;
 
 /** Verifies backups, and prints what can be restored. */
 record Listing(Times times, PrintStream out) {
-  /** Returns whether no file is damaged. */
-  boolean of(Catalog catalog) {
-    Map<Long, Span> lastSpans = new LinkedHashMap<>();
-    catalog.spans().forEach(span -> lastSpans.put(span.history().clusterId(), span));
-    boolean isSound = true;
-    for (Span last : lastSpans.values()) {
-      isSound &= isSound(last);
+  /** What was found in a history, from the best to the worst. */
+  private enum Finding {
+    WHOLE("verified: no file is damaged"),
+    GAP("no file is damaged, but the log has a gap; the ranges above can be restored"),
+    DAMAGE("files are damaged or missing; the ranges above can be restored all the same");
+
+    private final String summary;
+
+    Finding(String summary) {
+      this.summary = summary;
     }
-    out.println(
-        isSound
-            ? "verified: no file is damaged"
-            : "files are damaged or missing; the ranges above can be restored all the same");
-    return isSound;
+  }
+
+  /** Returns whether no file is damaged, cut or missing. */
+  boolean of(Catalog catalog) {
+    Map<History, Span> lastSpans = new LinkedHashMap<>();
+    catalog.spans().forEach(span -> lastSpans.put(span.history(), span));
+    List<Finding> findings = new ArrayList<>();
+    lastSpans.forEach((history, last) -> findings.add(verify(history, last.flawAtEnd())));
+    for (History history : catalog.withoutSnapshot()) {
+      findings.add(verify(history, Optional.of("it has no snapshot")));
+    }
+    Finding worst = Collections.max(findings);
+    out.println(worst.summary);
+    return worst != Finding.DAMAGE;
   }
 
   /** A file that is damaged is an error, since nothing else could be restored. */
@@ -49,26 +64,30 @@ record Listing(Times times, PrintStream out) {
     return true;
   }
 
-  private boolean isSound(Span last) {
-    History history = last.history();
-    Optional<String> flaw = last.flawAtEnd();
+  /** {@code flaw} is printed if no file explains it. */
+  private Finding verify(History history, Optional<String> flaw) {
     int snapshots = history.snapshots().size();
     out.printf(
         Locale.ROOT,
-        "history %s: %d %s, %.1f MiB%n",
+        "history %s%s: %d %s, %.1f MiB%n",
         UserText.show(history.path().toString()),
+        history.cluster().map(name -> " of the cluster " + name).orElse(""),
         snapshots,
         snapshots == 1 ? "snapshot" : "snapshots",
         history.bytes() / (double) (1 << 20));
     Verification found = history.verify();
     print(found.ranges());
-    for (Verification.Damage damage : found.damage()) {
-      out.println("  damaged: " + UserText.show(damage.file().toString()) + ": " + damage.reason());
+    Map<Path, Verification.Damage> damage = new TreeMap<>();
+    history.lossesAfter(0).forEach(loss -> damage.put(loss.file(), loss));
+    found.damage().forEach(one -> damage.put(one.file(), one));
+    damage.values().forEach(one -> out.println("  damaged: " + one.describe()));
+    if (damage.isEmpty() && flaw.isEmpty()) {
+      return found.ranges().size() > 1 ? Finding.GAP : Finding.WHOLE;
     }
-    if (found.damage().isEmpty()) {
-      flaw.ifPresent(reason -> out.println("  damaged: " + reason));
+    if (damage.isEmpty()) {
+      out.println("  damaged: " + flaw.orElseThrow());
     }
-    return found.damage().isEmpty() && flaw.isEmpty();
+    return Finding.DAMAGE;
   }
 
   private void print(List<Range> ranges) {

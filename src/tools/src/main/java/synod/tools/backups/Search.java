@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.backup.ChosenSlot;
+import synod.backup.History;
 import synod.backup.Point;
 import synod.backup.StoredSnapshot;
+import synod.backup.Verification;
 import synod.backup.replay.Catalog;
 import synod.backup.replay.Replay;
 import synod.backup.replay.Span;
 import synod.base.StoreException;
+import synod.base.UserText;
 import synod.store.HeapTooSmall;
 
 /**
@@ -37,13 +40,21 @@ final class Search {
     for (int i = spans.size() - 1; i >= 0 && !findings.isFull(); i--) {
       in(spans.get(i));
     }
+    for (History history : catalog.withoutSnapshot()) {
+      isWhole = false;
+      notes.accept(
+          "warning: "
+              + UserText.show(history.path().toString())
+              + " has no snapshot, and was not searched");
+    }
     return isWhole;
   }
 
   private void in(Span span) {
     List<StoredSnapshot> snapshots = span.snapshots();
     Point end = span.range().last();
-    Optional<String> flaw = query.isAfter(end.time()) ? Optional.empty() : span.flawAtEnd();
+    Optional<String> flaw =
+        query.isAfter(end.time()) ? Optional.empty() : span.flawAtEnd().or(() -> lossAfter(span));
     if (flaw.isPresent()) {
       isWhole = false;
       notes.accept("warning: slots after " + end.slot() + " were not searched: " + flaw.get());
@@ -61,6 +72,12 @@ final class Search {
     if (end.slot() > span.range().first().slot()) {
       skip(span.range().first(), end, "no snapshot before them can be read");
     }
+  }
+
+  private static Optional<String> lossAfter(Span span) {
+    return span.history().lossesAfter(span.range().last().slot()).stream()
+        .map(Verification.Damage::describe)
+        .findFirst();
   }
 
   /** Returns false if the snapshot is damaged. The part before it then reaches to {@code end}. */

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import synod.backup.replay.Catalog;
 import synod.backup.replay.HeapAdvice;
 import synod.backup.replay.Options;
@@ -83,11 +82,7 @@ public final class BackupExport {
     }
     Times times = Times.ofMachine();
     PastState past = PastState.at(target, Catalog.of(backup, times), errors::println);
-    errors.printf(
-        Locale.ROOT,
-        "this is the state of %s, slot %d%n",
-        times.show(past.point().time()),
-        past.point().slot());
+    errors.println(past.describe(times));
     return new BackupKeys(past.read());
   }
 }

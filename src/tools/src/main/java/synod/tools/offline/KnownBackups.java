@@ -21,6 +21,8 @@ public record KnownBackups(List<History> histories) {
    * @param warn hears of such a directory
    */
   public static KnownBackups of(Settings settings, List<Path> given, Consumer<String> warn) {
+    Consumer<StoreException> leftOut =
+        e -> warn.accept("warning: the backups are left out: " + e.getMessage());
     List<History> found = new ArrayList<>();
     for (Path directory :
         Stream.concat(settings.backup().directory().stream(), given.stream()).distinct().toList()) {
@@ -28,9 +30,9 @@ public record KnownBackups(List<History> histories) {
         if (!Files.isDirectory(directory)) {
           throw new StoreException("there is no directory " + directory);
         }
-        found.addAll(BackupDirectory.histories(directory));
+        found.addAll(BackupDirectory.histories(directory, leftOut));
       } catch (StoreException e) {
-        warn.accept("warning: the backups are left out: " + e.getMessage());
+        leftOut.accept(e);
       }
     }
     return new KnownBackups(List.copyOf(found));

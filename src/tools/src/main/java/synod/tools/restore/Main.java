@@ -125,8 +125,9 @@ public final class Main {
     if (arguments.target() instanceof Target.Newest && !BackupDirectory.isOne(backup)) {
       return new Source(BackupRestore.read(backup), Optional.empty());
     }
-    PastRestore past =
-        new PastRestore(Catalog.of(backup, times), arguments.target(), around.errors()::println);
+    Catalog catalog = Catalog.of(backup, times);
+    settings.backup().directory().ifPresent(own -> catalog.requireCluster(settings.cluster(), own));
+    PastRestore past = new PastRestore(catalog, arguments.target(), around.errors()::println);
     return new Source(past.restoration(), Optional.of(past));
   }
 
@@ -213,7 +214,7 @@ public final class Main {
             BackupRestore.nextSlot(clusterId),
             clusterId,
             hasAll ? "" : forOthers(past, clusterId));
-    past.ifPresent(this::reportMoment);
+    past.ifPresent(moment -> around.out().println(moment.describe(times)));
     if (!hasAll && arguments.clusterId().isEmpty()) {
       around.out().println("This is a new cluster. " + RunningReplicas.FOR_ONE_DISK);
     }
@@ -229,15 +230,5 @@ public final class Main {
             past.get().arguments(),
             Arguments.CLUSTER_ID,
             clusterId);
-  }
-
-  private void reportMoment(PastState past) {
-    around
-        .out()
-        .printf(
-            Locale.ROOT,
-            "this is the state of %s in history %016x%n",
-            times.show(past.point().time()),
-            past.history().clusterId());
   }
 }

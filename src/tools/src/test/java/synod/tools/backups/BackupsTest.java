@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.backup.Receipt;
 import synod.backup.replay.Times;
 import synod.backup.replay.WrittenHistory;
 import synod.base.Bytes;
@@ -89,6 +91,55 @@ final class BackupsTest {
     assertEquals(1, backups());
     assertEquals(1, backups("--command", "flushall"));
     assertPrinted("slots after 1 were not searched");
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {-1, 0, 0.5})
+  void noFileCanBeRemovedOrCutUnnoticed(double left) throws IOException {
+    List<Path> files = new ArrayList<>(List.of(history.log(history.slot("set a 1"))));
+    files.add(history.log(history.slot("set a 2")));
+    files.add(history.snapshot());
+    files.add(history.log(history.slot("set a 3")));
+    for (Path file : files) {
+      byte[] whole = Files.readAllBytes(file);
+      Files.delete(file);
+      if (left >= 0) {
+        Files.write(file, Arrays.copyOf(whole, (int) (left * whole.length)));
+      }
+
+      assertEquals(1, backups(), output);
+      assertPrinted("damaged: HISTORY/" + file.getFileName());
+      assertFalse(output.contains("verified"), output);
+
+      Files.write(file, whole);
+      assertEquals(0, backups(), output);
+      assertPrinted("verified");
+    }
+  }
+
+  @Test
+  void slotsThatWereNeverWrittenAreAGapAndNoDamage() throws IOException {
+    long slot = history.slot("set a 1");
+    history.snapshot();
+    Files.delete(history.log(slot));
+    Files.delete(new Receipt(history.log(slot), slot).path());
+
+    assertEquals(0, backups(), output);
+    assertPrinted("a gap");
+    assertFalse(output.contains("verified"), output);
+  }
+
+  @Test
+  void namesTheClusterOfEachHistoryAndOneThatHasNoSnapshot() throws IOException {
+    history.name("shop");
+    history.slot("flushall");
+    new WrittenHistory(directory, 0xb, START).slot("set a 1");
+
+    assertEquals(1, backups());
+    assertPrinted("history HISTORY of the cluster shop: 1 snapshot");
+    assertPrinted("damaged: it has no snapshot");
+    assertEquals(1, backups("--command", "flushall"));
+    assertPrinted("slot 2  2026-01-02T12:00:02.000Z  cluster shop\n");
   }
 
   @Test

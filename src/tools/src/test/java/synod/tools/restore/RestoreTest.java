@@ -122,6 +122,16 @@ class RestoreTest {
   }
 
   @Test
+  void theBackupsOfAnotherClusterInTheOwnDirectoryNeedTheirFolder() throws Exception {
+    replicas.serving().orElseThrow().backups().name("test");
+    site.lose(1, 2, 3);
+    site.configure(HandReplicas.ALL, "backup.directory = backups");
+
+    site.type("restore backups").is(3, "no backups of the cluster synod, but of test");
+    site.type("restore backups/0000000000000001").is(0, "of the cluster test");
+  }
+
+  @Test
   void theIdIsGoodForOneStateAndOneListOfReplicas() throws Exception {
     site.lose(1, 2, 3);
     String id = site.type("restore backups 1 --until-slot 2").is(0).clusterId().orElseThrow();
