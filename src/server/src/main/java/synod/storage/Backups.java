@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Snapshot;
@@ -145,19 +144,14 @@ public final class Backups {
       return Optional.of(
           "there is no directory " + parent + ": mount its disk, or make the directory");
     }
-    return Stream.of(to, draft(to))
-        .filter(path -> Files.exists(path) && !isEmptyDirectory(path))
-        .findFirst()
-        .map(existing -> existing + " is there already: name a file that is not there yet");
+    return Files.exists(to) && !isEmptyDirectory(to)
+        ? Optional.of(to + " is there already: name a file that is not there yet")
+        : Optional.empty();
   }
 
   /** Earlier versions wrote a backup into a directory, so scripts create one first. */
   private static boolean isEmptyDirectory(Path path) {
     return Files.isDirectory(path) && DurableFiles.list(path).isEmpty();
-  }
-
-  private static Path draft(Path backup) {
-    return backup.resolveSibling(backup.getFileName() + ".tmp");
   }
 
   /**
@@ -169,22 +163,17 @@ public final class Backups {
     if (refusal.isPresent()) {
       return new Result.Refused(refusal.get());
     }
-    Path draft = draft(to);
-    try {
-      Files.copy(snapshot, draft);
-      DurableFiles.sync(draft);
-      new SnapshotFile(draft, SnapshotFile.parse(snapshot).orElseThrow().name())
+    try (WholeFile whole = new WholeFile(to)) {
+      Files.copy(snapshot, whole.out());
+      new SnapshotFile(whole.sync(), SnapshotFile.parse(snapshot).orElseThrow().name())
           .verify(() -> false);
       if (isEmptyDirectory(to)) {
         Files.delete(to);
       }
-      DurableFiles.rename(draft, to);
+      whole.complete();
       lastBackup = Optional.of(Instant.now());
       return new Result.Done(summary);
     } catch (IOException | StoreException | MalformedException e) {
-      if (Files.exists(draft)) {
-        DurableFiles.delete(draft);
-      }
       return new Result.Refused("cannot write to " + to + ": " + DurableFiles.reason(e));
     }
   }

@@ -288,9 +288,19 @@ class BackupTest {
 
     assertEquals(new Backups.Result.Done(state), results.get(0));
     assertTrue(results.get(1).toString().contains("is there already"), results::toString);
-    Path taken = Files.writeString(temporary.resolve("next.tmp"), "another file");
-    assertTrue(refusal(temporary.resolve("next")).contains("next.tmp is there already"));
-    assertEquals("another file", Files.readString(taken));
+  }
+
+  @Test
+  void aBackupThatWasInterruptedCanBeRepeated() throws IOException {
+    Path ofVersion020 = Files.writeString(Path.of(backup + ".tmp"), "or another file");
+    try (WholeFile killed = new WholeFile(backup)) {
+      Path part = killed.sync();
+
+      assertEquals(new Backups.Result.Done(state), backUpTo(backup));
+
+      assertFalse(Files.exists(part));
+    }
+    assertEquals("or another file", Files.readString(ofVersion020));
   }
 
   /** Without a quorum nothing is applied between the snapshot and the backup. */

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.client.ErrorCode;
 import synod.storage.BackupReader;
+import synod.storage.WholeFile;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.MemberFields;
@@ -24,7 +25,6 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.WholeFile;
 
 /**
  * Copies the whole store to a file on the machine of the console.

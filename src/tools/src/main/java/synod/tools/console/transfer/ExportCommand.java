@@ -18,6 +18,7 @@ import synod.commands.CommandError;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.DumpedStream;
 import synod.commands.dump.Payload;
+import synod.storage.WholeFile;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.FunctionLibraries;
 import synod.tools.console.keys.KeyDump;
@@ -33,7 +34,6 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.WholeFile;
 
 /** {@code export}: writes all keys as commands that {@code redis-cli --pipe} sends to a Redis. */
 public final class ExportCommand {

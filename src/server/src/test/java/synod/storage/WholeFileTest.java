@@ -1,4 +1,4 @@
-package synod.tools.console.shell;
+package synod.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

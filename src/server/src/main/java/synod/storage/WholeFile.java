@@ -1,4 +1,4 @@
-package synod.tools.console.shell;
+package synod.storage;
 
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
