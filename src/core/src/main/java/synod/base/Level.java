@@ -102,6 +102,9 @@ public final class Level {
   /** The files in a backup directory are compressed, and have receipts. */
   public static final int COMPRESSED_BACKUPS = 9;
 
+  /** The log knows the digests, options and commands for streams that Redis 8 has added. */
+  public static final int REDIS_8 = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

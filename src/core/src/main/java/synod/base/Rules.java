@@ -163,6 +163,22 @@ public record Rules(int level, Prices prices) {
     return level >= Level.DATA_COMMANDS;
   }
 
+  /**
+   * Older commands take {@code IFDEQ}, {@code IFDNE}, {@code AGGREGATE COUNT}, more operations on
+   * bits, options after {@code FIELDS}, and {@code KEEPREF}, {@code DELREF} and {@code ACKED}.
+   */
+  public boolean hasOptionsOfRedis8() {
+    return level >= Level.REDIS_8;
+  }
+
+  /**
+   * {@code RESTORE} takes any version of the format if it knows the type, and all hashes and
+   * streams of Redis 8.10. It counts the entries of a stream itself.
+   */
+  public boolean readsNewerPayloads() {
+    return level >= Level.REDIS_8;
+  }
+
   /** A command that needs a part of a string reads and pays for that part. */
   public boolean readsPartsOfStrings() {
     return level >= Level.DATA_COMMANDS;

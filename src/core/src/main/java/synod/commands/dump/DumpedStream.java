@@ -16,7 +16,7 @@ import synod.commands.stream.StreamValue.Past;
 public record DumpedStream(List<StreamEntry> entries, Past past, List<Group> groups)
     implements Dumped {
 
-  /** Each pending entry belongs to one of the consumers. */
+  /** Each pending entry belongs to one of the consumers, or is released. */
   public record Group(
       Bytes name, Position position, List<Consumer> consumers, List<Pending> pending) {
     private Group withTimes(LongUnaryOperator change) {
@@ -24,7 +24,11 @@ public record DumpedStream(List<StreamEntry> entries, Past past, List<Group> gro
           name,
           position,
           consumers.stream().map(each -> each.withTimes(change)).toList(),
-          pending.stream().map(each -> each.at(change.applyAsLong(each.deliveredAt()))).toList());
+          pending.stream()
+              .map(
+                  each ->
+                      each.isReleased() ? each : each.at(change.applyAsLong(each.deliveredAt())))
+              .toList());
     }
   }
 
@@ -35,6 +39,11 @@ public record DumpedStream(List<StreamEntry> entries, Past past, List<Group> gro
       return new Consumer(
           name, change.applyAsLong(seenAt), wasActive ? change.applyAsLong(activeAt) : activeAt);
     }
+  }
+
+  /** Whether {@code XNACK} has released an entry that is still pending. */
+  boolean hasReleased() {
+    return groups.stream().flatMap(group -> group.pending().stream()).anyMatch(Pending::isReleased);
   }
 
   /** The same stream by another clock. */

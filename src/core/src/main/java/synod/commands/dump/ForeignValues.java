@@ -5,6 +5,9 @@ final class ForeignValues {
   /** The type of a value of a module. Its id comes first. */
   static final int MODULE = 7;
 
+  /** The same in previews of Redis 4. Only the module can find the end of such a value. */
+  static final int OLD_MODULE = 6;
+
   /** The type of an array of Redis 8.8. */
   static final int ARRAY = 28;
 

@@ -1,6 +1,8 @@
 package synod.commands.dump;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import synod.base.Bytes;
 import synod.base.Rules;
@@ -15,7 +17,7 @@ import synod.commands.stream.StreamEntry;
  *
  * <p>Numbers have their lowest byte first unless a method says otherwise.
  */
-final class Input {
+final class Input extends ValueInput {
   private final byte[] bytes;
   private final int end;
   private final Budget budget;
@@ -90,11 +92,6 @@ final class Input {
     this.budget = budget;
   }
 
-  /** A packed part. */
-  Input within(Bytes part) {
-    return new Input(part.array(), part.size(), budget);
-  }
-
   Budget budget() {
     return budget;
   }
@@ -123,28 +120,25 @@ final class Input {
     return bytes[at] & 0xff;
   }
 
+  @Override
   int readByte() {
     int next = peek();
     at++;
     return next;
   }
 
+  @Override
   void skip(long count) {
     check(count >= 0 && count <= end - at);
     at += (int) count;
   }
 
+  @Override
   Bytes readBytes(long count) {
     int from = at;
     skip(count);
     budget.unpack(count);
     return Bytes.of(Arrays.copyOfRange(bytes, from, at));
-  }
-
-  /** A number with a sign. */
-  long readSigned(int size) {
-    int unused = Long.SIZE - size * Byte.SIZE;
-    return readUnsigned(size) << unused >> unused;
   }
 
   /** A number without a sign, unless it has eight bytes. */
@@ -156,12 +150,50 @@ final class Input {
     return number;
   }
 
-  /** A number with the highest byte first. */
+  @Override
   long readBigEndian(int size) {
     long number = 0;
     for (int i = 0; i < size; i++) {
       number = number << Byte.SIZE | readByte();
     }
     return number;
+  }
+
+  // ---------------------------------------------------------------- values
+
+  @Override
+  Bytes element() {
+    return budget.element(name());
+  }
+
+  @Override
+  Bytes name() {
+    return string(Long.MAX_VALUE).orElseThrow();
+  }
+
+  @Override
+  <T> List<T> unpacked(Function<Input, List<T>> elements) {
+    Bytes part = name();
+    return elements.apply(new Input(part.array(), part.size(), budget));
+  }
+
+  @Override
+  boolean isIncomplete() {
+    return false;
+  }
+
+  @Override
+  void payForBytes(long size) {
+    budget.unpack(size);
+  }
+
+  @Override
+  void payForElements(int count) {
+    budget.count(count);
+  }
+
+  @Override
+  Rules rules() {
+    return budget.rules;
   }
 }

@@ -32,7 +32,7 @@ public final class LibraryPayload {
       if (in.readByte() != LIBRARY) {
         throw CommandError.of("given type is not a function");
       }
-      texts.add(in.budget().element(new ValueReader(in).string()));
+      texts.add(in.element());
     }
     return texts;
   }

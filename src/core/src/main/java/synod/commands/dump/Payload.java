@@ -1,6 +1,8 @@
 package synod.commands.dump;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.LongConsumer;
 import synod.base.Bytes;
 import synod.base.Rules;
@@ -23,7 +25,7 @@ public final class Payload {
 
   /**
    * The newest formats that level 7 of the log knows. Redis 8.8 writes 14, and Valkey from 9 on
-   * begins again with 80.
+   * begins again with 80. From level 9 on, only the type of a value has to be known.
    */
   static final int NEWEST_OF_REDIS = 14;
 
@@ -46,32 +48,55 @@ public final class Payload {
 
   /** {@code work} gets what it costs, in steps of a script, before it is done. */
   public static Dumped read(Bytes payload, int maxValueBytes, LongConsumer work) {
-    return read(payload, new Input.Budget(maxValueBytes, work), Rules.NEWEST);
+    return read(payload, new Input.Budget(maxValueBytes, work));
   }
 
   /** Reads a value within the limits of a command, which pays for it. */
   static Dumped read(Bytes payload, Database database) {
-    return read(payload, Input.Budget.of(database), database.rules());
+    return read(payload, Input.Budget.of(database));
   }
 
-  private static Dumped read(Bytes payload, Input.Budget budget, Rules rules) {
+  private static Dumped read(Bytes payload, Input.Budget budget) {
     Input in = open(payload, budget);
-    Dumped value =
-        rules.expiresFields() && ExpiringFields.isType(in.peek())
-            ? new ExpiringFields(in).read(versionOf(payload.array()) == OF_VALKEY)
-            : new ValueReader(in).read();
-    Input.check(in.isAtEnd());
-    return value;
+    long version = versionOf(payload.array());
+    int type = in.readByte();
+    ValueReader reader = new ValueReader(in, version >= OF_VALKEY);
+    if (!isKnown(version) && reader.typeName(type).isEmpty()) {
+      throw RefusalCode.DUMP_VERSION.error();
+    }
+    checkType(type, in.rules());
+    List<Dumped> whole = new ArrayList<>();
+    if (StreamReader.isType(type)) {
+      WholeStream stream = new WholeStream(budget);
+      reader.read(type, stream);
+      whole.add(stream.value());
+    } else {
+      reader.read(type, part -> whole.add(((RdbItem.Elements) part).piece()));
+    }
+    Input.check(whole.size() == 1 && in.isAtEnd());
+    return whole.get(0);
+  }
+
+  private static void checkType(int type, Rules rules) {
+    if (type == ForeignValues.OLD_MODULE || type == ForeignValues.MODULE) {
+      throw RefusalCode.UNKNOWN_KIND.error("types of modules");
+    }
+    if (ExpiringFields.isType(type) && !rules.expiresFields()) {
+      throw RefusalCode.UNKNOWN_KIND.error("fields that expire");
+    }
+    Input.check(!HashTemplates.isType(type) || rules.readsNewerPayloads());
   }
 
   /** Checks the version and the checksum, and returns what comes before them. */
   static Input open(Bytes payload, Input.Budget budget) {
     byte[] bytes = payload.array();
-    int end = bytes.length - FOOTER;
-    if (end < 0 || !isKnown(versionOf(bytes)) || !isWhole(bytes)) {
+    Input in = new Input(bytes, bytes.length - FOOTER, budget);
+    if (in.size() < 0
+        || !(isKnown(versionOf(bytes)) || in.rules().readsNewerPayloads())
+        || !isWhole(bytes)) {
       throw RefusalCode.DUMP_VERSION.error();
     }
-    return new Input(bytes, end, budget);
+    return in;
   }
 
   private static long versionOf(byte[] payload) {
@@ -82,9 +107,13 @@ public final class Payload {
     return version <= NEWEST_OF_REDIS || version == OF_VALKEY;
   }
 
+  /** Redis 8.10 sends its replicas some payloads with 0 in place of the checksum. */
   private static boolean isWhole(byte[] bytes) {
     int end = bytes.length - CHECKSUM;
-    return Crc64.of(bytes, end) == number(bytes, end, CHECKSUM);
+    long checksum = number(bytes, end, CHECKSUM);
+    boolean isOmitted =
+        checksum == 0 && versionOf(bytes) > NEWEST_OF_REDIS && versionOf(bytes) < OF_VALKEY;
+    return isOmitted || Crc64.of(bytes, end) == checksum;
   }
 
   private static long number(byte[] bytes, int at, int size) {
@@ -130,9 +159,10 @@ public final class Payload {
                 out.putNumber(Double.doubleToLongBits(score), Long.BYTES);
               });
     } else if (value instanceof DumpedStream stream) {
-      new StreamWriter(out).write(stream);
+      new StreamWriter(out, stream.hasReleased()).write(stream);
+      return close(out, stream.hasReleased() ? NEWEST_OF_REDIS : WRITTEN_FOR_STREAMS);
     }
-    return close(out, value instanceof DumpedStream ? WRITTEN_FOR_STREAMS : WRITTEN);
+    return close(out, WRITTEN);
   }
 
   /** Adds the version of the format, and the checksum. */

@@ -8,10 +8,10 @@ public final class RdbError extends RuntimeException {
   public enum Kind {
     /** The first bytes are not those of an RDB file. */
     NO_RDB,
-    /** The number is the version of the format. */
-    NEWER_VERSION,
     /** The number is the code of a record whose length is unknown. */
     UNKNOWN_RECORD,
+    /** The same in a version of the format that is newer than this reader. */
+    NEWER_VERSION,
     TRUNCATED,
     MALFORMED,
     WRONG_CHECKSUM
@@ -40,9 +40,11 @@ public final class RdbError extends RuntimeException {
     return switch (kind) {
       case NO_RDB -> "is not an RDB file: it begins with neither REDIS nor VALKEY and a version";
       case NEWER_VERSION ->
-          "has version "
+          "has a newer format than Redis 8.10 and Valkey 9.1, and the record at byte "
+              + (offset - 1)
+              + " has the type "
               + number
-              + " of the RDB format, which is newer than those of Redis 8.8 and Valkey 9.1";
+              + ", which this version of Synod does not know";
       case UNKNOWN_RECORD ->
           "is damaged, or of another server than Redis and Valkey: the record at byte "
               + (offset - 1)

@@ -3,28 +3,40 @@ package synod.commands.dump;
 import static synod.commands.dump.Input.check;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import synod.base.Bytes;
+import synod.base.Rules;
+import synod.commands.CommandError;
+import synod.commands.CommandLimits;
+import synod.commands.RefusalCode;
 
 /**
- * The numbers and strings of an RDB file, as its bytes arrive. It reads nothing ahead. State: the
- * offset, the checksum so far, and a copy of the present value while that is short.
+ * The bytes of an RDB file as they arrive. It reads nothing ahead. State: the offset, the checksum
+ * so far, a copy of the present value while that is short, and whether a part of it was too long.
  */
-final class RdbInput {
+final class RdbInput extends ValueInput {
   /** The longest value that is kept as a payload, and the step in which long strings are read. */
   private static final int BLOCK = 256 << 10;
 
-  private static final int PACKED = 3;
-  private static final int COMPRESSED = 0xc3;
+  /** A packed block may be so much longer than an element. */
+  private static final int PACKED_BYTES = 64 << 20;
+
+  /** Four million elements in one block. By default a server packs at most some thousands. */
+  private static final CommandLimits OF_PACKED = new CommandLimits(200_000_000, 0, 1 << 30);
 
   private final RdbReader.Source source;
+  private final int maxElementBytes;
   private final byte[] scratch = new byte[BLOCK];
   private final byte[] copy = new byte[BLOCK];
   private long copyFrom;
   private long offset;
   private long checksum;
+  private boolean isIncomplete;
 
-  RdbInput(RdbReader.Source source) {
+  RdbInput(RdbReader.Source source, int maxElementBytes) {
+    this.maxElementBytes = maxElementBytes;
     this.source = source;
   }
 
@@ -65,36 +77,33 @@ final class RdbInput {
     }
   }
 
+  @Override
   int readByte() {
     fill(scratch, 0, 1);
     return scratch[0] & 0xff;
   }
 
   /** A damaged length takes no more memory than twice the bytes that follow it. */
-  byte[] readBytes(int count) {
-    byte[] bytes = new byte[Math.min(count, BLOCK)];
+  @Override
+  Bytes readBytes(long count) {
+    byte[] bytes = new byte[(int) Math.min(count, BLOCK)];
     fill(bytes, 0, bytes.length);
     while (bytes.length < count) {
       int filled = bytes.length;
       bytes = Arrays.copyOf(bytes, (int) Math.min(count, 2L * filled));
       fill(bytes, filled, bytes.length);
     }
-    return bytes;
+    return Bytes.of(bytes);
   }
 
+  @Override
   void skip(long count) {
     for (long left = count; left > 0; left -= BLOCK) {
       fill(scratch, 0, (int) Math.min(left, BLOCK));
     }
   }
 
-  // ---------------------------------------------------------------- numbers
-
-  /** A number with a sign, and with its lowest byte first. */
-  long readSigned(int size) {
-    return Long.reverseBytes(readBigEndian(size)) >> (Long.SIZE - size * Byte.SIZE);
-  }
-
+  @Override
   long readBigEndian(int size) {
     fill(scratch, 0, size);
     long number = 0;
@@ -104,60 +113,62 @@ final class RdbInput {
     return number;
   }
 
-  long length() {
-    long length = unsigned();
-    check(length >= 0);
-    return length;
+  // ---------------------------------------------------------------- values
+
+  @Override
+  Bytes element() {
+    return upTo(maxElementBytes).orElse(Bytes.EMPTY);
   }
 
-  /** See {@link ValueReader#unsigned()}. */
-  long unsigned() {
-    return unsigned(readByte());
+  @Override
+  Bytes name() {
+    return element();
   }
 
-  private long unsigned(int first) {
-    if (first < 0x80) {
-      return first < 0x40 ? first : (first & 0x3f) << 8 | readByte();
+  /** A string that is no element, such as the name of a key. */
+  Optional<Bytes> block() {
+    return upTo(maxElementBytes + PACKED_BYTES);
+  }
+
+  private Optional<Bytes> upTo(int most) {
+    Optional<Bytes> string = string(most);
+    isIncomplete |= string.isEmpty();
+    return string;
+  }
+
+  /** A block that is too large has no elements. */
+  @Override
+  <T> List<T> unpacked(Function<Input, List<T>> elements) {
+    Input.Budget budget = new Input.Budget(maxElementBytes, OF_PACKED, rules(), work -> {});
+    Optional<Bytes> block = block();
+    try {
+      return block
+          .map(bytes -> elements.apply(new Input(bytes.array(), bytes.size(), budget)))
+          .orElse(List.of());
+    } catch (CommandError e) {
+      check(!e.is(RefusalCode.BAD_FORMAT));
+      isIncomplete = true;
+      return List.of();
     }
-    check(first == 0x80 || first == 0x81);
-    return readBigEndian(first == 0x80 ? 4 : 8);
   }
 
-  void skipNumbers(int count) {
-    for (int i = 0; i < count; i++) {
-      unsigned();
-    }
+  @Override
+  boolean isIncomplete() {
+    return isIncomplete;
   }
 
-  // ---------------------------------------------------------------- strings
-
-  /** Skips a string of more than {@code most} bytes. */
-  Optional<Bytes> string(int most) {
-    int first = readByte();
-    if (first == COMPRESSED) {
-      long packed = length();
-      long size = length();
-      check(size / Lzf.MOST_GROWTH <= packed && packed / 2 <= size);
-      return bytes(packed, size <= most).map(bytes -> Bytes.of(Lzf.unpack(bytes, (int) size)));
-    }
-    if (first >>> 6 == PACKED) {
-      check(first < COMPRESSED);
-      return Optional.of(Bytes.utf8(Long.toString(readSigned(1 << (first & 0x3f)))));
-    }
-    long size = unsigned(first);
-    check(size >= 0);
-    return bytes(size, size <= most).map(Bytes::of);
+  void setIncomplete(boolean lacksPart) {
+    isIncomplete = lacksPart;
   }
 
-  private Optional<byte[]> bytes(long count, boolean isWanted) {
-    if (isWanted) {
-      return Optional.of(readBytes((int) count));
-    }
-    skip(count);
-    return Optional.empty();
-  }
+  @Override
+  void payForBytes(long size) {}
 
-  void skipString() {
-    string(0);
+  @Override
+  void payForElements(int count) {}
+
+  @Override
+  Rules rules() {
+    return Rules.NEWEST;
   }
 }

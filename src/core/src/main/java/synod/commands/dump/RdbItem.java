@@ -31,8 +31,9 @@ public sealed interface RdbItem {
 
   /**
    * A part of a value. A stream has its {@link Entries}, its {@link Counters}, and then for each
-   * {@link Group} the {@link Delivery} of all pending entries, and each {@link Member} with the ids
-   * that it {@link Owns}. Ids ascend in each of these lists.
+   * {@link Group} the {@link Delivery} of all pending entries, each {@link Member} with the ids
+   * that it {@link Owns}, the {@link Released} ids, and the {@link EndOfGroup}. In a file, ids
+   * ascend in each list but that of the released ones.
    */
   sealed interface Part {}
 
@@ -54,11 +55,17 @@ public sealed interface RdbItem {
   /** A pending entry of the last group. */
   record Delivery(EntryId id, long time, long count) implements Part {}
 
-  /** A consumer of the last group. */
-  record Member(Bytes name) implements Part {}
+  /** A consumer of the last group, with the times of {@link DumpedStream.Consumer}. */
+  record Member(Bytes name, long seenAt, long activeAt) implements Part {}
 
   /** A pending entry of the last consumer. */
   record Owns(EntryId id) implements Part {}
+
+  /** A pending entry of the last group that has no consumer. */
+  record Released(EntryId id) implements Part {}
+
+  /** The last group has no more parts. */
+  record EndOfGroup() implements Part {}
 
   /**
    * Receives the parts of a value.

@@ -3,6 +3,8 @@ package synod.commands.dump;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static synod.commands.dump.Input.check;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import synod.base.Bytes;
@@ -19,12 +21,19 @@ import synod.commands.dump.RdbError.Kind;
  *   255, checksum (8 bytes)     since version 5; 0 with "rdbchecksum no"
  * </pre>
  *
+ * <p>A server raises the version when it gains a kind of record, and writes that version into every
+ * file. So a newer file is read as long as its records are known.
+ *
  * <p>Each method throws {@link RdbError}. State: the database, and the key whose value comes next.
  */
 public final class RdbReader {
   private static final int HEADER = 9;
   private static final int FIRST_WITH_CHECKSUM = 5;
 
+  /** The version of Redis 8.10. */
+  private static final int NEWEST_OF_REDIS = 15;
+
+  private static final int HASH_TEMPLATE = 242;
   private static final int SLOT_IMPORT_OR_KEY_METADATA = 243;
   private static final int SLOT_SIZES = 244;
   private static final int LIBRARY = 245;
@@ -45,7 +54,7 @@ public final class RdbReader {
   }
 
   private final RdbInput in;
-  private final RdbValues values;
+  private final ValueReader values;
   private final int version;
   private final boolean isOfValkey;
   private int database;
@@ -60,17 +69,14 @@ public final class RdbReader {
    * @param maxElementBytes a longer string or element is {@link RdbItem.TooLong}; at most 512 MiB
    */
   public RdbReader(Source source, int maxElementBytes) {
-    this.in = new RdbInput(source);
-    String header = new String(in.readBytes(HEADER), ISO_8859_1);
+    this.in = new RdbInput(source, maxElementBytes);
+    String header = new String(in.readBytes(HEADER).array(), ISO_8859_1);
     if (!header.matches("REDIS[0-9]{4}|VALKEY[0-9]{3}")) {
       throw new RdbError(Kind.NO_RDB, 0, 0);
     }
     this.isOfValkey = header.startsWith("VALKEY");
     this.version = Integer.parseInt(header.substring(isOfValkey ? 6 : 5));
-    if (version > (isOfValkey ? Payload.OF_VALKEY : Payload.NEWEST_OF_REDIS)) {
-      throw new RdbError(Kind.NEWER_VERSION, 0, version);
-    }
-    this.values = new RdbValues(in, maxElementBytes, isOfValkey);
+    this.values = new ValueReader(in, isOfValkey);
   }
 
   /** How many bytes were read. */
@@ -103,11 +109,25 @@ public final class RdbReader {
       case SLOT_SIZES -> in.skipNumbers(3);
       case IDLE_TIME -> in.skipNumbers(1);
       case FREQUENCY -> in.skip(1);
+      case HASH_TEMPLATE -> readTemplate();
       default -> {
         return Optional.of(item(code));
       }
     }
     return Optional.empty();
+  }
+
+  private void readTemplate() {
+    if (isOfValkey) {
+      throw unknown(HASH_TEMPLATE);
+    }
+    in.setIncomplete(false);
+    values.templates().readTemplate();
+  }
+
+  private RdbError unknown(int code) {
+    boolean isNewer = version > (isOfValkey ? Payload.OF_VALKEY : NEWEST_OF_REDIS);
+    return new RdbError(isNewer ? Kind.NEWER_VERSION : Kind.UNKNOWN_RECORD, offset(), code);
   }
 
   private void select(long number) {
@@ -127,7 +147,7 @@ public final class RdbReader {
   }
 
   private Bytes text() {
-    return values.block().orElse(Bytes.EMPTY);
+    return in.block().orElse(Bytes.EMPTY);
   }
 
   private RdbItem moduleData() {
@@ -164,9 +184,9 @@ public final class RdbReader {
   }
 
   private RdbItem key(int type) {
-    String typeName =
-        values.typeName(type).orElseThrow(() -> new RdbError(Kind.UNKNOWN_RECORD, offset(), type));
-    Bytes name = values.name();
+    String typeName = typeName(type).orElseThrow(() -> unknown(type));
+    in.setIncomplete(false);
+    Bytes name = text();
     OptionalLong expiresAt = expiry;
     expiry = OptionalLong.empty();
     unread = type;
@@ -174,6 +194,16 @@ public final class RdbReader {
       typeName = ForeignValues.moduleName(in.unsigned());
     }
     return new RdbItem.Key(database, name, typeName, expiresAt);
+  }
+
+  /** Empty if the end of such a value cannot be found. */
+  private Optional<String> typeName(int type) {
+    if (type == ForeignValues.MODULE) {
+      return Optional.of("module");
+    }
+    return type == ForeignValues.ARRAY && !isOfValkey
+        ? Optional.of("array")
+        : values.typeName(type);
   }
 
   /**
@@ -184,6 +214,9 @@ public final class RdbReader {
    */
   public <E extends Exception> Optional<Bytes> readValue(RdbItem.Parts<E> parts) throws E {
     int type = unread;
+    if (HashTemplates.isType(type)) {
+      return readAndRewrite(parts);
+    }
     in.beginCopy();
     read(parts);
     return in.endCopy()
@@ -192,15 +225,38 @@ public final class RdbReader {
               Output out = new Output();
               out.putByte(type);
               out.putBytes(value);
-              return Payload.close(out, version);
+              return Payload.close(
+                  out, isOfValkey ? Payload.OF_VALKEY : Math.min(version, Payload.NEWEST_OF_REDIS));
             });
+  }
+
+  /** The bytes of such a value mean nothing outside their file. Only one piece makes a payload. */
+  private <E extends Exception> Optional<Bytes> readAndRewrite(RdbItem.Parts<E> parts) throws E {
+    List<RdbItem.Part> firstTwo = new ArrayList<>();
+    this.<E>read(
+        part -> {
+          if (firstTwo.size() < 2) {
+            firstTwo.add(part);
+          }
+          parts.accept(part);
+        });
+    return firstTwo.size() == 1 && firstTwo.get(0) instanceof RdbItem.Elements all
+        ? Optional.of(Payload.write(all.piece()))
+        : Optional.empty();
   }
 
   private <E extends Exception> void read(RdbItem.Parts<E> parts) throws E {
     int type = unread;
     unread = -1;
     try {
-      values.read(type, parts);
+      switch (type) {
+        case ForeignValues.MODULE -> ForeignValues.skipOfModule(in);
+        case ForeignValues.ARRAY -> ForeignValues.skipArray(in);
+        default -> values.read(type, new AscendingIds<>(parts));
+      }
+      if (in.isIncomplete()) {
+        parts.accept(new RdbItem.TooLong());
+      }
     } catch (CommandError malformed) {
       throw new RdbError(Kind.MALFORMED, in.offset(), 0);
     }

@@ -2,24 +2,18 @@ package synod.commands.dump;
 
 import static synod.commands.dump.Input.check;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import synod.base.Bytes;
 import synod.commands.RefusalCode;
-import synod.commands.dump.DumpedStream.Consumer;
-import synod.commands.dump.DumpedStream.Group;
 import synod.commands.stream.ConsumerGroup;
-import synod.commands.stream.ConsumerGroup.Pending;
 import synod.commands.stream.ConsumerGroup.Position;
 import synod.commands.stream.EntryId;
 import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamValue.Past;
 
 /**
- * Reads a stream, and checks that its parts fit together. A list has its length before it. A part
- * with a number exists from that type on.
+ * Reads a stream in parts. A list has its length before it. A part with a number exists from that
+ * type on.
  *
  * <pre>
  *   stream     nodes, length, last id, (19: first id, last deleted id, entries added), groups,
@@ -29,9 +23,13 @@ import synod.commands.stream.StreamValue.Past;
  *              (27: ids of pending entries without a consumer)
  *   pending    id, delivered at, deliveries
  *   consumer   name, seen at, (21: active at), ids of its pending entries
+ *   producer   name, and for each of its last entries a name and the id
  * </pre>
+ *
+ * <p>{@link WholeStream} checks that the parts of a payload fit together, and {@link AscendingIds}
+ * that those of a file are in order.
  */
-final class StreamReader {
+final class StreamReader<E extends Exception> {
   /** The types of Redis 7.0, 7.2, 8.6 and 8.8. */
   static final int WITH_COUNTERS = 19;
 
@@ -42,126 +40,114 @@ final class StreamReader {
   /** To store a group, a consumer or a pending entry costs as much as so many elements. */
   private static final int ELEMENTS_PER_MEMBER = 5;
 
-  private final Input in;
-  private final ValueReader values;
+  private final ValueInput in;
   private final int type;
+  private final RdbItem.Parts<E> parts;
 
-  StreamReader(Input in, int type) {
+  StreamReader(ValueInput in, int type, RdbItem.Parts<E> parts) {
     this.in = in;
-    this.values = new ValueReader(in);
     this.type = type;
+    this.parts = parts;
   }
 
-  DumpedStream read() {
-    List<StreamEntry> entries = entries();
-    check(values.length() == entries.size());
-    Past past = past(entries.size());
-    EntryId newest = EntryId.ZERO;
-    for (StreamEntry entry : entries) {
-      check(entry.id().isAfter(newest));
-      in.budget().check(entry);
-      newest = entry.id();
+  static boolean isType(int type) {
+    return switch (type) {
+      case 15, WITH_COUNTERS, WITH_ACTIVE_TIME, WITH_PRODUCERS, WITH_RELEASED -> true;
+      default -> false;
+    };
+  }
+
+  void read() throws E {
+    long length = readEntries();
+    // Redis up to 7.0.0 has saved streams whose length is not the number of their entries.
+    check(in.length() == length || in.rules().readsNewerPayloads());
+    parts.accept(new RdbItem.Counters(past(length)));
+    for (long left = in.length(); left > 0; left--) {
+      readGroup();
     }
-    check(!newest.atLeast(past.lastDeleted()).isAfter(past.last()));
-    check(past.added() >= entries.size());
-    List<Group> groups = groups();
     if (type >= WITH_PRODUCERS) {
-      skipNumbers(2);
-      refuseAny("idempotent producers");
-      skipNumbers(2);
+      skipProducers();
     }
-    return new DumpedStream(entries, past, groups);
   }
 
-  private List<StreamEntry> entries() {
-    List<StreamEntry> entries = new ArrayList<>();
-    for (long left = values.length(); left > 0; left--) {
-      Input name = values.packed();
-      EntryId base = rawId(name);
-      check(name.isAtEnd());
-      entries.addAll(StreamNode.read(base, values.packed()));
+  /** Returns their number. */
+  private long readEntries() throws E {
+    long length = 0;
+    for (long left = in.length(); left > 0; left--) {
+      List<EntryId> base = in.unpacked(StreamReader::idOfNode);
+      check(!base.isEmpty());
+      List<StreamEntry> entries = in.unpacked(node -> StreamNode.read(base.get(0), node));
+      length += entries.size();
+      parts.accept(new RdbItem.Entries(entries));
     }
-    return entries;
+    return length;
   }
 
-  private Past past(int length) {
+  private static List<EntryId> idOfNode(Input name) {
+    EntryId id = rawId(name);
+    check(name.isAtEnd());
+    return List.of(id);
+  }
+
+  private Past past(long length) {
     EntryId last = id();
     if (type < WITH_COUNTERS) {
       return new Past(last, EntryId.ZERO, length);
     }
-    skipNumbers(2); // the entries tell the first id
-    return new Past(last, id(), values.length());
+    in.skipNumbers(2); // the entries tell the first id
+    return new Past(last, id(), in.length());
+  }
+
+  private void skipProducers() {
+    in.skipNumbers(2);
+    for (long producers = lengthOfNewer("idempotent producers"); producers > 0; producers--) {
+      name();
+      for (long left = in.length(); left > 0; left--) {
+        name();
+        in.skipNumbers(2);
+      }
+    }
+    in.skipNumbers(2);
   }
 
   // ---------------------------------------------------------------- groups
 
-  private List<Group> groups() {
-    Map<Bytes, Group> groups = new TreeMap<>();
-    for (long left = values.length(); left > 0; left--) {
-      Group group = group();
-      check(groups.put(group.name(), group) == null);
-    }
-    return List.copyOf(groups.values());
-  }
-
-  private Group group() {
+  private void readGroup() throws E {
     Bytes name = name();
-    Position position =
-        new Position(id(), type < WITH_COUNTERS ? Position.UNKNOWN : values.unsigned());
+    Position position = new Position(id(), type < WITH_COUNTERS ? Position.UNKNOWN : in.unsigned());
     check(position.read() >= Position.UNKNOWN);
-    Map<EntryId, Delivery> unowned = deliveries();
-    Map<EntryId, Pending> pending = new TreeMap<>();
-    Map<Bytes, Consumer> consumers = new TreeMap<>();
-    for (long left = values.length(); left > 0; left--) {
-      Consumer consumer = consumer();
-      check(consumers.put(consumer.name(), consumer) == null);
-      readOwned(consumer.name(), unowned, pending);
+    parts.accept(new RdbItem.Group(name, position));
+    for (long left = in.length(); left > 0; left--) {
+      in.payForElements(ELEMENTS_PER_MEMBER);
+      parts.accept(new RdbItem.Delivery(rawId(in), time(), in.unsigned()));
+    }
+    for (long left = in.length(); left > 0; left--) {
+      readConsumer();
     }
     if (type >= WITH_RELEASED) {
-      refuseAny("entries released by XNACK");
+      for (long left = lengthOfNewer("entries released by XNACK"); left > 0; left--) {
+        parts.accept(new RdbItem.Released(rawId(in)));
+      }
     }
-    check(unowned.isEmpty());
-    return new Group(
-        name, position, List.copyOf(consumers.values()), List.copyOf(pending.values()));
+    parts.accept(new RdbItem.EndOfGroup());
   }
 
-  /** A pending entry before its consumer is known. */
-  private record Delivery(long time, long count) {}
-
-  private Map<EntryId, Delivery> deliveries() {
-    Map<EntryId, Delivery> all = new TreeMap<>();
-    for (long left = values.length(); left > 0; left--) {
-      in.budget().count(ELEMENTS_PER_MEMBER);
-      EntryId id = rawId(in);
-      check(id.isAfter(EntryId.ZERO) && all.put(id, new Delivery(time(), values.length())) == null);
-    }
-    return all;
-  }
-
-  private Consumer consumer() {
+  private void readConsumer() throws E {
     Bytes name = name();
     long seenAt = time();
     long activeAt = type < WITH_ACTIVE_TIME ? seenAt : in.readSigned(Long.BYTES);
-    return new Consumer(name, seenAt, activeAt < 0 ? ConsumerGroup.Consumer.NEVER : activeAt);
-  }
-
-  private void readOwned(Bytes owner, Map<EntryId, Delivery> from, Map<EntryId, Pending> to) {
-    for (long left = values.length(); left > 0; left--) {
-      EntryId id = rawId(in);
-      Delivery delivery = from.remove(id);
-      if (delivery == null) {
-        throw Input.malformed();
-      }
-      in.budget().unpack(owner.size()); // the store keeps the name with each pending entry
-      to.put(id, new Pending(id, owner, delivery.time(), delivery.count()));
+    parts.accept(
+        new RdbItem.Member(name, seenAt, activeAt < 0 ? ConsumerGroup.Consumer.NEVER : activeAt));
+    for (long left = in.length(); left > 0; left--) {
+      parts.accept(new RdbItem.Owns(rawId(in)));
     }
   }
 
   // ---------------------------------------------------------------- parts
 
   private Bytes name() {
-    in.budget().count(ELEMENTS_PER_MEMBER);
-    return values.string();
+    in.payForElements(ELEMENTS_PER_MEMBER);
+    return in.name();
   }
 
   private long time() {
@@ -169,23 +155,19 @@ final class StreamReader {
   }
 
   private EntryId id() {
-    return new EntryId(values.unsigned(), values.unsigned());
+    return new EntryId(in.unsigned(), in.unsigned());
   }
 
-  private static EntryId rawId(Input from) {
+  private static EntryId rawId(ValueInput from) {
     return new EntryId(from.readBigEndian(Long.BYTES), from.readBigEndian(Long.BYTES));
   }
 
-  private void skipNumbers(int count) {
-    for (int i = 0; i < count; i++) {
-      values.unsigned();
-    }
-  }
-
-  /** Reads a list that must be empty. */
-  private void refuseAny(String items) {
-    if (values.length() > 0) {
+  /** The length of a list that must be empty in an older log. */
+  private long lengthOfNewer(String items) {
+    long length = in.length();
+    if (length > 0 && !in.rules().readsNewerPayloads()) {
       throw RefusalCode.NEWER_STREAM.error(items);
     }
+    return length;
   }
 }

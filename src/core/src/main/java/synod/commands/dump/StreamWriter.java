@@ -11,14 +11,21 @@ import synod.commands.stream.ConsumerGroup.Pending;
 import synod.commands.stream.EntryId;
 import synod.commands.stream.StreamEntry;
 
-/** Writes a stream as Redis 7.0 does. {@link StreamReader} describes the format. */
-record StreamWriter(Output out) {
+/**
+ * Writes a stream as Redis 7.0 does. {@link StreamReader} describes the format.
+ *
+ * @param hasReleased only the format of Redis 8.8 holds pending entries without a consumer
+ */
+record StreamWriter(Output out, boolean hasReleased) {
+  /** The settings of Redis for idempotent producers, 100 s and 100 entries; none; two counters. */
+  private static final List<Integer> NO_PRODUCERS = List.of(100, 100, 0, 0, 0);
+
   /** Redis keeps the nodes as they come, and copies a whole node to change one entry. */
   private static final int NODE_BYTES = 4096;
 
   void write(DumpedStream stream) {
     List<StreamEntry> entries = stream.entries();
-    out.putByte(StreamReader.WITH_COUNTERS);
+    out.putByte(hasReleased ? StreamReader.WITH_RELEASED : StreamReader.WITH_COUNTERS);
     putNodes(entries);
     out.putLength(entries.size());
     putId(stream.past().last());
@@ -27,6 +34,9 @@ record StreamWriter(Output out) {
     out.putLength(stream.past().added());
     out.putLength(stream.groups().size());
     stream.groups().forEach(this::putGroup);
+    if (hasReleased) {
+      NO_PRODUCERS.forEach(out::putLength);
+    }
   }
 
   private void putNodes(List<StreamEntry> entries) {
@@ -53,21 +63,35 @@ record StreamWriter(Output out) {
     putId(group.position().delivered());
     out.putLength(group.position().read());
     Map<Bytes, List<EntryId>> owned = new TreeMap<>();
+    List<EntryId> released = new ArrayList<>();
     out.putLength(group.pending().size());
     for (Pending pending : group.pending()) {
       putRawId(pending.id());
-      out.putNumber(pending.deliveredAt(), Long.BYTES);
+      out.putNumber(pending.isReleased() ? 0 : pending.deliveredAt(), Long.BYTES);
       out.putLength(pending.deliveries());
-      owned.computeIfAbsent(pending.consumer(), name -> new ArrayList<>()).add(pending.id());
+      if (pending.isReleased()) {
+        released.add(pending.id());
+      } else {
+        owned.computeIfAbsent(pending.consumer(), name -> new ArrayList<>()).add(pending.id());
+      }
     }
     out.putLength(group.consumers().size());
     for (Consumer consumer : group.consumers()) {
-      List<EntryId> ids = owned.getOrDefault(consumer.name(), List.of());
       out.putString(consumer.name());
       out.putNumber(consumer.seenAt(), Long.BYTES);
-      out.putLength(ids.size());
-      ids.forEach(this::putRawId);
+      if (hasReleased) {
+        out.putNumber(Math.max(-1, consumer.activeAt()), Long.BYTES);
+      }
+      putRawIds(owned.getOrDefault(consumer.name(), List.of()));
     }
+    if (hasReleased) {
+      putRawIds(released);
+    }
+  }
+
+  private void putRawIds(List<EntryId> ids) {
+    out.putLength(ids.size());
+    ids.forEach(this::putRawId);
   }
 
   private void putId(EntryId id) {

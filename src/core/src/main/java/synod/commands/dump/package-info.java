@@ -11,13 +11,14 @@
  *
  * <p>Redis has several encodings for each type of value, and newer versions add others. Synod reads
  * all of them, and writes the one that every version since Redis 4 reads; for a stream, since 7.0.
+ * Only fields that expire and released entries need a later one.
  *
  * <p>{@code RESTORE} is a command of the log. So what is read here depends on the payload and on
  * the limits that the log has beside it, and on nothing else. The effort is bounded: {@link
  * synod.commands.dump.Input} counts what a payload becomes when it is unpacked.
  *
- * <p>An RDB file has the same encodings. {@link synod.commands.dump.RdbReader} reads one in pieces,
- * for {@code import}. No slot depends on that class.
+ * <p>An RDB file has the same encodings. {@link synod.commands.dump.RdbReader} reads its records
+ * for {@code import}, and each value in pieces, with the same {@code ValueReader}.
  */
 @NullMarked
 package synod.commands.dump;

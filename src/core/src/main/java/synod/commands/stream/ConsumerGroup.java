@@ -12,8 +12,8 @@ import synod.commands.RefusalCode;
 
 /**
  * A group of consumers that share the entries of a stream. An entry is pending from its delivery
- * until it is acknowledged, and belongs to one consumer meanwhile. The rules of {@link StreamValue}
- * for changes and visitors hold here too.
+ * until it is acknowledged, and meanwhile belongs to one consumer, or to none after {@code XNACK}.
+ * The rules of {@link StreamValue} for changes and visitors hold here too.
  */
 public final class ConsumerGroup {
   /** Enough for a worker that acknowledges its entries, and so helps to empty the store. */
@@ -27,6 +27,7 @@ public final class ConsumerGroup {
   private final Section members;
   private final Section consumers;
   private final Section pending;
+  private final Section released;
 
   private Position position;
   private long pendingCount;
@@ -68,9 +69,21 @@ public final class ConsumerGroup {
 
   /** An entry that was delivered and is not acknowledged. The stream may not have it any more. */
   public record Pending(EntryId id, Bytes consumer, long deliveredAt, long deliveries) {
+    /** In place of the time of delivery: no consumer has the entry. */
+    private static final long RELEASED = Long.MIN_VALUE;
+
     /** A client can set the greatest number of deliveries. The next one must not overflow it. */
     public Pending {
       deliveries = deliveries < 0 ? Long.MAX_VALUE : deliveries;
+    }
+
+    /** An entry that any consumer may claim at once. The name of its consumer is empty. */
+    public static Pending released(EntryId id, long deliveries) {
+      return new Pending(id, Bytes.EMPTY, RELEASED, deliveries);
+    }
+
+    public boolean isReleased() {
+      return deliveredAt == RELEASED;
     }
 
     private static Pending decode(EntryId id, Bytes record) {
@@ -89,9 +102,9 @@ public final class ConsumerGroup {
       return new Pending(id, consumer, time, deliveries);
     }
 
-    /** In ms. */
+    /** In ms. A released entry has been idle for longer than any claim asks. */
     public long idle(long now) {
-      return Math.max(0, now - deliveredAt);
+      return isReleased() ? Long.MAX_VALUE : Math.max(0, now - deliveredAt);
     }
   }
 
@@ -106,6 +119,7 @@ public final class ConsumerGroup {
     this.members = stream.membersOf(number);
     this.consumers = members.below('c');
     this.pending = members.below('p');
+    this.released = members.below('o', 0); // consumers have numbers from 1 on
   }
 
   static ConsumerGroup empty(StreamValue stream, Bytes name, long number) {
@@ -279,15 +293,22 @@ public final class ConsumerGroup {
     return ends;
   }
 
-  /** Makes an entry pending, or replaces what is known about it. Its consumer must exist. */
+  /**
+   * Makes an entry pending, or replaces what is known about it. Its consumer must exist, if it has
+   * one.
+   */
   public void assign(Pending entry) {
     Optional<Pending> old = pending(entry.id());
     pending.put(entry.id().bytes(), entry.encode());
     if (old.isEmpty()) {
+      if (entry.isReleased() && stream.isStoreOverfull()) {
+        throw RefusalCode.NO_ROOM.error();
+      }
       pendingCount++;
       save();
       own(entry);
-    } else if (!old.get().consumer().equals(entry.consumer())) {
+    } else if (!old.get().consumer().equals(entry.consumer())
+        || old.get().isReleased() != entry.isReleased()) {
       disown(old.get());
       own(entry);
     }
@@ -312,6 +333,10 @@ public final class ConsumerGroup {
   }
 
   private void own(Pending entry) {
+    if (entry.isReleased()) {
+      released.put(entry.id().bytes(), Bytes.EMPTY);
+      return;
+    }
     Consumer before = consumer(entry.consumer()).orElseThrow();
     if (roomOf(before) == 0) {
       throw RefusalCode.NO_MORE_PENDING.error(MOST_PENDING_IF_OVERFULL);
@@ -321,6 +346,10 @@ public final class ConsumerGroup {
   }
 
   private void disown(Pending entry) {
+    if (entry.isReleased()) {
+      released.remove(entry.id().bytes());
+      return;
+    }
     Consumer owner = put(consumer(entry.consumer()).orElseThrow().withMore(-1));
     owned(owner).remove(entry.id().bytes());
   }

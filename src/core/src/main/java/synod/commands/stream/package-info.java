@@ -11,7 +11,7 @@
  *                                      entries, consumers
  *   'm' group 'c' name                 a consumer: number, seen at, active at, pending entries
  *   'm' group 'p' id                   a pending entry: delivered at, deliveries, consumer's name
- *   'm' group 'o' consumer id          empty: this consumer owns the pending entry
+ *   'm' group 'o' consumer id          empty: this consumer owns the pending entry; 0 after XNACK
  * </pre>
  *
  * <p>A number has 8 bytes and an id 16, the highest first, so elements have the order of their ids.

@@ -167,6 +167,21 @@ class PayloadsTest {
     assertEquals("1", shown(state.call("sismember k " + member)));
   }
 
+  @Test
+  void takesANewerVersionIfItKnowsTheType() {
+    Output known = new Output();
+    known.putBytes(new byte[] {0, 1, 'v'});
+    Output unknown = new Output();
+    unknown.putBytes(new byte[] {99, 1, 'v'});
+    byte[] withoutChecksum = {0, 1, 'v', 15, 0, 0, 0, 0, 0, 0, 0, 0, 0};
+
+    assertEquals("OK", shown(restore("a", Payload.close(known, 16))));
+    assertEquals("OK", shown(restore("b", Bytes.of(withoutChecksum))));
+    assertEquals(
+        "ERR DUMP payload version or checksum are wrong",
+        shown(restore("c", Payload.close(unknown, 16))));
+  }
+
   /** The value that Redis documents for its variant of CRC-64. */
   @Test
   void hasTheChecksumOfRedis() {

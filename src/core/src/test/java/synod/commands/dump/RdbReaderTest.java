@@ -14,13 +14,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
 import synod.commands.dump.RdbError.Kind;
+import synod.commands.stream.EntryId;
+import synod.commands.stream.StreamEntry;
 import synod.fixtures.RedisServer;
 
 final class RdbReaderTest {
@@ -106,6 +111,64 @@ final class RdbReaderTest {
     assertEquals(List.of(key(0, "array", "array"), new RdbItem.End(true)), read(ended(out)));
   }
 
+  /** Older replicas refuse a payload of a version that they do not know. */
+  @ParameterizedTest
+  @CsvSource({"REDIS0015, 14", "REDIS0016, 14", "VALKEY081, 80"})
+  void readsANewerVersionAsLongAsItKnowsTheRecords(String header, int versionOfPayload) {
+    Output out = file(header);
+    put(out, 254, 0L, 0, "a", "b");
+    RdbReader reader = new RdbReader(new ByteArrayInputStream(ended(out))::read, MAX_ELEMENT);
+
+    assertEquals(key(0, "a", "string"), reader.next());
+    Bytes payload = reader.readValue(part -> {}).orElseThrow();
+    assertEquals(new Dumped.Text(Bytes.utf8("b")), Payload.read(payload, MAX_ELEMENT));
+    assertEquals(versionOfPayload, payload.array()[payload.size() - 10]);
+    assertEquals(new RdbItem.End(true), reader.next());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REDIS0012, UNKNOWN_RECORD", "REDIS0016, NEWER_VERSION", "VALKEY081, NEWER_VERSION"})
+  void anUnknownRecordIsNoDamageInANewerVersion(String header, Kind kind) {
+    Output out = file(header);
+    put(out, 99, "a", "b");
+
+    assertEquals(kind, failure(() -> read(ended(out))));
+  }
+
+  @Test
+  void givesHashesWithTemplatesTheirNames() {
+    ListpackWriter values = new ListpackWriter();
+    values.add(7);
+    values.add(Bytes.utf8("x"));
+    values.add(2);
+    Output out = file("REDIS0015");
+    put(out, 242, 7L, 2L, "f", "g", 32, "strings", 7L, "x", "2", 30, "packed");
+    out.putString(values.done());
+    put(out, 31, "whole", 1L, 2L, "f", "g", "x", "2");
+    RdbReader reader = new RdbReader(new ByteArrayInputStream(ended(out))::read, MAX_ELEMENT);
+    Dumped hash =
+        new Dumped.Fields(
+            Map.of(Bytes.utf8("f"), Bytes.utf8("x"), Bytes.utf8("g"), Bytes.utf8("2")));
+
+    for (String name : List.of("strings", "packed", "whole")) {
+      assertEquals(key(0, name, "hash"), reader.next());
+      assertEquals(hash, Payload.read(reader.readValue(part -> {}).orElseThrow(), MAX_ELEMENT));
+    }
+    assertEquals(new RdbItem.End(true), reader.next());
+  }
+
+  @Test
+  void believesTheEntriesOfAStreamAndNotItsLength() {
+    StreamEntry entry =
+        new StreamEntry(new EntryId(0, 1), List.of(Bytes.utf8("f"), Bytes.utf8("v")));
+    Output out = file("REDIS0009");
+    put(out, 15, "s", 1L, "\0".repeat(15) + "\1");
+    out.putString(StreamNode.write(List.of(entry)));
+    put(out, 2L, 0L, 1L, 0L);
+
+    assertEquals(new RdbItem.Entries(List.of(entry)), read(ended(out)).get(1));
+  }
+
   @Test
   void takesNoByteAfterTheChecksumHoweverTheBytesArrive() {
     Output out = file("VALKEY080");
@@ -168,6 +231,7 @@ final class RdbReaderTest {
           "XADD stream 2 g w",
           "XGROUP CREATE stream g 0",
           "XREADGROUP GROUP g c STREAMS stream >",
+          "XNACK stream g FAIL IDS 1 2",
           "XDEL stream 1",
           "SAVE",
           "QUIT");
@@ -191,6 +255,11 @@ final class RdbReaderTest {
     fuzz(savedBy("valkey-server", directory));
   }
 
+  @Test
+  void noticesAllDamageToAFileOfRedis8(@TempDir Path directory) throws Exception {
+    fuzz(savedBy(RedisServer.REDIS_8, directory));
+  }
+
   private static void fuzz(byte[] file) {
     assertEquals(11, read(file).stream().filter(RdbItem.Key.class::isInstance).count());
     for (int size = 0; size < file.length; size++) {
@@ -212,6 +281,8 @@ final class RdbReaderTest {
         found.add(noticed.kind());
       }
     }
-    assertTrue(found.containsAll(EnumSet.range(Kind.UNKNOWN_RECORD, Kind.WRONG_CHECKSUM)));
+    assertTrue(
+        found.containsAll(
+            List.of(Kind.UNKNOWN_RECORD, Kind.TRUNCATED, Kind.MALFORMED, Kind.WRONG_CHECKSUM)));
   }
 }

@@ -43,13 +43,15 @@ class StreamPayloadsTest {
   /** The time of day of each {@code RESTORE}. */
   private long day = NOW;
 
+  private int level = Level.NEWEST;
+
   private String call(String request) {
     return shown(state.call(request));
   }
 
   private String restore(Bytes payload) {
     List<Bytes> call = List.of(bytes("restore"), bytes("k"), bytes("0"), payload, bytes("replace"));
-    return shown(state.applyAt(Level.NEWEST, day, new Command.Call(call, LIMITS)));
+    return shown(state.applyAt(level, day, new Command.Call(call, LIMITS)));
   }
 
   private String restore(Past past, StreamEntry... entries) {
@@ -101,9 +103,22 @@ class StreamPayloadsTest {
   }
 
   @Test
-  void namesWhatOnlyNewerServersHave() throws IOException {
+  void anOlderLevelNamesWhatOnlyNewerServersHave() throws IOException {
+    level = Level.REDIS_8 - 1;
+
     assertTrue(restore(samples("IDMP").get(0).payload()).contains("idempotent producers"));
     assertTrue(restore(samples("XNACK").get(0).payload()).contains("released by XNACK"));
+  }
+
+  @Test
+  void keepsReleasedEntriesAndDropsProducers() throws IOException {
+    assertEquals("OK", restore(samples("IDMP").get(0).payload()));
+    assertEquals("OK", restore(samples("XNACK").get(0).payload()));
+    String pending = call("xpending k g - + 9");
+
+    assertTrue(pending.contains(" -1 "), pending);
+    assertEquals("OK", restore(dump()));
+    assertEquals(pending, call("xpending k g - + 9"));
   }
 
   @Test

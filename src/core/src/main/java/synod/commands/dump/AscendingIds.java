@@ -1,0 +1,35 @@
+package synod.commands.dump;
+
+import static synod.commands.dump.Input.check;
+
+import synod.commands.stream.EntryId;
+import synod.commands.stream.StreamEntry;
+
+/** Passes the parts of a value on, and checks that the ids in each list of a stream ascend. */
+final class AscendingIds<E extends Exception> implements RdbItem.Parts<E> {
+  private final RdbItem.Parts<E> parts;
+  private EntryId last = EntryId.ZERO;
+
+  AscendingIds(RdbItem.Parts<E> parts) {
+    this.parts = parts;
+  }
+
+  @Override
+  public void accept(RdbItem.Part part) throws E {
+    if (part instanceof RdbItem.Entries some) {
+      some.entries().stream().map(StreamEntry::id).forEach(this::advance);
+    } else if (part instanceof RdbItem.Delivery delivery) {
+      advance(delivery.id());
+    } else if (part instanceof RdbItem.Owns owned) {
+      advance(owned.id());
+    } else {
+      last = EntryId.ZERO;
+    }
+    parts.accept(part);
+  }
+
+  private void advance(EntryId next) {
+    check(next.isAfter(last));
+    last = next;
+  }
+}
