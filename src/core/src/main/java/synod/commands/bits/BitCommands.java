@@ -5,7 +5,6 @@ import static synod.commands.usage.Complexity.O_M;
 import static synod.commands.usage.RedisCommand.adds;
 import static synod.commands.usage.RedisCommand.reads;
 
-import java.util.Arrays;
 import java.util.List;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -54,18 +53,11 @@ public final class BitCommands {
                   -4,
                   Keys.FROM_SECOND,
                   O_M,
-                  "AND|OR|XOR|NOT target key ...: combines strings bit by bit",
+                  "AND|OR|XOR|NOT|DIFF|DIFF1|ANDOR|ONE target key ...: combines strings bit by bit",
                   BitCommands::combine)
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong()
               .notifies("set"));
-
-  private enum Operation {
-    AND,
-    OR,
-    XOR,
-    NOT
-  }
 
   private BitCommands() {}
 
@@ -110,57 +102,15 @@ public final class BitCommands {
     return new Reply.Int(range.find(bit == 1).orElse(goesOn ? range.last() + 1 : -1));
   }
 
-  /** Zeros follow the shorter strings. Only one of them is in memory at a time. */
   private static Reply combine(Arguments arguments, Database database) {
-    Operation operation = arguments.choice(1, Operation.values()).orElseThrow(CommandError::syntax);
-    if (operation == Operation.NOT && arguments.size() > 4) {
-      throw CommandError.of("BITOP NOT must be called with a single source key.");
-    }
-    List<StringParts> sources = arguments.map(3, database::string);
-    int longest = sources.stream().mapToInt(StringParts::length).max().orElseThrow();
-    int shortest = sources.stream().mapToInt(StringParts::length).min().orElseThrow();
-    byte[] result = new byte[longest];
-    if (operation == Operation.AND) {
-      Arrays.fill(result, 0, shortest, (byte) -1);
-    }
-    WorkLimit work = new WorkLimit(database);
-    for (StringParts source : sources) {
-      int length = operation == Operation.AND ? shortest : source.length();
-      work.spend(length / work.prices().steps().bitmapBytesPerStep());
-      apply(operation, source.read(0, length), result);
-    }
+    BitOperation operation = BitOperation.read(arguments, database.rules());
+    byte[] result = operation.of(arguments.map(3, database::string), new WorkLimit(database));
     Database.Key target = database.key(arguments.get(2));
-    if (longest == 0) {
+    if (result.length == 0) {
       target.delete();
     } else {
       target.set(Bytes.of(result));
     }
-    return new Reply.Int(longest);
-  }
-
-  /** Each operation has a loop of its own, which the compiler turns into vector instructions. */
-  private static void apply(Operation operation, byte[] source, byte[] result) {
-    switch (operation) {
-      case AND -> {
-        for (int i = 0; i < source.length; i++) {
-          result[i] &= source[i];
-        }
-      }
-      case OR -> {
-        for (int i = 0; i < source.length; i++) {
-          result[i] |= source[i];
-        }
-      }
-      case XOR -> {
-        for (int i = 0; i < source.length; i++) {
-          result[i] ^= source[i];
-        }
-      }
-      case NOT -> {
-        for (int i = 0; i < source.length; i++) {
-          result[i] = (byte) ~source[i];
-        }
-      }
-    }
+    return new Reply.Int(result.length);
   }
 }

@@ -31,11 +31,17 @@ final class Combination {
   enum Aggregate {
     SUM,
     MIN,
-    MAX;
+    MAX,
+    /** Each set that has the member adds its weight, whatever the score is. */
+    COUNT;
+
+    double weighed(double score, Input input) {
+      return this == COUNT ? input.weight() : score * input.weight();
+    }
 
     double of(double first, double second) {
       return switch (this) {
-        case SUM -> orZero(first + second);
+        case SUM, COUNT -> orZero(first + second);
         case MIN -> second < first ? second : first;
         case MAX -> second > first ? second : first;
       };
@@ -60,7 +66,9 @@ final class Combination {
 
   List<Scored> union() {
     for (Input input : bySize()) {
-      input.operand().scan((member, score) -> gather(member, orZero(score * input.weight())));
+      input
+          .operand()
+          .scan((member, score) -> gather(member, orZero(aggregate.weighed(score, input))));
     }
     return sorted();
   }
@@ -84,14 +92,14 @@ final class Combination {
     List<Input> others = bySize.subList(1, bySize.size());
     MemberVisitor lookUp =
         (member, own) -> {
-          double score = orZero(own * smallest.weight());
+          double score = orZero(aggregate.weighed(own, smallest));
           for (Input other : others) {
             work.check();
             OptionalDouble found = other.operand().score(member);
             if (found.isEmpty()) {
               return true;
             }
-            score = aggregate.of(score, found.getAsDouble() * other.weight());
+            score = aggregate.of(score, aggregate.weighed(found.getAsDouble(), other));
           }
           return visitor.visit(member, score);
         };

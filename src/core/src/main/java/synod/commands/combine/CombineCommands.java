@@ -30,7 +30,8 @@ import synod.commands.usage.RedisCommand;
 
 /** Unions, intersections and differences of sorted sets, and the size of an intersection. */
 public final class CombineCommands {
-  private static final String WEIGHED = "numkeys key ... [WEIGHTS w ...] [AGGREGATE SUM|MIN|MAX]";
+  private static final String WEIGHED =
+      "numkeys key ... [WEIGHTS w ...] [AGGREGATE SUM|MIN|MAX|COUNT]";
   private static final String COUNTED = "numkeys key ... [LIMIT n]: the number of common members";
 
   public static final List<RedisCommand> ALL =
@@ -140,7 +141,12 @@ public final class CombineCommands {
             inputs.set(i, new Input(inputs.get(i).operand(), weight(arguments.get(++at))));
           }
         } else if (isWeighed && arguments.isOption(at, "AGGREGATE")) {
-          aggregate = arguments.choice(++at, Aggregate.values()).orElseThrow(CommandError::syntax);
+          aggregate =
+              arguments
+                  .choice(++at, Aggregate.values())
+                  .filter(
+                      found -> found != Aggregate.COUNT || database.rules().hasOptionsOfRedis8())
+                  .orElseThrow(CommandError::syntax);
         } else if (index == 1 && arguments.is(at, "WITHSCORES")) {
           withScores = true;
         } else {

@@ -65,9 +65,9 @@ public final class FieldExpiryCommands {
   }
 
   private static Reply expire(Arguments arguments, Lifetime.Option unit, Database database) {
-    List<Bytes> options = FieldList.options(arguments, 3);
-    ExpiryCondition condition = ExpiryCondition.of(options, database.rules());
-    FieldList fields = FieldList.at(3 + options.size(), 1, arguments);
+    FieldList.Among request = FieldList.Among.find(arguments, 3, 1, database.rules());
+    ExpiryCondition condition = ExpiryCondition.of(request.options(), database.rules());
+    FieldList fields = request.list();
     Lifetime lifetime = ExpiryChange.lifetime(unit, arguments.get(2), arguments.name());
     ExpiryChange change = new ExpiryChange(database.key(arguments.get(1)), lifetime, database);
     change.makeRoomFor(fields.items());

@@ -3,9 +3,12 @@ package synod.commands.hash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import synod.base.Bytes;
+import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.Decimal;
 import synod.commands.Reply;
 
 /**
@@ -30,19 +33,45 @@ record FieldList(List<Bytes> items) {
     return at(2, 1, arguments, wrongCount);
   }
 
-  /** The arguments from an index on that stand before the list. */
-  static List<Bytes> options(Arguments arguments, int from) {
-    for (int i = from; i < arguments.size() - 1; i++) {
-      if (arguments.is(i, "FIELDS")) {
-        return arguments.all().subList(from, i);
-      }
-    }
-    throw CommandError.of(WRONG_COUNT);
-  }
+  /**
+   * A list with options around it.
+   *
+   * @param start the index of {@code FIELDS}
+   * @param end the index after the list
+   * @param each the number of arguments for each field
+   */
+  record Among(Arguments arguments, List<Bytes> options, int start, int end, int each) {
+    private static final List<String> OPTIONS =
+        List.of("EX PX EXAT PXAT KEEPTTL PERSIST NX XX GT LT FNX FXX".split(" ", -1));
 
-  /** Reads the list at this index, which has so many arguments for each field. */
-  static FieldList at(int start, int each, Arguments arguments) {
-    return at(start, each, arguments, WRONG_COUNT);
+    /** The options begin at {@code from}. As in Redis 8, they may go on after the list. */
+    static Among find(Arguments arguments, int from, int each, Rules rules) {
+      int start =
+          IntStream.range(from, arguments.size() - 1)
+              .filter(at -> arguments.is(at, "FIELDS"))
+              .findFirst()
+              .orElseThrow(() -> CommandError.of(WRONG_COUNT));
+      int end = rules.hasOptionsOfRedis8() ? end(arguments, start, each) : arguments.size();
+      List<Bytes> options = new ArrayList<>(arguments.all().subList(from, start));
+      options.addAll(arguments.from(end));
+      return new Among(arguments, options, start, end, each);
+    }
+
+    /** Anything but an option after the counted fields makes the count wrong, as in Valkey. */
+    private static int end(Arguments arguments, int start, int each) {
+      long count = Decimal.parse(arguments.get(start + 1)).orElse(0);
+      long end = start + 2 + Math.min(count, arguments.size()) * each;
+      boolean optionFollows =
+          count > 0
+              && end < arguments.size()
+              && OPTIONS.stream().anyMatch(option -> arguments.is((int) end, option));
+      return optionFollows ? (int) end : arguments.size();
+    }
+
+    /** Throws a {@link CommandError} if the count is wrong. */
+    FieldList list() {
+      return at(start, each, new Arguments(arguments.all().subList(0, end)), WRONG_COUNT);
+    }
   }
 
   private static FieldList at(int start, int each, Arguments arguments, String wrongCount) {

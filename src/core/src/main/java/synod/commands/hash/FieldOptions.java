@@ -1,11 +1,13 @@
 package synod.commands.hash;
 
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import synod.base.Bytes;
+import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Lifetime;
@@ -25,35 +27,35 @@ final class FieldOptions {
       List.of(List.of("EX", "PX", "EXAT", "PXAT", "PERSIST"));
 
   private final String command;
-  private final int end;
+  private final FieldList.Among request;
   private final Set<String> given = new TreeSet<>();
   private Optional<Lifetime.Option> unit = Optional.empty();
   private Bytes time = Bytes.EMPTY;
 
-  private FieldOptions(Arguments arguments, List<List<String>> groups) {
-    end = 2 + FieldList.options(arguments, 2).size();
-    command = arguments.name();
-    int next = 2;
-    while (next < end) {
-      Bytes option = arguments.get(next++);
+  private FieldOptions(FieldList.Among request, List<List<String>> groups) {
+    this.request = request;
+    this.command = request.arguments().name();
+    Iterator<Bytes> rest = request.options().iterator();
+    while (rest.hasNext()) {
+      Bytes option = rest.next();
       add(Arguments.quoted(option).toUpperCase(Locale.ROOT), groups);
       Optional<Lifetime.Option> found = Lifetime.Option.find(option);
       if (found.isPresent()) {
-        if (next == end) {
+        if (!rest.hasNext()) {
           throw CommandError.syntax();
         }
         unit = found;
-        time = arguments.get(next++);
+        time = rest.next();
       }
     }
   }
 
-  static FieldOptions ofSet(Arguments arguments) {
-    return new FieldOptions(arguments, OF_SET);
+  static FieldOptions ofSet(Arguments arguments, Rules rules) {
+    return new FieldOptions(FieldList.Among.find(arguments, 2, 2, rules), OF_SET);
   }
 
-  static FieldOptions ofGet(Arguments arguments) {
-    return new FieldOptions(arguments, OF_GET);
+  static FieldOptions ofGet(Arguments arguments, Rules rules) {
+    return new FieldOptions(FieldList.Among.find(arguments, 2, 1, rules), OF_GET);
   }
 
   private void add(String option, List<List<String>> groups) {
@@ -68,9 +70,9 @@ final class FieldOptions {
     }
   }
 
-  /** The index of {@code FIELDS}. */
-  int end() {
-    return end;
+  /** Throws a {@link CommandError} if their count is wrong. */
+  FieldList fields() {
+    return request.list();
   }
 
   boolean has(String option) {

@@ -58,8 +58,8 @@ public final class FieldValueCommands {
   private FieldValueCommands() {}
 
   private static Reply set(Arguments arguments, Database database) {
-    FieldOptions options = FieldOptions.ofSet(arguments);
-    List<Bytes> items = FieldList.at(options.end(), 2, arguments).items();
+    FieldOptions options = FieldOptions.ofSet(arguments, database.rules());
+    List<Bytes> items = options.fields().items();
     Database.Key key = database.key(arguments.get(1));
     HashFields hash = key.fields();
     if (options.has(hash.size() > 0 ? "NX" : "XX")) {
@@ -104,8 +104,8 @@ public final class FieldValueCommands {
   }
 
   private static Reply get(Arguments arguments, Database database) {
-    FieldOptions options = FieldOptions.ofGet(arguments);
-    FieldList fields = FieldList.at(options.end(), 1, arguments);
+    FieldOptions options = FieldOptions.ofGet(arguments, database.rules());
+    FieldList fields = options.fields();
     Database.Key key = database.key(arguments.get(1));
     HashFields hash = key.fields();
     Optional<Lifetime> lifetime =

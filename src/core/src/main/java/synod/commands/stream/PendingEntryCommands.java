@@ -80,7 +80,8 @@ public final class PendingEntryCommands {
 
   private PendingEntryCommands() {}
 
-  private static ConsumerGroup group(Arguments arguments, Database database) {
+  /** The group that a command names after its key. */
+  static ConsumerGroup group(Arguments arguments, Database database) {
     return new StreamValue(database, arguments.get(1))
         .group(arguments.get(2))
         .orElseThrow(() -> GroupCommands.noKeyOrGroup(arguments.get(1), arguments.get(2), ""));
@@ -147,7 +148,7 @@ public final class PendingEntryCommands {
     return Reply.array(
         pending.id().reply(),
         new Reply.Bulk(pending.consumer()),
-        new Reply.Int(pending.idle(now)),
+        new Reply.Int(pending.isReleased() ? -1 : pending.idle(now)),
         new Reply.Int(pending.deliveries()));
   }
 

@@ -45,9 +45,14 @@ record Section(Elements elements, Bytes prefix) {
     return elements.rank(whole(name)) - elements.rank(prefix);
   }
 
-  /** Removes the first elements. They must exist, and be at least one. */
-  void removeFirst(long count) {
-    elements.removeRange(elements.rank(prefix), count);
+  /** There must be an element with this rank. */
+  Bytes nameAt(long rank) {
+    return withoutPrefix(elements.nameAt(elements.rank(prefix) + rank));
+  }
+
+  /** Removes elements from a rank on. They must exist, and be at least one. */
+  void removeRange(long rank, long count) {
+    elements.removeRange(elements.rank(prefix) + rank, count);
   }
 
   /** See {@link Elements#discard}. */
@@ -67,10 +72,11 @@ record Section(Elements elements, Bytes prefix) {
   }
 
   private Visitor within(Visitor visitor) {
-    return (name, value) ->
-        name.startsWith(prefix)
-            && visitor.visit(
-                Bytes.of(Arrays.copyOfRange(name.array(), prefix.size(), name.size())), value);
+    return (name, value) -> name.startsWith(prefix) && visitor.visit(withoutPrefix(name), value);
+  }
+
+  private Bytes withoutPrefix(Bytes name) {
+    return Bytes.of(Arrays.copyOfRange(name.array(), prefix.size(), name.size()));
   }
 
   private Bytes whole(Bytes name) {

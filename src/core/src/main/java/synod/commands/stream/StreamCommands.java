@@ -32,7 +32,8 @@ public final class StreamCommands {
                   -5,
                   Keys.FIRST,
                   O_M,
-                  "[NOMKSTREAM] [MAXLEN|MINID [~] n] *|id field value ...: adds an entry",
+                  "[NOMKSTREAM] [KEEPREF|DELREF|ACKED] [MAXLEN|MINID [~] n] *|id field value ...:"
+                      + " adds an entry",
                   StreamCommands::add)
               .fast()
               .onlyWrites(),
@@ -61,7 +62,7 @@ public final class StreamCommands {
                   -4,
                   Keys.FIRST,
                   O_M,
-                  "MAXLEN|MINID [~] n [LIMIT n]: removes the oldest entries",
+                  "MAXLEN|MINID [~] n [LIMIT n] [KEEPREF|DELREF|ACKED]: removes the oldest entries",
                   StreamCommands::trim)
               .onlyWrites()
               .mayTakeLong(),
@@ -94,7 +95,7 @@ public final class StreamCommands {
   }
 
   private static Reply add(Arguments arguments, Database database) {
-    StreamTrim trim = new StreamTrim();
+    StreamTrim trim = new StreamTrim(database.rules());
     boolean creates = true;
     int at = trim.readOptions(arguments, 2);
     while (at < arguments.size() && arguments.is(at, "NOMKSTREAM")) {
@@ -220,7 +221,7 @@ public final class StreamCommands {
   }
 
   private static Reply trim(Arguments arguments, Database database) {
-    StreamTrim trim = new StreamTrim();
+    StreamTrim trim = new StreamTrim(database.rules());
     if (trim.readOptions(arguments, 2) < arguments.size()) {
       throw CommandError.syntax();
     }

@@ -201,7 +201,7 @@ public final class StreamInfoCommands {
       if (withConsumer) {
         parts.add(limit.bulk(pending.consumer()));
       }
-      parts.add(new Reply.Int(timeOfDay(pending.deliveredAt())));
+      parts.add(new Reply.Int(pending.isReleased() ? 0 : timeOfDay(pending.deliveredAt())));
       parts.add(new Reply.Int(pending.deliveries()));
       return add(all, new Reply.Array(parts), PendingEntryCommands.PENDING_BYTES);
     }

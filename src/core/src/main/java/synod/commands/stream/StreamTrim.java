@@ -2,11 +2,14 @@ package synod.commands.stream;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import synod.base.Level;
+import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
+import synod.commands.WorkLimit;
 
 /**
  * The options of {@code XADD} and {@code XTRIM} that remove the oldest entries of a stream. With
@@ -22,11 +25,17 @@ final class StreamTrim {
   /** As in Redis with its default settings. */
   private static final int DEFAULT_LIMIT = 10_000;
 
+  private final Rules rules;
   private boolean isAskedFor;
   private boolean isApproximate;
   private long maxLength = Long.MAX_VALUE;
   private EntryId minId = EntryId.ZERO;
   private OptionalLong limit = OptionalLong.empty();
+  private Optional<References> references = Optional.empty();
+
+  StreamTrim(Rules rules) {
+    this.rules = rules;
+  }
 
   /** Reads options from this index on, and returns the index of the first other argument. */
   int readOptions(Arguments arguments, int from) {
@@ -37,10 +46,21 @@ final class StreamTrim {
       } else if (arguments.isOption(at, "LIMIT")) {
         limit = OptionalLong.of(arguments.atLeast(at + 1, 0, "The LIMIT argument must be >= 0."));
         at += 2;
+      } else if (readReferences(arguments, at)) {
+        at++;
       } else {
         return at;
       }
     }
+  }
+
+  /** Returns whether the argument is the first of its kind. */
+  private boolean readReferences(Arguments arguments, int at) {
+    if (!rules.hasOptionsOfRedis8() || references.isPresent() || at >= arguments.size()) {
+      return false;
+    }
+    references = arguments.choice(at, References.values());
+    return references.isPresent();
   }
 
   private int readThreshold(Arguments arguments, int at) {
@@ -74,15 +94,16 @@ final class StreamTrim {
       return 0;
     }
     long wanted = isApproximate ? limit.orElse(DEFAULT_LIMIT) : 0;
-    if (!database.rules().usesRanks()) {
+    if (!rules.usesRanks()) {
       return removeEach(stream, wanted, database);
     }
     long due = Math.max(stream.length() - maxLength, stream.countBefore(minId));
     long count = wanted == 0 ? due : Math.min(due, wanted);
-    if (count > 0) {
-      stream.trim(count);
+    if (count <= 0) {
+      return count;
     }
-    return count;
+    Optional<EntryId> end = Optional.of(minId).filter(id -> !id.equals(EntryId.ZERO));
+    return references.orElse(References.KEEPREF).trim(stream, end, count, new WorkLimit(database));
   }
 
   /** Before {@link Level#RANKS}. {@code wanted} is 0 for all that are due. */

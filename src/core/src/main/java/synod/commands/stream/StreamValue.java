@@ -122,6 +122,15 @@ public final class StreamValue {
     return entries.get(id.bytes()).map(fields -> decode(id, fields));
   }
 
+  boolean has(EntryId id) {
+    return entries.get(id.bytes()).isPresent();
+  }
+
+  /** There must be an entry with this rank. */
+  EntryId idAt(long rank) {
+    return EntryId.read(entries.nameAt(rank));
+  }
+
   /** Returns whether there was such an entry. */
   public boolean delete(EntryId id) {
     if (entries.remove(id.bytes()).isEmpty()) {
@@ -143,9 +152,9 @@ public final class StreamValue {
     }
   }
 
-  /** Cuts out the oldest entries. They must exist, and be at least one. */
-  public void trim(long count) {
-    entries.removeFirst(count);
+  /** Cuts out entries from a rank on. They must exist, and be at least one. */
+  void cut(long rank, long count) {
+    entries.removeRange(rank, count);
     length -= count;
     first = firstFrom(first);
     save();

@@ -24,6 +24,7 @@ import synod.commands.script.FunctionCommands;
 import synod.commands.script.ScriptCommands;
 import synod.commands.stream.GroupCommands;
 import synod.commands.stream.PendingEntryCommands;
+import synod.commands.stream.SettleCommands;
 import synod.commands.stream.StreamCommands;
 import synod.commands.stream.StreamInfoCommands;
 import synod.commands.stream.StreamReadCommands;
@@ -87,6 +88,7 @@ public final class RedisCommands {
     all.addAll(StreamReadCommands.ALL);
     all.addAll(GroupCommands.ALL);
     all.addAll(PendingEntryCommands.ALL);
+    all.addAll(SettleCommands.ALL);
     all.addAll(StreamInfoCommands.ALL);
     all.addAll(WaitingCommands.ALL);
     all.addAll(ScriptCommands.ALL);

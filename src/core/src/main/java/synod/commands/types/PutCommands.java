@@ -9,7 +9,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
@@ -38,10 +37,11 @@ public final class PutCommands {
                   -3,
                   Keys.FIRST,
                   O_1,
-                  "[NX|XX|IFEQ value|IFNE value] [GET] [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]: sets a"
-                      + " key to a value",
+                  "[NX|XX|IFEQ value|IFNE value|IFDEQ digest|IFDNE digest] [GET] [EX s|PX ms|EXAT"
+                      + " s|PXAT ms|KEEPTTL]: sets a key to a value",
                   PutCommands::set)
-              .accesses(PutCommands::accessOfSet)
+              .accesses(readsWith("GET", "IFEQ", "IFNE", "IFDEQ", "IFDNE"))
+              .below(Level.REDIS_8, usage -> usage.accesses(readsWith("GET", "IFEQ", "IFNE")))
               .claims(PutCommands::claimOfSet),
           adds("setnx", 3, Keys.FIRST, O_1, "Sets a key that does not exist", PutCommands::setNew)
               .claims(
@@ -110,7 +110,7 @@ public final class PutCommands {
       key.set(arguments.get(2));
       return Reply.OK;
     }
-    PutOptions options = new PutOptions("set", arguments, 3);
+    PutOptions options = new PutOptions("set", arguments, 3, database);
     if (options.comparesTwice() && database.rules().sharesEdgeCases()) {
       throw CommandError.syntax();
     }
@@ -139,14 +139,17 @@ public final class PutCommands {
   }
 
   /** Options that compare or return the old value read it. */
-  private static Set<Access> accessOfSet(int place, Arguments arguments) {
-    boolean reads =
-        arguments.size() > 3
-            && arguments.from(3).stream()
-                .map(
-                    argument -> argument.size() < 5 ? argument.utf8().toUpperCase(Locale.ROOT) : "")
-                .anyMatch(List.of("GET", "IFEQ", "IFNE")::contains);
-    return reads ? EnumSet.allOf(Access.class) : EnumSet.of(Access.WRITE);
+  private static Access.OfKeys readsWith(String... options) {
+    List<String> reading = List.of(options);
+    int longest = reading.stream().mapToInt(String::length).max().orElseThrow();
+    return (place, arguments) -> {
+      boolean reads =
+          arguments.size() > 3
+              && arguments.from(3).stream()
+                  .map(each -> each.size() <= longest ? each.utf8() : "")
+                  .anyMatch(each -> reading.contains(each.toUpperCase(Locale.ROOT)));
+      return reads ? EnumSet.allOf(Access.class) : EnumSet.of(Access.WRITE);
+    };
   }
 
   private static Optional<LockClaim> claimOfSet(Arguments arguments, Reply reply) {
@@ -196,7 +199,7 @@ public final class PutCommands {
     if (expected < 0) {
       throw CommandError.of("a version is never negative");
     }
-    PutOptions options = new PutOptions("synod|cas", arguments, 5);
+    PutOptions options = new PutOptions("synod|cas", arguments, 5, database);
     if (options.returnsOld() || options.hasCondition()) {
       throw CommandError.syntax();
     }
@@ -242,7 +245,7 @@ public final class PutCommands {
       throw CommandError.syntax();
     }
     int end = 2 + 2 * (int) count;
-    PutOptions options = new PutOptions("msetex", arguments, end);
+    PutOptions options = new PutOptions("msetex", arguments, end, database);
     if (options.returnsOld() || options.compares()) {
       throw CommandError.syntax();
     }

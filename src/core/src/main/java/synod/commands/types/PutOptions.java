@@ -1,6 +1,5 @@
 package synod.commands.types;
 
-import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
@@ -13,6 +12,7 @@ import synod.commands.Lifetime;
  */
 final class PutOptions {
   private final String command;
+  private final Database database;
 
   /** The last option of each group with its value: the condition and the lifetime. */
   private String condition = "";
@@ -28,14 +28,15 @@ final class PutOptions {
    *
    * @param command the name in error messages
    */
-  PutOptions(String command, Arguments arguments, int from) {
+  PutOptions(String command, Arguments arguments, int from, Database database) {
     this.command = command;
+    this.database = database;
     int at = from;
     while (at < arguments.size()) {
       String option = arguments.keyword(at);
       boolean hasValue =
           switch (option) {
-            case "IFEQ", "IFNE", "EX", "PX", "EXAT", "PXAT" -> true;
+            case "IFEQ", "IFNE", "IFDEQ", "IFDNE", "EX", "PX", "EXAT", "PXAT" -> true;
             default -> false;
           };
       if (hasValue && at + 1 == arguments.size()) {
@@ -49,7 +50,10 @@ final class PutOptions {
   private void add(String option, Bytes value) {
     switch (option) {
       case "GET" -> returnsOld = true;
-      case "NX", "XX", "IFEQ", "IFNE" -> {
+      case "NX", "XX", "IFEQ", "IFNE", "IFDEQ", "IFDNE" -> {
+        if (option.startsWith("IFD") && !database.rules().hasOptionsOfRedis8()) {
+          throw CommandError.syntax();
+        }
         comparesTwice |= compares();
         condition = only(condition, option);
         expected = value;
@@ -93,7 +97,7 @@ final class PutOptions {
       case "" -> true;
       case "NX" -> key.type().isEmpty();
       case "XX" -> key.type().isPresent();
-      default -> key.string().equals(Optional.of(expected)) == condition.equals("IFEQ");
+      default -> ValueCondition.valueOf(condition).holds(key.string(), expected, database);
     };
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -26,6 +27,7 @@ import synod.commands.StringParts;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
+import synod.commands.usage.Usage;
 
 /** The commands on strings, without those that only set a value: {@link PutCommands}. */
 public final class StringCommands {
@@ -82,19 +84,36 @@ public final class StringCommands {
               .notifiesNothing()
               .fast(),
           removes(
-              "delex",
-              -2,
-              Keys.FIRST,
-              O_1,
-              "[IFEQ value|IFNE value]: removes a key if its value is as expected",
-              StringCommands::deleteIf),
+                  "delex",
+                  -2,
+                  Keys.FIRST,
+                  O_1,
+                  "[IFEQ value|IFNE value|IFDEQ digest|IFDNE digest]: removes a key if its value is as"
+                      + " expected",
+                  StringCommands::deleteIf)
+              .fast()
+              .below(Level.REDIS_8, Usage::slow),
+          reads(
+                  "digest",
+                  2,
+                  Keys.FIRST,
+                  O_1,
+                  "The hash of a value, for IFDEQ and IFDNE",
+                  StringCommands::digest)
+              .fast()
+              .since(Level.REDIS_8),
           removes(
                   "delifeq",
                   3,
                   Keys.FIRST,
                   O_1,
                   "Removes a key if it has this value",
-                  (arguments, database) -> delete(arguments, database, true, arguments.get(2)))
+                  (arguments, database) ->
+                      delete(
+                          key(arguments, database),
+                          ValueCondition.IFEQ,
+                          arguments.get(2),
+                          database))
               .fast());
 
   private StringCommands() {}
@@ -268,22 +287,48 @@ public final class StringCommands {
     return Optional.of(option.readPositive(arguments.get(3), "getex"));
   }
 
+  private static Reply digest(Arguments arguments, Database database) {
+    return Reply.of(
+        key(arguments, database).string().map(value -> ValueCondition.digest(value, database)));
+  }
+
   private static Reply deleteIf(Arguments arguments, Database database) {
     if (arguments.size() == 2) {
       return Reply.of(key(arguments, database).delete());
     }
-    boolean isEqual = arguments.is(2, "IFEQ");
-    if (arguments.size() != 4 || !(isEqual || arguments.is(2, "IFNE"))) {
+    Optional<ValueCondition> condition = ValueCondition.find(arguments, 2, database.rules());
+    if (database.rules().hasOptionsOfRedis8()) {
+      return deleteAsRedis(arguments, condition, database);
+    }
+    if (arguments.size() != 4 || condition.isEmpty()) {
       throw CommandError.syntax();
     }
-    return delete(arguments, database, isEqual, arguments.get(3));
+    return delete(key(arguments, database), condition.get(), arguments.get(3), database);
+  }
+
+  /** Redis looks at the key before the condition, and has errors of its own for both. */
+  private static Reply deleteAsRedis(
+      Arguments arguments, Optional<ValueCondition> condition, Database database) {
+    if (arguments.size() != 4) {
+      throw arguments.wrongArity();
+    }
+    Database.Key key = key(arguments, database);
+    if (key.type().isEmpty()) {
+      return Reply.of(false);
+    }
+    if (key.type().get() != Database.DataType.STRING) {
+      throw CommandError.of("Key should be of string type if conditions are specified");
+    }
+    if (condition.isEmpty()) {
+      throw CommandError.of("Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
+    }
+    return delete(key, condition.get(), arguments.get(3), database);
   }
 
   private static Reply delete(
-      Arguments arguments, Database database, boolean isEqual, Bytes expected) {
-    Database.Key key = key(arguments, database);
+      Database.Key key, ValueCondition condition, Bytes expected, Database database) {
     Optional<Bytes> value = key.string();
-    boolean holds = value.isPresent() && value.get().equals(expected) == isEqual;
-    return Reply.of(holds && key.delete());
+    return Reply.of(
+        value.isPresent() && condition.holds(value, expected, database) && key.delete());
   }
 }

@@ -1,6 +1,7 @@
 package synod.commands.usage;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.Arguments;
@@ -18,8 +19,17 @@ import synod.commands.usage.Usage.Kind;
  * </pre>
  *
  * @param level the first {@link Level} of the log that knows the command
+ * @param earlier empty if all levels that know the command have the same usage
  */
-public record RedisCommand(Usage usage, Complexity complexity, int level, Function function) {
+public record RedisCommand(
+    Usage usage, Complexity complexity, int level, Function function, Optional<Earlier> earlier) {
+  /** How to get the usage that holds below a level from the present one. */
+  public record Earlier(int level, UnaryOperator<Usage> usage) {}
+
+  private RedisCommand(Usage usage, Complexity complexity, Function function) {
+    this(usage, complexity, Level.FIRST, function, Optional.empty());
+  }
+
   /** The version of Redis that Synod is compatible with. Clients choose their features by it. */
   public static String redisVersion(Rules rules) {
     return rules.expiresFields() ? "7.4.0" : "7.2.0";
@@ -33,20 +43,18 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
 
   public static RedisCommand reads(
       String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
-    return new RedisCommand(
-        new Usage(name, arity, Kind.READ, keys, summary), complexity, Level.FIRST, function);
+    return new RedisCommand(new Usage(name, arity, Kind.READ, keys, summary), complexity, function);
   }
 
   public static RedisCommand adds(
       String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
-    return new RedisCommand(
-        new Usage(name, arity, Kind.ADD, keys, summary), complexity, Level.FIRST, function);
+    return new RedisCommand(new Usage(name, arity, Kind.ADD, keys, summary), complexity, function);
   }
 
   public static RedisCommand removes(
       String name, int arity, Keys keys, Complexity complexity, String summary, Function function) {
     return new RedisCommand(
-        new Usage(name, arity, Kind.REMOVE, keys, summary), complexity, Level.FIRST, function);
+        new Usage(name, arity, Kind.REMOVE, keys, summary), complexity, function);
   }
 
   public RedisCommand in(Category... categories) {
@@ -92,16 +100,22 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
     return with(usage.with(Trait.AUDITED));
   }
 
-  /** {@link Trait#GAINED_OPTIONS}. */
+  /** It took only its least number of arguments before the rule {@code hasLaterOptions}. */
   public RedisCommand gainedOptions() {
-    return with(usage.with(Trait.GAINED_OPTIONS));
+    return below(Level.DATA_COMMANDS, Usage::withoutOptions);
+  }
+
+  /** Scripts are checked while the log is applied, so an old log needs the old arity and rights. */
+  public RedisCommand below(int changed, UnaryOperator<Usage> old) {
+    return new RedisCommand(
+        usage, complexity, level, function, Optional.of(new Earlier(changed, old)));
   }
 
   /** The command as a log with these rules knows it. */
   public RedisCommand under(Rules rules) {
-    return rules.hasLaterOptions() || !usage.has(Trait.GAINED_OPTIONS)
+    return earlier.isEmpty() || rules.knowsCommandsOf(earlier.get().level())
         ? this
-        : with(usage.withoutOptions());
+        : with(earlier.get().usage().apply(usage));
   }
 
   /** {@link Trait#TAKES_PAYLOAD}. */
@@ -135,11 +149,11 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
 
   /** A log below this level does not know it. */
   public RedisCommand since(int first) {
-    return new RedisCommand(usage, complexity, first, function);
+    return new RedisCommand(usage, complexity, first, function, earlier);
   }
 
   private RedisCommand with(Usage other) {
-    return new RedisCommand(other, complexity, level, function);
+    return new RedisCommand(other, complexity, level, function, earlier);
   }
 
   /** Its changes have this name in keyspace notifications, instead of its own. */

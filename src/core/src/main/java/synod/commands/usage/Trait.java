@@ -14,8 +14,6 @@ public enum Trait {
   TAKES_PAYLOAD,
   /** Its changes send no keyspace notification, unless its function emits one. */
   NO_DEFAULT_EVENT,
-  /** It took only its least number of arguments before the rule {@code hasLaterOptions}. */
-  GAINED_OPTIONS,
   /** Its reply may be much larger than its arguments suggest. */
   RUNS_SCRIPT,
   /** A read of the store that the next write of its connection need not wait for. */

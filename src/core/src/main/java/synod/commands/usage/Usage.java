@@ -104,6 +104,13 @@ public record Usage(
             Category.complete(all, kind), rights.keys(), rights.channels(), rights.databases()));
   }
 
+  /** The same command without {@link Category#FAST}. */
+  public Usage slow() {
+    Set<Category> rest = EnumSet.copyOf(rights.categories());
+    rest.remove(Category.FAST);
+    return withRights(new Rights(rest, rights.keys(), rights.channels(), rights.databases())).in();
+  }
+
   public boolean isIn(Category category) {
     return rights.categories().contains(category);
   }

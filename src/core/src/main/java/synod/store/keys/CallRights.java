@@ -12,7 +12,6 @@ import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Category;
-import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Usage;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Room;
@@ -98,8 +97,7 @@ final class CallRights {
       return Optional.empty();
     }
     Arguments arguments = new Arguments(call);
-    return RedisCommands.find(arguments)
-        .map(RedisCommand::usage)
+    return usage(arguments, rules)
         .filter(usage -> usage.accepts(call.size()))
         .flatMap(usage -> denial(usage, arguments))
         .map(denial -> new Reply.Failure("NOPERM " + denial.textInTransaction()));
@@ -108,14 +106,18 @@ final class CallRights {
   /** Empty if there is no such command at this level of the log. */
   Optional<Boolean> mayCall(List<Bytes> arguments, Rules rules) {
     Arguments parsed = new Arguments(arguments);
-    return RedisCommands.find(parsed)
-        .filter(command -> rules.knowsCommandsOf(command.level()))
-        .map(command -> command.under(rules).usage())
+    return usage(parsed, rules)
         .map(
             usage ->
                 limits.user().size() == 0
                     || !usage.accepts(arguments.size()) // it fails for that reason
                     || denial(usage, parsed).isEmpty());
+  }
+
+  private static Optional<Usage> usage(Arguments arguments, Rules rules) {
+    return RedisCommands.find(arguments)
+        .filter(command -> rules.knowsCommandsOf(command.level()))
+        .map(command -> command.under(rules).usage());
   }
 
   boolean mayRead(Bytes key) {

@@ -63,12 +63,10 @@ final class StreamDeletionTest {
   }
 
   @Test
-  void namesTheOptionsOfTrimmingThatSynodLacks() {
-    for (String command : List.of("XTRIM s MAXLEN 3 DELREF", "XADD s acked MINID = 3 4-0 a b")) {
-      assertEquals(
-          new Translator.Unsupported("Synod cannot trim a stream with DELREF or ACKED"),
-          translate(command));
-    }
+  void passesOnTheOptionsOfTrimmingThatMatter() {
+    assertEquals(
+        new Translator.Writes(List.of(Write.of(0, "XTRIM", "s", "DELREF", "MAXLEN", "=", "3"))),
+        translate("XTRIM s DELREF MAXLEN = 3 LIMIT 1"));
     assertEquals(
         new Translator.Writes(List.of(Write.of(0, "XADD", "s", "4-0", "ACKED", "1"))),
         translate("XADD s KEEPREF 4-0 ACKED 1"));

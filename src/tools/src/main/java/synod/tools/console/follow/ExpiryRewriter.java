@@ -104,7 +104,7 @@ final class ExpiryRewriter {
         command.set(i + 1, held(option, command.get(i + 1)));
         return true;
       } else if (option.equals("FIELDS")) {
-        return false;
+        i += 1 + Integer.parseInt(command.get(i + 1)) * (command.get(0).equals("HSETEX") ? 2 : 1);
       } else if (option.startsWith("IF")) {
         i++; // the value of the condition
       }

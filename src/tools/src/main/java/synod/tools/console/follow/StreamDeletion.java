@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Translates {@code XDELEX} and {@code XACKDEL} of Redis 8.2, which Synod lacks. The source sends
+ * Translates {@code XDELEX} and {@code XACKDEL} of Redis 8.2, which level 8 lacks. The source sends
  * them as its client did, so their effect depends on the groups of the stream.
  */
 final class StreamDeletion {

@@ -61,7 +61,7 @@ final class Translator {
       case "FLUSHALL" -> atHome(List.of(scope.isWhole() ? "FLUSHALL" : "FLUSHDB"));
       case "PUBLISH", "SPUBLISH" -> message(change.arguments());
       case "FUNCTION" -> function(change.arguments());
-      case "SCRIPT" -> NOTHING;
+      case "SCRIPT", "XCFGSET", "XIDMPRECORD" -> NOTHING;
       case "SWAPDB" -> swap(change.arguments());
       case "MOVE", "COPY" -> betweenDatabases(change);
       default -> inItsDatabase(change);
@@ -156,11 +156,7 @@ final class Translator {
       return new Unsupported("Synod has no command " + RawText.display(change.name()));
     }
     switch (change.name()) {
-      case "XADD", "XTRIM" -> {
-        if (!removeTrimOptions(command)) {
-          return new Unsupported("Synod cannot trim a stream with DELREF or ACKED");
-        }
-      }
+      case "XADD", "XTRIM" -> removeTrimOptions(command);
       case "XCLAIM" -> shiftDeliveryTime(command);
       default -> {}
     }
@@ -169,17 +165,14 @@ final class Translator {
 
   /**
    * The source has made the threshold exact, and its replicas ignore {@code LIMIT}. {@code KEEPREF}
-   * of Redis 8.2 is what Synod always does, and an entry that is sent was no duplicate for {@code
-   * IDMP}. Returns false if the command trims in a way that Synod lacks.
+   * of Redis 8.2 is the default, which level 8 does not know by name, and an entry that is sent was
+   * no duplicate for {@code IDMP}.
    */
-  private static boolean removeTrimOptions(List<String> command) {
+  private static void removeTrimOptions(List<String> command) {
     int at = 2;
     while (at < command.size()) {
       switch (command.get(at).toUpperCase(Locale.ROOT)) {
-        case "DELREF", "ACKED" -> {
-          return false;
-        }
-        case "NOMKSTREAM" -> at++;
+        case "NOMKSTREAM", "DELREF", "ACKED" -> at++;
         case "MAXLEN", "MINID" -> at += List.of("=", "~").contains(command.get(at + 1)) ? 3 : 2;
         case "KEEPREF" -> command.remove(at);
         case "LIMIT", "IDMPAUTO" -> command.subList(at, at + 2).clear();
@@ -187,7 +180,6 @@ final class Translator {
         default -> at = command.size(); // the id, and then fields
       }
     }
-    return true;
   }
 
   private void shiftDeliveryTime(List<String> command) {

@@ -98,8 +98,12 @@ final class StreamPieces {
     for (RespReply row : rows) {
       List<RespReply> parts = items(row);
       long idle = number(parts.get(2)); // -1 after XNACK: any consumer may claim it at once
-      long time = idle < 0 ? 0 : Math.max(0, now - idle);
-      page.add(new Pending(id(parts.get(0)), bytes(parts.get(1)), time, number(parts.get(3))));
+      EntryId id = id(parts.get(0));
+      long deliveries = number(parts.get(3));
+      page.add(
+          idle < 0
+              ? Pending.released(id, deliveries)
+              : new Pending(id, bytes(parts.get(1)), Math.max(0, now - idle), deliveries));
     }
     return page;
   }

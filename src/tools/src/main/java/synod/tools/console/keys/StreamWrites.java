@@ -26,6 +26,9 @@ import synod.tools.console.shell.RawText;
  * that is still pending is added with empty fields, claimed, and removed.
  */
 public final class StreamWrites {
+  /** Only Redis 8.8 and level 9 have this command. */
+  public static final String RELEASE = "XNACK";
+
   private final String key;
   private final KeyReader.Sink<List<String>> commands;
 
@@ -118,12 +121,48 @@ public final class StreamWrites {
   }
 
   private void claim(String group, Pending pending) throws Command.Failed {
+    if (pending.isReleased()) {
+      write(
+          RELEASE,
+          key,
+          group,
+          "FAIL",
+          "IDS",
+          1,
+          pending.id(),
+          "FORCE",
+          "RETRYCOUNT",
+          pending.deliveries());
+      return;
+    }
     List<String> arguments =
         new ArrayList<>(List.of("XCLAIM", key, group, raw(pending.consumer())));
     arguments.addAll(List.of("0", pending.id().toString(), "FORCE", "JUSTID"));
     arguments.addAll(List.of("TIME", String.valueOf(pending.deliveredAt())));
     arguments.addAll(List.of("RETRYCOUNT", String.valueOf(pending.deliveries())));
     commands.accept(arguments);
+  }
+
+  /**
+   * A command of this class for a server without {@link #RELEASE}. A released entry gets a consumer
+   * with an empty name, and has been idle since 1970.
+   */
+  public static List<String> withoutRelease(List<String> command) {
+    return command.get(0).equals(RELEASE)
+        ? List.of(
+            "XCLAIM",
+            command.get(1),
+            command.get(2),
+            "",
+            "0",
+            command.get(6),
+            "FORCE",
+            "JUSTID",
+            "TIME",
+            "0",
+            "RETRYCOUNT",
+            command.get(9))
+        : command;
   }
 
   /** After {@code XDEL}, no command sets the last deleted id back to 0-0. */

@@ -11,6 +11,7 @@ import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.HashPieces;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
+import synod.tools.console.keys.StreamWrites;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
@@ -36,6 +37,7 @@ final class LargeValue {
 
   private final ScriptBatch batch;
   private Optional<RespReply.Failure> failure = Optional.empty();
+  private Optional<Boolean> canRelease = Optional.empty();
   private long count;
   private boolean hasFieldTimes;
 
@@ -67,12 +69,25 @@ final class LargeValue {
     if (command.get(0).equals(HashPieces.EXPIRE)) {
       checkFieldTimes();
       batch.accept(command);
+    } else if (command.get(0).equals(StreamWrites.RELEASE)) {
+      batch.accept(canRelease() ? command : StreamWrites.withoutRelease(command));
     } else if (key.type().equals("stream")) {
       batch.accept(command);
     } else {
       batch.flush();
       gather(command);
     }
+  }
+
+  /** Below level 9 the store refuses the command before it looks for the group. */
+  private boolean canRelease() throws Command.Failed {
+    if (canRelease.isEmpty()) {
+      RespReply reply =
+          store.callOne(StreamWrites.RELEASE, unfinished, "", "FAIL", "IDS", "1", "0-0");
+      canRelease =
+          Optional.of(!(reply instanceof RespReply.Failure refusal && refusal.is(ErrorCode.ERR)));
+    }
+    return canRelease.get();
   }
 
   private void checkFieldTimes() throws Command.Failed {

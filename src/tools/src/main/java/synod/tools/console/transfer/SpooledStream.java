@@ -123,7 +123,7 @@ final class SpooledStream implements AutoCloseable {
       }
       EntryId id = id(deliveries);
       long time = Math.max(0, deliveries.number() + clockShift);
-      Pending pending = new Pending(id, Bytes.EMPTY, 0, deliveries.number());
+      Pending pending = Pending.released(id, deliveries.number());
       while (!owned.isEmpty() && !owned.element().id().isAfter(id)) {
         Owned first = owned.remove();
         if (first.id().equals(id)) {

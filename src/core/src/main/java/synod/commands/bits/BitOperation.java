@@ -1,0 +1,122 @@
+package synod.commands.bits;
+
+import java.util.Arrays;
+import java.util.List;
+import synod.base.Rules;
+import synod.commands.Arguments;
+import synod.commands.CommandError;
+import synod.commands.StringParts;
+import synod.commands.WorkLimit;
+
+/**
+ * The operations of {@code BITOP}. Zeros follow the shorter strings, and only one of them is in
+ * memory at a time. Each operation has a loop of its own, which the compiler turns into vector
+ * instructions.
+ */
+enum BitOperation {
+  AND,
+  OR,
+  XOR,
+  NOT,
+  /** The bits of the first string that no other one has. */
+  DIFF,
+  /** The bits of the other strings that the first one lacks. */
+  DIFF1,
+  /** The bits of the first string that another one has too. */
+  ANDOR,
+  /** The bits that exactly one string has. */
+  ONE;
+
+  /** Reads the operation of a request, and checks the number of its strings. */
+  static BitOperation read(Arguments arguments, Rules rules) {
+    BitOperation operation =
+        arguments
+            .choice(1, values())
+            .filter(found -> found.compareTo(NOT) <= 0 || rules.hasOptionsOfRedis8())
+            .orElseThrow(CommandError::syntax);
+    if (operation == NOT && arguments.size() > 4) {
+      throw CommandError.of("BITOP NOT must be called with a single source key.");
+    }
+    if (operation.setsFirstApart() && arguments.size() < 5) {
+      throw CommandError.of(
+          "BITOP " + operation + " must be called with at least two source keys.");
+    }
+    return operation;
+  }
+
+  private boolean setsFirstApart() {
+    return this == DIFF || this == DIFF1 || this == ANDOR;
+  }
+
+  /** The result is as long as the longest string. */
+  byte[] of(List<StringParts> sources, WorkLimit work) {
+    int longest = sources.stream().mapToInt(StringParts::length).max().orElseThrow();
+    int shortest = sources.stream().mapToInt(StringParts::length).min().orElseThrow();
+    byte[] result = new byte[longest];
+    if (this == AND) {
+      Arrays.fill(result, 0, shortest, (byte) -1);
+      sources.forEach(source -> apply(read(source, shortest, work), result));
+    } else if (this == ONE) {
+      byte[] seen = new byte[longest];
+      sources.forEach(source -> keepSingle(read(source, work), seen, result));
+    } else if (setsFirstApart()) {
+      sources.stream().skip(1).forEach(source -> OR.apply(read(source, work), result));
+      apply(Arrays.copyOf(read(sources.get(0), work), longest), result);
+    } else {
+      sources.forEach(source -> apply(read(source, work), result));
+    }
+    return result;
+  }
+
+  private static byte[] read(StringParts source, WorkLimit work) {
+    return read(source, source.length(), work);
+  }
+
+  private static byte[] read(StringParts source, int length, WorkLimit work) {
+    work.spend(length / work.prices().steps().bitmapBytesPerStep());
+    return source.read(0, length);
+  }
+
+  private static void keepSingle(byte[] source, byte[] seen, byte[] result) {
+    for (int i = 0; i < source.length; i++) {
+      result[i] = (byte) ((result[i] & ~source[i]) | (source[i] & ~seen[i]));
+      seen[i] |= source[i];
+    }
+  }
+
+  private void apply(byte[] source, byte[] result) {
+    switch (this) {
+      case AND, ANDOR -> {
+        for (int i = 0; i < source.length; i++) {
+          result[i] &= source[i];
+        }
+      }
+      case OR -> {
+        for (int i = 0; i < source.length; i++) {
+          result[i] |= source[i];
+        }
+      }
+      case XOR -> {
+        for (int i = 0; i < source.length; i++) {
+          result[i] ^= source[i];
+        }
+      }
+      case NOT -> {
+        for (int i = 0; i < source.length; i++) {
+          result[i] = (byte) ~source[i];
+        }
+      }
+      case DIFF -> {
+        for (int i = 0; i < source.length; i++) {
+          result[i] = (byte) (source[i] & ~result[i]);
+        }
+      }
+      case DIFF1 -> {
+        for (int i = 0; i < source.length; i++) {
+          result[i] = (byte) (~source[i] & result[i]);
+        }
+      }
+      case ONE -> throw new IllegalStateException("ONE needs the bits that were seen");
+    }
+  }
+}
