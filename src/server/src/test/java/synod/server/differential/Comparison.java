@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * How two replies are compared if even two Valkeys would give different ones. Errors, and the types
- * of RESP, are always compared exactly. Sets and maps of RESP3 never have an order.
+ * How two replies are compared if even two servers of one kind would give different ones. Errors,
+ * and the types of RESP, are always compared exactly. Sets and maps of RESP3 never have an order.
  */
 enum Comparison {
   EXACT,

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -15,42 +17,47 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import synod.fixtures.RedisServer;
 import synod.server.ServerFixture;
 
-/** {@link SameAsValkeyTest} leaves out no command, and the manual admits each missing one. */
+/** The differential tests leave out no command, and the manual admits each missing one. */
 @Tag("full")
 final class CompletenessTest extends ServerFixture {
-  private RedisServer real;
-  private Peer valkey;
+  private final List<RedisServer> servers = new ArrayList<>();
+  private final Map<Reference, Peer> peers = new EnumMap<>(Reference.class);
   private Peer synod;
-  private KnownDifferences known;
 
   @BeforeEach
   void connect(@TempDir Path directory) throws IOException, InterruptedException {
-    real = RedisServer.start("valkey-server", directory, List.of());
-    valkey = new Peer(real.port());
     synod = new Peer(server.port());
-    known = new KnownDifferences();
+    for (Reference reference : Reference.values()) {
+      RedisServer real = reference.start(directory);
+      servers.add(real);
+      peers.put(reference, new Peer(real.port()));
+    }
   }
 
   @AfterEach
   void disconnect() throws IOException {
-    if (real != null) {
-      valkey.close();
-      synod.close();
-      real.close();
+    synod.close();
+    for (Peer peer : peers.values()) {
+      peer.close();
     }
+    servers.forEach(RedisServer::close);
   }
 
-  @Test
-  void eachSharedCommandIsGenerated() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void eachSharedCommandIsGenerated(Reference reference) throws IOException {
+    KnownDifferences known = new KnownDifferences(reference);
     Set<String> left = commands(synod);
-    left.retainAll(commands(valkey));
+    left.retainAll(commands(peers.get(reference)));
     left.removeIf(name -> known.hasOtherEffect(Request.of(name.split("\\|", -1))));
-    List<Family> families = Family.readAll();
+    List<Family> families = reference.families();
 
-    for (long seed = 0; seed < SameAsValkeyTest.DEFAULT_SEEDS; seed++) {
+    for (long seed = 0; seed < reference.seeds; seed++) {
       for (Generator.Step step : new Generator(seed, families).sequence(known)) {
         for (Request request : step.requests()) {
           left.remove(request.name());
@@ -68,27 +75,27 @@ final class CompletenessTest extends ServerFixture {
   @Test
   void onlyTheseCommandsAreSynodsOwn() throws IOException {
     Set<String> own = commands(synod);
-    own.removeAll(commands(valkey));
+    own.removeAll(commandsOfBoth());
     own.removeIf(name -> name.startsWith("synod|") || name.startsWith("sentinel|"));
 
-    assertEquals(Set.of("delex", "sentinel", "synod"), own);
+    assertEquals(Set.of("sentinel", "synod"), own);
   }
 
   @Test
   void thePageNamesTheMissingCommands() throws IOException {
     Set<String> present = commands(synod);
-    Set<String> missing = commands(valkey);
+    Set<String> missing = commandsOfBoth();
     missing.removeAll(present);
     // The subcommands of a missing command need no mention.
     missing.removeIf(name -> name.contains("|") && !present.contains(name.split("\\|", -1)[0]));
 
-    assertEquals(missing, known.missing());
+    assertEquals(missing, new KnownDifferences(Reference.REDIS).missing());
   }
 
   @Test
-  void aRuleMayNameEachCommandOfValkey() throws IOException {
+  void aRuleMayNameEachCommandOfBoth() throws IOException {
     List<String> refused = new ArrayList<>();
-    for (String name : commands(valkey)) {
+    for (String name : commandsOfBoth()) {
       if (synod.ask("acl", "setuser", "u", "+@all", "-" + name).isError()) {
         refused.add(name);
       }
@@ -97,15 +104,23 @@ final class CompletenessTest extends ServerFixture {
     assertEquals(List.of(), refused);
   }
 
-  /** Otherwise a rule such as {@code -@dangerous} would leave a user more than it does there. */
-  @Test
-  void commandsAreInTheCategoriesOfValkey() throws IOException {
+  /**
+   * Otherwise a rule such as {@code -@dangerous} would leave a user more than it does there. Valkey
+   * decides for the commands that both servers have.
+   */
+  @ParameterizedTest
+  @EnumSource
+  void commandsAreInTheCategoriesOfTheRealServer(Reference reference) throws IOException {
+    Peer real = peers.get(reference);
     Set<String> shared = commands(synod);
-    shared.retainAll(commands(valkey));
+    shared.retainAll(commands(real));
+    if (reference != Reference.VALKEY) {
+      shared.removeAll(commands(peers.get(Reference.VALKEY)));
+    }
     Set<String> wrong = new TreeSet<>();
 
-    for (String category : names(valkey.ask("acl", "cat"))) {
-      Set<String> expected = names(valkey.ask("acl", "cat", category));
+    for (String category : names(real.ask("acl", "cat"))) {
+      Set<String> expected = names(real.ask("acl", "cat", category));
       Set<String> actual = names(synod.ask("acl", "cat", category));
       shared.stream()
           .filter(name -> shared.stream().noneMatch(other -> other.startsWith(name + "|")))
@@ -114,6 +129,14 @@ final class CompletenessTest extends ServerFixture {
     }
 
     assertEquals(Set.of(), wrong);
+  }
+
+  private Set<String> commandsOfBoth() throws IOException {
+    Set<String> all = new TreeSet<>();
+    for (Peer peer : peers.values()) {
+      all.addAll(commands(peer));
+    }
+    return all;
   }
 
   /** With subcommands as {@code client|list}. */

@@ -18,11 +18,13 @@ import synod.server.differential.Request.Sender;
 /**
  * The requests of related commands: one file of {@link #DIRECTORY}.
  *
+ * @param only the servers that know these requests; empty if all do
  * @param resets requests that restore the state which {@code FLUSHALL} leaves
  * @param comparisons by the pattern of a request
  */
 record Family(
     String name,
+    List<String> only,
     List<Line> lines,
     Map<String, Template> variables,
     List<Template> resets,
@@ -88,6 +90,7 @@ record Family(
         new Family(
             name,
             new ArrayList<>(),
+            new ArrayList<>(),
             new HashMap<>(common),
             new ArrayList<>(),
             new LinkedHashMap<>());
@@ -109,6 +112,8 @@ record Family(
       for (String pattern : comparison.group(2).split(", ", -1)) {
         comparisons.put(pattern, Comparison.valueOf(comparison.group(1).toUpperCase(Locale.ROOT)));
       }
+    } else if (line.matches() && "only".equals(line.group(1))) {
+      only.add(line.group(2));
     } else if (line.matches() && "reset".equals(line.group(1))) {
       resets.add(Template.parse(line.group(2)));
     } else {

@@ -20,8 +20,9 @@ import synod.commands.Reals;
 /**
  * The differences that the manual admits. The test excuses no others.
  *
- * <p>A row of the table names requests by their {@linkplain Request#matches patterns}, or "all".
- * Its second column begins with the words of a {@link Kind}, and the third has the reason.
+ * <p>A row of the table names a {@link Reference} or "both", and then requests by their {@linkplain
+ * Request#matches patterns}, or "all". Its third column begins with the words of a {@link Kind},
+ * and the last has the reason.
  */
 final class KnownDifferences {
   private static final Path PAGE = Path.of("docs", "reference", "limits.md");
@@ -36,15 +37,17 @@ final class KnownDifferences {
     REPLY("the reply"),
     /** The values of the fields that the column names. */
     FIELDS("the field"),
-    /** The same, where Valkey has nil in them. */
+    /** The same, where the real server has nil in them. */
     NIL("the nil"),
     /** Both refuse the request. One of the two errors contains a text that the column names. */
     WORDING("the wording"),
     /** One of the two gives an error with such a text, and the other may give any reply. */
     ERROR("the error"),
-    /** Valkey writes a double with more digits than it needs, or with an exponent. */
+    /** The real server writes a double with more digits than it needs, or with an exponent. */
     DIGITS("the last digits"),
-    /** The column names an event of Valkey, and the one that Synod sends instead. */
+    /** The texts of a double differ, and give the same one. */
+    DECIMALS("the decimals"),
+    /** The column names an event of the real server, and the one that Synod sends instead. */
     EVENT("the event");
 
     private final String words;
@@ -56,7 +59,7 @@ final class KnownDifferences {
 
   private record Row(List<String> requests, Kind kind, List<String> names) {
     static Row parse(String line) {
-      String[] cells = line.substring(2).split(" \\|", -1);
+      String[] cells = line.substring(line.indexOf('|', 1) + 2).split(" \\|", -1);
       if (cells[2].isBlank()) {
         throw new IllegalArgumentException("a difference without a reason: " + line);
       }
@@ -77,9 +80,13 @@ final class KnownDifferences {
     }
   }
 
-  KnownDifferences() throws IOException {
+  KnownDifferences(Reference reference) throws IOException {
     String page = Files.readString(PAGE);
-    rowsOf(page, "Differences in single replies").forEach(line -> rows.add(Row.parse(line)));
+    for (String line : rowsOf(page, "Differences in single replies")) {
+      if (line.startsWith("| both |") || line.startsWith("| " + reference.title + " |")) {
+        rows.add(Row.parse(line));
+      }
+    }
     missing =
         rowsOf(page, "Missing commands").stream()
             .flatMap(KnownDifferences::commandsIn)
@@ -132,6 +139,7 @@ final class KnownDifferences {
             case EFFECT, EVENT -> false;
             case REPLY -> true;
             case DIGITS -> comparison.accepts(shortened(expected), actual);
+            case DECIMALS -> comparison.accepts(asDoubles(expected), asDoubles(actual));
             case FIELDS, NIL ->
                 comparison.accepts(without(fields, expected), without(fields, actual));
             case WORDING -> areErrors && (row.isNamedBy(expected) || row.isNamedBy(actual));
@@ -159,6 +167,12 @@ final class KnownDifferences {
     return isLong || hasSmallExponent
         ? Answer.of(reply.type(), Reals.text(Double.parseDouble(reply.text()), Rules.NEWEST))
         : reply.with(reply.items().stream().map(KnownDifferences::shortened).toList());
+  }
+
+  private static Answer asDoubles(Answer reply) {
+    return reply.text().matches("-?\\d+\\.\\d+(e-\\d+)?")
+        ? Answer.of(reply.type(), Double.toString(Double.parseDouble(reply.text())))
+        : reply.with(reply.items().stream().map(KnownDifferences::asDoubles).toList());
   }
 
   private static boolean hasNil(String field, Answer reply) {

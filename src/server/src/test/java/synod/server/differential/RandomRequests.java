@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** The templates of {@link SameAsValkeyTest}, for others. An argument has a char for each byte. */
+/**
+ * The templates of {@link DifferentialFixture}, for others. An argument has a char for each byte.
+ */
 public final class RandomRequests {
   private final List<Family> families;
 

@@ -49,7 +49,10 @@ record Request(Sender sender, List<String> command, String script) {
     return all;
   }
 
-  /** A pattern is the name of a command, and further arguments that it has in this order. */
+  /**
+   * A pattern is the name of a command, and further arguments that it has in this order. Between
+   * two stars stands a part of an argument.
+   */
   boolean matches(String pattern) {
     if (!pattern.regionMatches(true, 0, command.get(0), 0, command.get(0).length())) {
       return false;
@@ -57,9 +60,15 @@ record Request(Sender sender, List<String> command, String script) {
     String[] wanted = pattern.split(" ", -1);
     int found = 1;
     for (String argument : command.subList(1, command.size())) {
-      found += found < wanted.length && wanted[found].equalsIgnoreCase(argument) ? 1 : 0;
+      found += found < wanted.length && isLike(argument, wanted[found]) ? 1 : 0;
     }
     return wanted[0].equalsIgnoreCase(name()) && found == wanted.length;
+  }
+
+  private static boolean isLike(String argument, String word) {
+    return word.length() > 2 && word.startsWith("*") && word.endsWith("*")
+        ? argument.contains(word.substring(1, word.length() - 1))
+        : word.equalsIgnoreCase(argument);
   }
 
   /** As {@code valkey-cli} reads it. */

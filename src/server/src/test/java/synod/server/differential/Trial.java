@@ -19,7 +19,7 @@ final class Trial implements AutoCloseable {
 
   private static final String END = "__keyend";
 
-  /** An argument that stands for Valkey's reply to the request before. */
+  /** An argument that stands for the real server's reply to the request before. */
   private static final String LAST_REPLY = "@last";
 
   private final Servers servers;
@@ -29,7 +29,7 @@ final class Trial implements AutoCloseable {
   private Answer last = Answer.of('_', "");
 
   /** {@code resets} bring both servers to the same state. */
-  record Servers(int valkey, int synod, List<List<String>> resets, Judge judge) {}
+  record Servers(int real, int synod, List<List<String>> resets, Judge judge) {}
 
   /**
    * The first thing that differs.
@@ -39,14 +39,14 @@ final class Trial implements AutoCloseable {
   record Difference(String topic, String description) {}
 
   /** The same connection to each server, with the requests of its open transaction. */
-  private record Pair(Peer valkey, Peer synod, List<Request> queued) {}
+  private record Pair(Peer real, Peer synod, List<Request> queued) {}
 
   private static final class Found extends Exception {
     private static final long serialVersionUID = 1;
     private final String topic;
 
     Found(String topic, Object expected, Object actual) {
-      super("Valkey: " + expected + "\nSynod:  " + actual, null, false, false);
+      super("real:  " + expected + "\nSynod: " + actual, null, false, false);
       this.topic = topic;
     }
   }
@@ -69,14 +69,14 @@ final class Trial implements AutoCloseable {
       sendUnchecked(connection(Sender.OTHER), reset);
     }
     Pair listener = connect();
-    try (Peer valkey = listener.valkey();
+    try (Peer real = listener.real();
         Peer synod = listener.synod()) {
       sendUnchecked(listener, List.of("psubscribe", "__key*"));
       for (Step step : steps) {
         run(step);
       }
       sendUnchecked(connection(Sender.FRESH), List.of("publish", END, ""));
-      compareNotifications(notifications(valkey), notifications(synod));
+      compareNotifications(notifications(real), notifications(synod));
       compareState();
       return Optional.empty();
     } catch (Found found) {
@@ -100,9 +100,9 @@ final class Trial implements AutoCloseable {
     List<String> arguments = request.arguments();
     arguments.replaceAll(argument -> argument.equals(LAST_REPLY) ? last.text() : argument);
     transcript.add(request);
-    pair.valkey().send(arguments);
+    pair.real().send(arguments);
     pair.synod().send(arguments);
-    Answer expected = read(pair.valkey());
+    Answer expected = read(pair.real());
     Answer actual = read(pair.synod());
     List<Request> queued = pair.queued();
     if (request.name().equals("exec")
@@ -205,22 +205,22 @@ final class Trial implements AutoCloseable {
   }
 
   private Pair connect() throws IOException {
-    Pair pair = new Pair(new Peer(servers.valkey()), new Peer(servers.synod()), new ArrayList<>());
+    Pair pair = new Pair(new Peer(servers.real()), new Peer(servers.synod()), new ArrayList<>());
     sendUnchecked(pair, List.of("hello", Integer.toString(protocol)));
     return pair;
   }
 
   private static void sendUnchecked(Pair pair, List<String> arguments) throws IOException {
-    pair.valkey().send(arguments);
+    pair.real().send(arguments);
     pair.synod().send(arguments);
-    pair.valkey().read();
+    pair.real().read();
     pair.synod().read();
   }
 
   private void close(Sender sender) throws IOException {
     Pair pair = connections.remove(sender);
     if (pair != null) {
-      pair.valkey().close();
+      pair.real().close();
       pair.synod().close();
     }
   }

@@ -1,0 +1,11 @@
+package synod.server.differential;
+
+import org.junit.jupiter.api.Tag;
+
+/** Compares Synod with Redis 8. */
+@Tag("full")
+final class SameAsRedis8Test extends DifferentialFixture {
+  SameAsRedis8Test() {
+    super(Reference.REDIS);
+  }
+}
