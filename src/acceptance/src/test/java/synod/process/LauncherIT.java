@@ -170,11 +170,17 @@ class LauncherIT {
     try (Jedis jedis = new Jedis(address.getHost(), address.getPort(), 60_000)) {
       jedis.hset("hash".getBytes(UTF_8), largest, largest);
 
-      for (String command : List.of("backup", "export")) {
-        Path file = copy.resolveSibling(command);
-        launch(0, List.of("exec", command + " " + file), environment);
-        assertTrue(Files.size(file) > 2L * largest.length);
-      }
+      Path file = copy.resolveSibling("export");
+      Path piped = copy.resolveSibling("piped");
+      launch(0, List.of("exec", "export " + file), environment);
+      String pipe = "\"$0\" exec 'backup -' | \"$0\" export - - >\"$1\"";
+      String launcher = copy.resolve("run-cluster.sh").toString();
+      String said =
+          execute(0, List.of("sh", "-c", pipe, launcher, piped.toString()), "", environment);
+
+      assertTrue(said.contains("to the standard output"), said);
+      assertTrue(Files.size(file) > 2L * largest.length);
+      assertEquals(-1, Files.mismatch(file, piped));
     } finally {
       launch(0, List.of("stop"), environment);
     }

@@ -11,6 +11,7 @@ import static synod.server.MovingTest.contents;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -210,8 +211,7 @@ final class MovingFilesTest extends ServerFixture {
     assertRefuses(text.substring(0, whole.length / 2), "is truncated");
     assertRefuses(text.substring(0, whole.length - 1), "is truncated");
     assertRefuses(text.replace("value77", "value78"), "checksum does not match");
-    assertRefuses("REDIS0015" + text.substring(9), "version 15 of the RDB format");
-    assertRefuses("VALKEY081" + text.substring(9), "version 81 of the RDB format");
+    assertRefuses("REDIS0016c" + text.substring(9), "has a newer format");
     assertRefuses(gzipped(whole), "gunzip");
     assertRefuses(commands, "(AOF)");
     assertRefuses(text + commands, "(AOF)");
@@ -279,6 +279,57 @@ final class MovingFilesTest extends ServerFixture {
     assertEquals(Set.of("small", "only here"), store.keys("*"));
     store.select(1);
     assertEquals(Set.of(), store.keys("*"));
+  }
+
+  /** Such a copy has no checksum, and ends with the mark of a replica's connection. */
+  @Test
+  void readsWhatRedisCliSendsIntoAPipe() throws Exception {
+    start(RedisServer.REDIS_8, "--rdbchecksum", "no", "--repl-diskless-sync-delay", "0");
+    redis.set("name", "value");
+    Path file = directory.resolve("piped.rdb");
+    ProcessBuilder cli = new ProcessBuilder("redis-cli", "-p", "" + other.port(), "--rdb", "-");
+    try (InputStream sent =
+        cli.redirectError(ProcessBuilder.Redirect.DISCARD).start().getInputStream()) {
+      Files.copy(sent, file);
+    }
+
+    assertTrue(console("import " + file), output::toString);
+    assertEquals("value", store.getDel("name"));
+
+    InputStream before = System.in;
+    System.setIn(Files.newInputStream(file));
+    try {
+      assertTrue(console("select 2", "import -/0"), output::toString);
+    } finally {
+      System.setIn(before);
+    }
+    store.select(2);
+    assertEquals("value", store.get("name"));
+  }
+
+  @Test
+  void keepsTheReleasedEntriesOfSmallAndLargeStreams() throws Exception {
+    start(RedisServer.REDIS_8);
+    String script =
+        """
+        for i = 1, ARGV[1] do redis.call('XADD', KEYS[1], i, 'f', 'v') end
+        redis.call('XGROUP', 'CREATE', KEYS[1], 'g', 0)
+        redis.call('XREADGROUP', 'GROUP', 'g', 'c', 'COUNT', 3, 'STREAMS', KEYS[1], '>')
+        redis.call('XNACK', KEYS[1], 'g', 'FAIL', 'IDS', 2, 3, 2, 'RETRYCOUNT', 7)
+        redis.call('XDEL', KEYS[1], 2)
+        """;
+    redis.eval(script, 1, "small", "3");
+    redis.eval(script, 1, "large", "600");
+    String released = "return redis.call('XPENDING', KEYS[1], 'g', 2, '+', 9)";
+
+    for (String source : List.of(saved().toString(), "127.0.0.1:" + other.port())) {
+      store.flushAll();
+      assertTrue(console("import " + source), output::toString);
+      for (String key : List.of("small", "large")) {
+        assertEquals(redis.eval(released, 1, key), store.eval(released, 1, key), source);
+        assertEquals(1, store.xinfoConsumers2(key, "g").size());
+      }
+    }
   }
 
   @Test

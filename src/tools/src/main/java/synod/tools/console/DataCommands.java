@@ -56,7 +56,11 @@ final class DataCommands {
             "whether it was applied; if not, it never will be",
             this::outcome),
         new Command("snapshot", List.of(), "make a replica take a snapshot now", w -> snapshot()),
-        new Command("backup", List.of("FILE"), "copy the whole store to a file", this::backup),
+        new Command(
+            "backup",
+            List.of("FILE"),
+            "copy the whole store to a file; -: to stdout",
+            this::backup),
         new Command(
             "restore",
             List.of("BACKUP", "[REPLICA]", "[OPTION...]"),
@@ -215,7 +219,7 @@ final class DataCommands {
   }
 
   private void backup(List<String> arguments) throws Command.Failed {
-    new BackupCommand(client, screen).run(RawText.absolutePath(arguments.get(0)));
+    new BackupCommand(client, screen).run(arguments.get(0));
   }
 
   private void restore(List<String> arguments) throws Command.Failed {

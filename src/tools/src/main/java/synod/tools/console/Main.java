@@ -1,6 +1,7 @@
 package synod.tools.console;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -54,7 +55,12 @@ public final class Main {
 
   /** Returns the exit code. The environment may hold the user, the password and certificates. */
   public static int run(Map<String, String> environment, String... commandLine) throws IOException {
-    return new Main(Options.parse(environment, commandLine)).run();
+    InputStream input = System.in;
+    try {
+      return new Main(Options.parse(environment, commandLine)).run();
+    } finally {
+      System.setIn(input);
+    }
   }
 
   private int run() throws IOException {
@@ -67,12 +73,34 @@ public final class Main {
       case "train" ->
           execute(List.of("status", "put a 1", "get a", "delete a", "log", "help"))
               + Prompt.train(commands);
-      case "script" -> commands.runScript(System.in) ? 0 : 1;
+      case "script" -> commands.runScript(takeInput()) ? 0 : 1;
       case "rolling" -> restartAll();
-      case "console" -> Prompt.run(commands, options.run());
+      case "console" -> {
+        takeInput();
+        yield Prompt.run(commands, options.run());
+      }
       // A command of the console with its arguments, such as: explain leader.
       default -> run(options.mode(), () -> commands.run(options.arguments())) ? 0 : 1;
     };
+  }
+
+  /** The standard input has the commands, so none of them may read its data there. */
+  private static InputStream takeInput() {
+    InputStream commands = System.in;
+    System.setIn(
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            throw new IOException(
+                "the console reads its commands there; use 'run-cluster.sh import -'");
+          }
+
+          @Override
+          public int read(byte[] into, int from, int count) throws IOException {
+            return read();
+          }
+        });
+    return commands;
   }
 
   private int execute(List<String> lines) throws IOException {

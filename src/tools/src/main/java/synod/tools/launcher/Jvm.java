@@ -146,8 +146,13 @@ final class Jvm {
     return run(installation, new ProcessBuilder(line).inheritIO());
   }
 
+  /** While this process sends its output to the standard error, so does the program. */
   static int run(Installation installation, ProcessBuilder program) throws IOException {
-    Process process = start(installation, program);
+    boolean isDiverted = System.out.equals(System.err);
+    Process process =
+        start(
+            installation,
+            isDiverted ? program.redirectOutput(ProcessBuilder.Redirect.PIPE) : program);
     Thread end =
         new Thread(
             () -> {
@@ -157,6 +162,9 @@ final class Jvm {
             "end-with-the-launcher");
     // It stays: removing it throws if a signal has ended the process.
     Runtime.getRuntime().addShutdownHook(end);
+    if (isDiverted) {
+      process.getInputStream().transferTo(System.err);
+    }
     return process.onExit().join().exitValue();
   }
 

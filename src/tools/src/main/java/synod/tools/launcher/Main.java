@@ -127,7 +127,7 @@ public final class Main {
               : console(command, arguments);
       case "export" ->
           arguments.stream().filter(argument -> !argument.equals("--json")).count() > 1
-              ? programs.export(arguments)
+              ? StandardStreams.run(arguments, 1, programs::export)
               : console(command, arguments);
       case "console" -> console(Terminal.isComplete() ? "console" : "script", List.of());
       case "exec" -> {
@@ -159,32 +159,42 @@ public final class Main {
               "which backup? usage: %s restore BACKUP [N] [--until TIME | --until-slot N]"
                   + " [--above TOKEN] [--cluster-id ID]");
         }
-        refuseRdbFile(arguments.get(0));
-        yield programs.restore(arguments);
+        yield StandardStreams.run(
+            arguments,
+            0,
+            given -> {
+              refuseRdbFile(given.get(0));
+              return programs.restore(given);
+            });
       }
-      case "backups" -> programs.backups(arguments);
-      case "recover" -> programs.recover(arguments);
-      case "migrate" -> programs.migrate(arguments);
+      case "backups" -> StandardStreams.run(arguments, 0, programs::backups);
+      case "recover" -> programs.recover(StandardStreams.refuse(arguments));
+      case "migrate" -> StandardStreams.run(arguments, 0, programs::migrate);
       case "certificates" -> {
         if (arguments.isEmpty()) {
           throw usage("which directory? usage: %s certificates DIR [NAME...]");
         }
-        yield programs.certificates(arguments);
+        yield programs.certificates(StandardStreams.refuse(arguments));
       }
       case "check" -> {
         if (arguments.size() != 1) {
           throw usage("which history? usage: %s check FILE");
         }
-        yield programs.simulator("synod.tools.check.Main", arguments);
+        yield simulator(programs, "synod.tools.check.Main", arguments);
       }
-      case "simulate" -> programs.simulator("synod.tools.sim.Main", arguments);
-      case "compare" -> programs.simulator("synod.tools.sim.CompareMain", arguments);
+      case "simulate" -> simulator(programs, "synod.tools.sim.Main", arguments);
+      case "compare" -> simulator(programs, "synod.tools.sim.CompareMain", arguments);
       default ->
           throw usage(
               "there is no command '"
                   + command
                   + "': '%s help' names them all; 'exec' runs those of the console");
     };
+  }
+
+  private static int simulator(Programs programs, String program, List<String> arguments)
+      throws Refused, IOException {
+    return StandardStreams.run(arguments, 0, given -> programs.simulator(program, given));
   }
 
   /** For a service manager, which has no password, and must hear of an invalid file. */

@@ -20,6 +20,9 @@ import synod.client.Endpoint;
  * records.
  */
 public final class RawText {
+  /** In place of a file: the standard input or output. */
+  public static final String STANDARD_STREAM = "-";
+
   private RawText() {}
 
   public static String encode(String text) {
@@ -159,6 +162,11 @@ public final class RawText {
    * as a path it loses a slash, and an error would no longer find the password in it.
    */
   public static Path absolutePath(String raw) throws Command.Failed {
+    if (raw.equals(STANDARD_STREAM)) {
+      throw new Command.Failed(
+          "here '-' cannot stand for the standard input or output: give the command to"
+              + " run-cluster.sh itself, or write './-' for a file of that name");
+    }
     if (Endpoint.isUrl(raw)) {
       throw new Command.Failed("this command needs the name of a file, not a URL");
     }

@@ -163,8 +163,9 @@ public final class TraceCommand {
 
     private static Arguments parse(Action action, Duration time, List<String> rest)
         throws Command.Failed {
-      boolean hasFile = !rest.isEmpty() && !isOption(rest.get(0));
-      List<String> options = hasFile ? rest.subList(1, rest.size()) : rest;
+      boolean hasName = !rest.isEmpty() && !isOption(rest.get(0));
+      boolean hasFile = hasName && !rest.get(0).equals(RawText.STANDARD_STREAM);
+      List<String> options = hasName ? rest.subList(1, rest.size()) : rest;
       Optional<Path> file =
           hasFile ? Optional.of(RawText.absolutePath(rest.get(0))) : Optional.empty();
       boolean election = options.equals(List.of("election"));

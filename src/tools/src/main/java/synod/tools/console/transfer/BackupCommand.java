@@ -25,6 +25,7 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.TemporaryFile;
 
 /**
  * Copies the whole store to a file on the machine of the console.
@@ -53,45 +54,86 @@ public final class BackupCommand {
   }
 
   /**
-   * A backup that is on disk.
+   * A backup that is complete.
    *
    * @param fields as the replica has answered them
-   * @param isHere whether the console has written it
+   * @param place where it is, in words
    */
-  private record Made(ReplicaFields fields, boolean isHere) {}
+  private record Made(ReplicaFields fields, String place) {}
 
-  public void run(Path file) throws Command.Failed {
+  /** {@code name} is that of a file, or {@code -} for the standard output. */
+  public void run(String name) throws Command.Failed {
+    if (name.equals(RawText.STANDARD_STREAM)) {
+      toStandardOutput();
+    } else {
+      Path file = RawText.absolutePath(name);
+      run(screen, (replica, isNew) -> isNew ? download(replica, file) : writeThere(replica, file));
+    }
+  }
+
+  /** The backup is verified in a temporary file before its first byte leaves. */
+  private void toStandardOutput() throws Command.Failed {
+    if (screen.isTerminal() || screen.isJson()) {
+      throw new Command.Failed("'backup -' is for a pipe, such as: exec 'backup -' | gzip >FILE");
+    }
+    try {
+      run(new Screen(System.err, 0, Screen.Style.PLAIN), this::send);
+    } catch (Command.Failed e) {
+      throw e.besideData();
+    }
+  }
+
+  private Made send(Address replica, boolean isNew) throws Command.Failed {
+    try (TemporaryFile file = new TemporaryFile("standard-output")) {
+      Optional<ReplicaFields> fields = isNew ? fetch(replica, file.path()) : Optional.empty();
+      if (fields.isEmpty()) {
+        throw new Command.Failed(
+            replica
+                + " sends no backup: it is of version 0.1, or this user may not read one. Name a"
+                + " file on its machine");
+      }
+      file.copyTo(System.out);
+      return new Made(fields.get(), "the standard output");
+    } catch (IOException e) {
+      throw new Command.Failed("cannot write the backup: " + e.getMessage());
+    }
+  }
+
+  private interface Destination {
+    Made copyFrom(Address replica, boolean isOfLevelEight) throws Command.Failed;
+  }
+
+  private void run(Screen messages, Destination destination) throws Command.Failed {
     client.replicas();
     Optional<Address> confirmed = firstConfirmed();
     Address replica = confirmed.isPresent() ? confirmed.get() : mostAdvanced();
     boolean isNew = isOfLevelEight(replica);
-    Made made = isNew ? download(replica, file) : writeThere(replica, file);
-    String summary = summary(made, file);
+    Made made = destination.copyFrom(replica, isNew);
+    String summary = summary(made);
     // A replica of version 0.1 confirms nothing itself.
     if (isNew ? !made.fields().has("warning") : confirmed.isPresent()) {
-      screen.print("ok: " + summary);
+      messages.print("ok: " + summary);
       return;
     }
-    screen.print(summary);
+    messages.print(summary);
     String warning =
         "THIS BACKUP MAY LACK ACKNOWLEDGED WRITES: no quorum has confirmed the state of replica "
             + replica.id();
     if (client.selected().isEmpty()) {
       throw new Command.Failed(warning + ". 'status' tells why");
     }
-    screen.print("warning", warning, "warning: " + warning);
+    messages.print("warning", warning, "warning: " + warning);
   }
 
-  private static String summary(Made made, Path file) {
+  private static String summary(Made made) {
     return String.format(
         Locale.ROOT,
-        "replica %d has copied slot %s, %s keys, digest %s, to %s on %s machine",
+        "replica %d has copied slot %s, %s keys, digest %s, to %s",
         made.fields().id(),
         made.fields().text("slot"),
         made.fields().text("keys"),
         made.fields().text("digest"),
-        file,
-        made.isHere() ? "this" : "its");
+        made.place());
   }
 
   // ---------------------------------------------------------------- which replica
@@ -147,7 +189,7 @@ public final class BackupCommand {
   private Made writeThere(Address replica, Path file) throws Command.Failed {
     RespReply reply =
         client.callWithoutTimeout(replica, "SYNOD", "BACKUP", RawText.encode(file.toString()));
-    return new Made(new ReplicaFields(replica.id(), reply.fields()), false);
+    return new Made(new ReplicaFields(replica.id(), reply.fields()), file + " on its machine");
   }
 
   private Made download(Address replica, Path file) throws Command.Failed {
@@ -156,18 +198,26 @@ public final class BackupCommand {
       return writeThere(replica, file);
     }
     requireFree(file);
+    Optional<ReplicaFields> fields = fetch(replica, file);
+    return fields.isPresent()
+        ? new Made(fields.get(), file + " on this machine")
+        : writeThere(replica, file);
+  }
+
+  /** Empty if the user lacks the right to read a backup. */
+  private static Optional<ReplicaFields> fetch(Address replica, Path file) throws Command.Failed {
     try (RespConnection connection = new RespConnection(replica, 0)) {
       RespReply offer = connection.call(List.of("SYNOD", "BACKUP"));
       if (offer instanceof RespReply.Failure failure) {
         if (failure.is(ErrorCode.NOPERM)) {
-          return writeThere(replica, file);
+          return Optional.empty();
         }
         throw new Command.Failed(failure.message());
       }
       ReplicaFields fields = new ReplicaFields(replica.id(), offer.fields());
       connection.setTimeout(PIECE_TIMEOUT_MS);
       save(connection, fields, file);
-      return new Made(fields, true);
+      return Optional.of(fields);
     } catch (IOException | StoreException e) {
       throw new Command.Failed(
           "cannot copy the state of " + replica + " to " + file + ": " + e.getMessage());

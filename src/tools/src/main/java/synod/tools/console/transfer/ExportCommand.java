@@ -37,7 +37,6 @@ import synod.tools.console.shell.Screen;
 
 /** {@code export}: writes all keys as commands that {@code redis-cli --pipe} sends to a Redis. */
 public final class ExportCommand {
-  private static final String STANDARD_OUTPUT = "-";
   private static final int LONGEST = KeyDump.LONGEST;
 
   private final ClusterClient client;
@@ -63,7 +62,7 @@ public final class ExportCommand {
       exportBackup(arguments.get(0), arguments.subList(1, arguments.size()));
       return;
     }
-    boolean isData = arguments.get(0).equals(STANDARD_OUTPUT);
+    boolean isData = arguments.get(0).equals(RawText.STANDARD_STREAM);
     if (isData && (screen.isTerminal() || screen.isJson())) {
       throw new Command.Failed("'export -' is for a pipe, such as: export - | redis-cli --pipe");
     }
@@ -76,8 +75,11 @@ public final class ExportCommand {
 
   /** A backup may need more memory than the console has. */
   private void exportBackup(String file, List<String> backup) throws Command.Failed {
-    if (file.equals(STANDARD_OUTPUT)) {
+    if (file.equals(RawText.STANDARD_STREAM)) {
       throw new Command.Failed("here a backup needs a file: './run-cluster.sh export - BACKUP'");
+    }
+    if (backup.get(0).equals(RawText.STANDARD_STREAM)) {
+      throw new Command.Failed("here a backup needs a file: './run-cluster.sh export FILE -'");
     }
     List<String> command =
         new ArrayList<>(List.of("export", RawText.absolutePath(file).toString()));
@@ -93,7 +95,7 @@ public final class ExportCommand {
   /** Writes some of them. Libraries of functions come only with all keys. */
   public static void export(Pipeline store, KeySelection selected, String name, Screen screen)
       throws Command.Failed {
-    if (name.equals(STANDARD_OUTPUT)) {
+    if (name.equals(RawText.STANDARD_STREAM)) {
       try {
         write(store, selected, System.out);
       } catch (IOException e) {
@@ -124,7 +126,7 @@ public final class ExportCommand {
 
   /** Refuses a name under which no new file can be written. */
   public static void requireNew(String name) throws Command.Failed {
-    if (name.equals(STANDARD_OUTPUT)) {
+    if (name.equals(RawText.STANDARD_STREAM)) {
       return;
     }
     Path file = RawText.absolutePath(name);
@@ -315,7 +317,7 @@ public final class ExportCommand {
     }
 
     private void write(List<String> arguments) {
-      RespConnection.write(arguments, waiting);
+      RespConnection.write(StreamWrites.withoutRelease(arguments), waiting);
       if (waiting.size() > KeyReader.LARGE) {
         flush();
       }

@@ -1,11 +1,9 @@
 package synod.tools.console.transfer;
 
 import java.io.BufferedInputStream;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.dump.RdbError;
@@ -47,7 +45,7 @@ final class FileImport {
             .orElse(RdbLoader.Options.ALL);
     try {
       file.checkIsNoDirectory();
-      if (Files.isRegularFile(file.path())) {
+      if (file.isRegular()) {
         check();
       }
       try (InputStream in = open()) {
@@ -61,8 +59,7 @@ final class FileImport {
   }
 
   private InputStream open() throws Command.Failed, IOException {
-    // A stream of java.nio asks for its position, which a pipe does not have.
-    InputStream in = new BufferedInputStream(new FileInputStream(file.path().toFile()), BUFFER);
+    InputStream in = new BufferedInputStream(file.open(), BUFFER);
     try {
       in.mark(FileKind.HEAD);
       file.checkIsRdb(in.readNBytes(FileKind.HEAD));
@@ -78,7 +75,7 @@ final class FileImport {
 
   private void check() throws Command.Failed, IOException {
     ImportProgress progress = new ImportProgress(screen);
-    long size = Files.size(file.path());
+    long size = file.size();
     try (InputStream in = open()) {
       RdbReader reader = new RdbReader(RdbLoader.source(in), RdbLoader.maxValueBytes(store));
       boolean isOfAof = false;
@@ -92,7 +89,8 @@ final class FileImport {
       if (problem.isPresent()) {
         throw file.refusal(problem.get());
       }
-      checkEnd((RdbItem.End) item, reader.offset(), size);
+      checkEnd(
+          (RdbItem.End) item, reader.offset(), ImportFile.isEndMark(rest) ? reader.offset() : size);
     } finally {
       progress.end();
     }
@@ -124,7 +122,7 @@ final class FileImport {
             .filter(only -> only != selected)
             .map(only -> "database " + only + " into " + selected + ": ")
             .orElse("");
-    long size = Files.size(file.path());
+    long size = file.size();
     ImportProgress progress = new ImportProgress(screen);
     RdbLoader.Loaded loaded;
     try {

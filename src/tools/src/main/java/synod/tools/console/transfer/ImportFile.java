@@ -1,6 +1,9 @@
 package synod.tools.console.transfer;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,6 +21,9 @@ import synod.tools.console.shell.RawText;
  * @param onlyDatabase empty if all databases are copied
  */
 public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
+  /** No other path is relative. */
+  private static final Path STANDARD_INPUT = Path.of(RawText.STANDARD_STREAM);
+
   private static final Pattern WITH_DATABASE = Pattern.compile("(?s)(.+)/([0-9]{1,9})");
 
   /** Also a wrong address, which may have a password that no error may repeat. */
@@ -51,6 +57,11 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
 
   private static Optional<ImportFile> find(String argument) throws Command.Failed {
     Matcher parts = WITH_DATABASE.matcher(argument);
+    if ((parts.matches() ? parts.group(1) : argument).equals(RawText.STANDARD_STREAM)) {
+      Optional<Integer> database =
+          parts.matches() ? Optional.of(Integer.valueOf(parts.group(2))) : Optional.empty();
+      return Optional.of(new ImportFile(STANDARD_INPUT, database));
+    }
     if (parts.matches() && Files.isRegularFile(RawText.absolutePath(parts.group(1)))) {
       Optional<Integer> database = Optional.of(Integer.valueOf(parts.group(2)));
       return Optional.of(new ImportFile(RawText.absolutePath(parts.group(1)), database));
@@ -67,7 +78,26 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
   }
 
   String name() {
-    return shown(path);
+    return isStandardInput() ? "the standard input" : shown(path);
+  }
+
+  private boolean isStandardInput() {
+    return path.equals(STANDARD_INPUT);
+  }
+
+  /** Whether it can be read twice. */
+  boolean isRegular() {
+    return !isStandardInput() && Files.isRegularFile(path);
+  }
+
+  /** 0 if it is unknown. */
+  long size() throws IOException {
+    return isRegular() ? Files.size(path) : 0;
+  }
+
+  InputStream open() throws IOException {
+    // A stream of java.nio asks for its position, which a pipe does not have.
+    return isStandardInput() ? System.in : new FileInputStream(path.toFile());
   }
 
   /** The problem follows the name of the file. */
@@ -76,7 +106,7 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
   }
 
   void checkIsNoDirectory() throws Command.Failed, IOException {
-    if (!Files.isDirectory(path)) {
+    if (isStandardInput() || !Files.isDirectory(path)) {
       return;
     }
     try (Stream<Path> files = Files.list(path)) {
@@ -109,6 +139,14 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
       case RDB, OTHER ->
           "is not an RDB file: it begins with neither REDIS nor VALKEY and a version";
     };
+  }
+
+  /**
+   * Whether these are the 40 random digits with which a server ends an RDB that it sends. {@code
+   * redis-cli --rdb} cuts them off a file, but cannot do so in a pipe.
+   */
+  static boolean isEndMark(byte[] rest) {
+    return new String(rest, StandardCharsets.ISO_8859_1).matches("[0-9a-f]{40}");
   }
 
   /** The problem of an RDB file that these bytes follow. Redis ignores others than commands. */
