@@ -36,10 +36,8 @@ public record BackupFiles(
       new BackupFiles(List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
   private static final String CLUSTER = "cluster-";
-  private static final String GZIP = ".gz";
 
-  private static final Pattern SNAPSHOT =
-      Pattern.compile("snapshot-(\\d{16})-([0-9T.]{19}Z)(?:\\.gz)?");
+  private static final Pattern SNAPSHOT = Pattern.compile("snapshot-(\\d{16})-([0-9T.]{19}Z)");
   private static final Pattern LOG = Pattern.compile("log-(\\d{16})-[0-9a-z-]+");
   private static final Pattern DRAFT = Pattern.compile("snapshot-[0-9a-z-]+\\.tmp");
 
@@ -52,13 +50,10 @@ public record BackupFiles(
     return directory.resolve(String.format(Locale.ROOT, "%016x", clusterId));
   }
 
+  /** The same name whether it is compressed or not: scripts of operators look for it. */
   public static Path snapshot(Path history, Point point) {
     return history.resolve(
         String.format(Locale.ROOT, "snapshot-%016d-%s", point.slot(), TIME.format(point.time())));
-  }
-
-  public static Path compressedSnapshot(Path history, Point point) {
-    return history.resolve(name(snapshot(history, point)) + GZIP);
   }
 
   public static Path draft(Path history, String writer) {

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   DIR/CLUSTER-ID/cluster-NAME            empty: the name of the cluster
- *   DIR/CLUSTER-ID/snapshot-SLOT-TIME.gz   the state at one slot, in the format of a backup
+ *   DIR/CLUSTER-ID/snapshot-SLOT-TIME      the state at one slot, in the format of a backup
  *   DIR/CLUSTER-ID/log-SLOT-WRITER         consecutive slots from this one on, in blocks
  *   DIR/CLUSTER-ID/has-FILE.EXTENT         empty: the receipt for a snapshot or a log file
  *   DIR/CLUSTER-ID/snapshot-WRITER.tmp     a snapshot that is being written

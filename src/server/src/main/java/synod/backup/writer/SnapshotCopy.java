@@ -147,11 +147,7 @@ final class SnapshotCopy {
     if (!checker.isComplete()) {
       throw new MalformedException("the snapshot in the data directory ends too early");
     }
-    Point point = new Point(state.applied(), source.timeOf(state));
-    Path name =
-        gzip.isPresent()
-            ? BackupFiles.compressedSnapshot(folder, point)
-            : BackupFiles.snapshot(folder, point);
+    Path name = BackupFiles.snapshot(folder, new Point(state.applied(), source.timeOf(state)));
     Files.move(draft, name, StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.sync(folder);
     if (gzip.isPresent()) {
