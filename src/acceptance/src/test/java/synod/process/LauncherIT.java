@@ -355,6 +355,8 @@ class LauncherIT {
       }
     }
     assertEquals("nothing runs\n", launch(0, List.of("stop")));
+    assertTrue(launch(2, List.of("clean", "2")).contains("all replicas"));
+    assertTrue(Files.exists(lock));
   }
 
   @Test

@@ -23,11 +23,14 @@ public final class DirectoryContent {
           DivergedDirectory.MARK,
           DivergedDirectory.ASKED);
 
+  /** The directories with earlier states, or with the next one. */
+  private static final Pattern KEPT =
+      Pattern.compile("set-aside(\\.new|\\.\\d+)?|before-recovery\\.\\d+|restored|recovering");
+
   /** What else a replica or a tool leaves there. The first format has a journal and a state. */
   private static final Pattern FURTHER =
       Pattern.compile(
-          "lock|reserve|(identity|diverged)\\.new|set-aside(\\.\\d+)?|before-recovery\\.\\d+"
-              + "|restoring|restored|recovering(\\.tmp|\\.state)?|journal|state");
+          "lock|reserve|(identity|diverged)\\.new|restoring|recovering\\.(tmp|state)|journal|state");
 
   private DirectoryContent() {}
 
@@ -38,7 +41,18 @@ public final class DirectoryContent {
 
   /** Whether Synod gives this name to a file in a data directory. */
   public static boolean isOwn(String name) {
-    return FILES.contains(name) || FURTHER.matcher(name).matches();
+    return FILES.contains(name) || KEPT.matcher(name).matches() || FURTHER.matcher(name).matches();
+  }
+
+  /**
+   * Whether the directory, or one that is kept within it, may have an acknowledged write. That of a
+   * replica without a cluster has none.
+   */
+  public static boolean mayHaveWrites(Path data) {
+    boolean isUnused = identity(data).filter(identity -> identity.clusterId() == 0).isPresent();
+    return DurableFiles.list(data).stream()
+        .map(file -> String.valueOf(file.getFileName()))
+        .anyMatch(name -> KEPT.matcher(name).matches() || (!isUnused && FILES.contains(name)));
   }
 
   /** Whether the directory is known to have been a voter of this cluster. */

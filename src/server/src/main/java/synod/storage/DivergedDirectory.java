@@ -24,6 +24,7 @@ import synod.paxos.admission.StateComparison.Divergence;
  *   diverged       one line: the slot, and the replicas that had another state there
  *   set-aside.new  an operator has asked for the repair. The next start moves the store into it
  *   set-aside      the store as it was before the last repair
+ *   set-aside.N    the same of earlier repairs
  * </pre>
  *
  * <p>Each step of a repair can be repeated after a crash.
@@ -107,7 +108,10 @@ final class DivergedDirectory {
     DurableFiles.syncNames(data);
     Identity.create(last.get().owner().joining()).write(data);
     Path kept = data.resolve(KEPT);
-    DurableFiles.delete(kept);
+    if (Files.exists(kept)) {
+      // A repair that is repeated sets aside only what it has learned meanwhile.
+      DurableFiles.rename(kept, DirectorySwap.firstFree(data, KEPT + "."));
+    }
     DurableFiles.rename(aside, kept);
     return Optional.of(
         "repair: the old state is in "

@@ -83,6 +83,21 @@ class DivergedDirectoryTest {
   }
 
   @Test
+  void aSecondRepairKeepsWhatTheFirstHasSetAside() {
+    for (int repairs = 0; repairs < 2; repairs++) {
+      try (DataDirectory data = open()) {
+        data.askForRepair();
+      }
+    }
+
+    open().close();
+
+    try (DataDirectory old = DataDirectory.open(path.resolve("set-aside.1"), Directories.OWNER)) {
+      assertEquals(1, old.machine().applied());
+    }
+  }
+
+  @Test
   void anIdentityWithoutItsStoreIsThatOfANewcomer() {
     STORE.forEach(name -> DurableFiles.delete(path.resolve(name)));
 

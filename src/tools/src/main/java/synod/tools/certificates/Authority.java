@@ -39,6 +39,12 @@ public final class Authority {
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     Authority authority = new Authority(directory);
     if (!Files.exists(authority.store)) {
+      if (Files.exists(directory.resolve("ca.pem"))) {
+        throw new IOException(
+            directory
+                + " has the ca.pem of an authority, but not its authority.p12. Replicas would refuse"
+                + " the certificates of a new one: put that file back, or name an empty directory");
+      }
       authority.keytool(
           OWN,
           AUTHORITY_DAYS,

@@ -1,29 +1,43 @@
 package synod.tools.launcher;
 
 import java.nio.file.Path;
+import java.util.List;
 import synod.base.StoreException;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory;
+import synod.tools.offline.KnownBackups;
+import synod.tools.offline.Surroundings;
 
 /** Makes the data directory with which a replica begins a new cluster. */
 final class Bootstrap {
   private Bootstrap() {}
 
-  static void run(Settings settings, ReplicaId replica) throws Refused {
+  /**
+   * Makes the directory.
+   *
+   * @throws StoreException if there is one, or if a cluster with this replica serves
+   */
+  static void run(Settings settings, ReplicaId replica, Surroundings around) {
     Path data = settings.dataOf(replica);
     if (DataDirectory.exists(data)) {
-      throw new Refused(
-          Refused.FAILED,
+      throw new StoreException(
           data + " is a data directory already: start the replica on it, or move it aside first");
     }
-    try {
-      DataDirectory.open(
-              data, new DataDirectory.Owner(settings.cluster(), replica, settings.members()))
-          .close();
-    } catch (StoreException e) {
-      throw new Refused(Refused.FAILED, String.valueOf(e.getMessage()));
+    around.running().requireNoQuorum(settings, List.of(replica));
+    DataDirectory.open(
+            data, new DataDirectory.Owner(settings.cluster(), replica, settings.members()))
+        .close();
+    if (!KnownBackups.of(settings, List.of(), around.errors()::println).histories().isEmpty()) {
+      around
+          .errors()
+          .println(
+              "warning: the new cluster is empty, and "
+                  + settings.backup().directory().orElseThrow()
+                  + " has backups of an earlier one. To get their keys, move "
+                  + data
+                  + " aside, and use 'restore'");
     }
-    System.out.println("replica " + replica + " begins a new cluster in " + data + ": start it");
+    around.out().println("replica " + replica + " begins a new cluster in " + data + ": start it");
   }
 }

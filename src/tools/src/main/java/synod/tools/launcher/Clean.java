@@ -2,37 +2,113 @@ package synod.tools.launcher;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import synod.storage.DirectoryContent;
 
-/** Deletes what replicas and the launcher have left in a run directory. */
-final class Clean {
-  private Clean() {}
+/**
+ * Deletes what replicas and the launcher have left in a run directory. It goes by the names that
+ * Synod gives, since backups and other files may lie beside them. A link to a directory stays: it
+ * says where such files belong.
+ */
+record Clean(Path run) {
+  static final String YES = "--yes";
 
-  static void run(Path run) throws IOException {
-    delete(run.resolve("data"), "[0-9]+");
-    delete(run.resolve("logs"), "replica-[0-9]+\\..*|hs_err_.*");
-    for (String name : List.of("pids", "replicas", "history", "archives")) {
-      ClassArchives.delete(run.resolve(name));
+  private static final String DATA = "[0-9]+(\\.format-3|\\.migrated)?";
+  private static final String LOGS = "replica-[0-9]+\\..*|hs_err_.*";
+  private static final String ARCHIVES =
+      "fits|archives\\.lock|(replica|console)\\.jsa|training\\.\\d+";
+
+  /**
+   * Returns if the data may be deleted. A script gets no question for the data of replicas that
+   * {@code start} has started: to delete those is what the command is for.
+   *
+   * @param person answers a question; empty in a script
+   */
+  void requireConsent(Optional<Predicate<String>> person) throws Refused, IOException {
+    List<Path> stores =
+        named(run.resolve("data"), DATA).stream()
+            .filter(DirectoryContent::mayHaveWrites)
+            .filter(data -> person.isPresent() || !isOfLauncher(data))
+            .toList();
+    if (stores.isEmpty()) {
+      return;
+    }
+    String what = "all keys in " + String.join(" ", stores.stream().map(Path::toString).toList());
+    if (person.isEmpty()) {
+      throw new Refused(
+          Refused.FAILED,
+          "this would delete " + what + ", which 'start' has not made: add " + YES + " to do that");
+    }
+    if (!person.get().test("delete " + what)) {
+      throw new Refused(Refused.FAILED, "nothing was deleted");
     }
   }
 
+  /** See {@link Installation#output}. */
+  private boolean isOfLauncher(Path data) {
+    return Files.exists(run.resolve("logs").resolve("replica-" + data.getFileName() + ".out"));
+  }
+
   /**
-   * A link stays, since it says where such files belong. The directory that it leads to may be
-   * shared, so only the names that Synod gives are deleted there.
+   * Deletes the files of replicas that the caller has stopped.
+   *
+   * @return the files of others among them, which stay
    */
-  private static void delete(Path directory, String ownNames) throws IOException {
-    if (!Files.isSymbolicLink(directory)) {
-      ClassArchives.delete(directory);
-    } else if (Files.isDirectory(directory)) {
-      try (Stream<Path> files = Files.list(directory)) {
-        for (Path file : files.toList()) {
-          if (String.valueOf(file.getFileName()).matches(ownNames)) {
-            ClassArchives.delete(file);
-          }
-        }
+  List<Path> delete() throws IOException {
+    List<Path> left = new ArrayList<>();
+    Path root = run.resolve("data");
+    List<Path> directories = named(root, DATA).stream().filter(Files::isDirectory).toList();
+    for (Path data : directories) {
+      left.addAll(delete(data, DirectoryContent::isOwn));
+    }
+    delete(root, name -> false).stream()
+        .filter(one -> !directories.contains(one))
+        .forEach(left::add);
+    left.addAll(delete(run.resolve("logs"), name -> name.matches(LOGS)));
+    left.addAll(delete(run.resolve("archives"), name -> name.matches(ARCHIVES)));
+    left.addAll(deletePids());
+    if (Files.isRegularFile(run.resolve("history"))) {
+      Files.delete(run.resolve("history"));
+    }
+    return left;
+  }
+
+  /** Returns the other files in their directory. */
+  List<Path> deletePids() throws IOException {
+    return delete(run.resolve("pids"), name -> name.matches("[0-9]+\\.pid"));
+  }
+
+  /** Also deletes the directory if that empties it. Returns the files that stay. */
+  private static List<Path> delete(Path directory, Predicate<String> isOwn) throws IOException {
+    List<Path> left = new ArrayList<>();
+    for (Path file : named(directory, "(?s).*")) {
+      if (isOwn.test(String.valueOf(file.getFileName()))) {
+        ClassArchives.delete(file);
+      } else {
+        left.add(file);
       }
+    }
+    if (left.isEmpty() && Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+      Files.delete(directory);
+    }
+    return left;
+  }
+
+  private static List<Path> named(Path directory, String pattern) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> String.valueOf(file.getFileName()).matches(pattern))
+          .sorted()
+          .toList();
     }
   }
 }

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.storage.FileKind;
+import synod.tools.offline.Surroundings;
 
 /**
  * The commands of {@code run-cluster.sh} and of {@code java -jar target/synod.jar}. The file {@code
@@ -59,6 +61,10 @@ public final class Main {
               + ": "
               + UserText.inLine(Endpoint.hidePasswords(String.valueOf(e.getMessage()))));
       exitCode = e.exitCode();
+    } catch (StoreException e) {
+      System.err.println(
+          Installation.find().name() + ": " + UserText.inLine(String.valueOf(e.getMessage())));
+      exitCode = Refused.FAILED;
     } catch (IOException e) {
       System.err.println(Installation.find().name() + ": " + UserText.inLine(e.toString()));
       exitCode = Refused.FAILED;
@@ -86,7 +92,7 @@ public final class Main {
       }
       case "start" -> start(arguments);
       case "join" -> join(arguments);
-      case "bootstrap" -> Bootstrap.run(settings(), replicas().member(first).id());
+      case "bootstrap" -> bootstrap(first);
       case "stop" -> stop(first);
       case "restart" -> {
         if (first.equals("--rolling")) {
@@ -100,7 +106,7 @@ public final class Main {
       case "pause" -> replicas().pause(first);
       case "resume" -> replicas().resume(first);
       case "logs" -> logs(first);
-      case "clean" -> clean();
+      case "clean" -> clean(arguments);
       case "help", "-h", "--help" -> help();
       case "version", "--version" -> System.out.println(installation.version());
       // For run-cluster.sh, which builds only while nothing runs.
@@ -286,11 +292,22 @@ public final class Main {
     }
   }
 
-  private void clean() throws Refused, IOException {
+  private void bootstrap(String id) throws Refused {
+    Bootstrap.run(settings(), replicas().member(id).id(), Surroundings.ofProcess());
+  }
+
+  private void clean(List<String> arguments) throws Refused, IOException {
+    Clean clean = new Clean(installation.run());
+    if (arguments.isEmpty()) {
+      clean.requireConsent(Terminal.person());
+    } else if (!arguments.equals(List.of(Clean.YES))) {
+      throw usage("clean deletes the data of all replicas; usage: %s clean [--yes]");
+    }
     Replicas.stopAll(installation);
     DataInUse.refuseAny(installation.run());
-    Clean.run(installation.run());
+    List<Path> left = clean.delete();
     System.out.println("deleted data and logs in " + installation.run());
+    left.forEach(file -> System.out.println("kept " + UserText.inLine(file.toString())));
   }
 
   private void logs(String id) throws Refused, IOException {

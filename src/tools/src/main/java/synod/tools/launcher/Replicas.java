@@ -253,7 +253,7 @@ final class Replicas {
         DataInUse.refuseAny(installation.run());
       }
       end(running);
-      ClassArchives.delete(installation.run().resolve("pids"));
+      new Clean(installation.run()).deletePids();
     }
   }
 

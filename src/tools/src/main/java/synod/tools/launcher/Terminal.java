@@ -1,9 +1,16 @@
 package synod.tools.launcher;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
 import java.io.Console;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import synod.base.UserText;
 
 /**
  * Whether a person reads and types. {@code run-cluster.sh} knows, and says so by two properties:
@@ -17,6 +24,22 @@ final class Terminal {
     return !Installation.isCalledByScript()
         ? isConsole()
         : System.getProperty("synod.input") != null && System.getProperty("synod.width") != null;
+  }
+
+  /** Asks a question that is answered with yes or no; empty if no person is there. */
+  static Optional<Predicate<String>> person() {
+    return isComplete() ? Optional.of(Terminal::ask) : Optional.empty();
+  }
+
+  private static boolean ask(String question) {
+    System.out.print(UserText.inLine(question) + "? [y/N] ");
+    System.out.flush();
+    try {
+      String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+      return answer != null && answer.strip().matches("(?i)y|yes");
+    } catch (IOException closed) {
+      return false;
+    }
   }
 
   private static boolean isConsole() {

@@ -21,6 +21,8 @@ import synod.store.SnapshotWriter;
 import synod.store.StateImport;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.tools.offline.Ports;
+import synod.tools.offline.RunningReplicas;
 
 /**
  * The command {@code migrate}: {@code CONFIGURATION-FILE [--to FILE] [SOURCE...]}.
@@ -29,8 +31,8 @@ import synod.store.tables.Tables;
  * writes a backup in today's format. The sources are then data directories, by default those of the
  * configured replicas, or one old backup.
  *
- * <p>Exit codes: 0, 2 for a wrong command line or configuration, 3 if the data cannot be used or
- * written.
+ * <p>Exit codes: 0, 1 if replicas run, 2 for a wrong command line or configuration, 3 if the data
+ * cannot be used or written.
  */
 public final class Migration {
   private static final int BAD_SETTINGS = 2;
@@ -64,6 +66,8 @@ public final class Migration {
       }
     } catch (BadSettings e) {
       end(BAD_SETTINGS, e);
+    } catch (RunningReplicas.Found e) {
+      end(RunningReplicas.EXIT_CODE, e);
     } catch (StoreException e) {
       end(CANNOT_MIGRATE, e);
     }
@@ -96,11 +100,12 @@ public final class Migration {
 
   private void replace() {
     Replacement replacement = new Replacement(configured());
+    if (!replacement.isHalfDone() && existing(configured()).stream().noneMatch(OldIdentity::isAt)) {
+      say("There is nothing to migrate: no data directory is of commit d908e0a.");
+      return;
+    }
+    new Ports().requireNone(settings, settings.members().replicas());
     if (!replacement.isHalfDone()) {
-      if (existing(configured()).stream().noneMatch(OldIdentity::isAt)) {
-        say("There is nothing to migrate: no data directory is of commit d908e0a.");
-        return;
-      }
       replacement.deleteDrafts();
       prepare(replacement);
     }
@@ -202,7 +207,7 @@ public final class Migration {
 
   /** The file gets its name when it is durable. */
   private static void write(Tables tables, Path to) {
-    Path draft = to.resolveSibling(to.getFileName() + ".tmp");
+    Path draft = to.resolveSibling(to.getFileName() + ".migrating.tmp");
     Replacement.delete(draft);
     try {
       Files.createDirectories(draft.resolveSibling(".").normalize());

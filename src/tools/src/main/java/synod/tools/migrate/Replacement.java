@@ -101,10 +101,30 @@ final class Replacement {
    * name marks the beginning.
    */
   void finish() {
+    places.forEach(Replacement::requireUnusedSinceItWasRead);
     places.stream()
         .filter(place -> Files.exists(place.next()))
         .sorted(Comparator.comparing(place -> !Files.exists(place.data())))
         .forEach(Replacement::finish);
+  }
+
+  /** After an interruption, the old replicas that still have their directories can be a quorum. */
+  private static void requireUnusedSinceItWasRead(Place place) {
+    Path old = place.data().resolve("identity");
+    Path next = place.next().resolve("identity");
+    try {
+      if (Files.exists(old)
+          && Files.exists(next)
+          && Files.getLastModifiedTime(old).compareTo(Files.getLastModifiedTime(next)) > 0) {
+        throw new StoreException(
+            "a replica has started on "
+                + place.data()
+                + " since the migration read it, so it may have newer writes: give the directories"
+                + " *.format-3 their old names again, and repeat the command");
+      }
+    } catch (IOException e) {
+      throw failure("read", old, e);
+    }
   }
 
   private static void finish(Place place) {

@@ -1,11 +1,15 @@
 package synod.tools.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,9 +34,49 @@ class CleanTest {
   void deletesDataAndLogsAndLeavesOtherFiles() throws IOException {
     create("data/1/identity", "logs/replica-1.log", "pids/1.pid", "a-backup");
 
-    Clean.run(top);
+    new Clean(top).delete();
 
     assertEquals(List.of("a-backup"), left());
+  }
+
+  @Test
+  void keepsAndNamesWhatOthersHavePutAmongThem() throws IOException {
+    List<String> others =
+        List.of("data/1/monday", "data/backups", "logs/syslog", "archives/2025.tar", "pids/sshd");
+    create("data/1/identity", "data/1/log/1", "data/1/before-recovery.1/identity", "history/rome");
+    create(others.toArray(String[]::new));
+
+    List<Path> kept = new Clean(top).delete();
+
+    assertEquals(others.stream().map(top::resolve).toList(), kept);
+    assertTrue(left().containsAll(others) && left().contains("history/rome"));
+    assertEquals(
+        List.of("data/1/monday"),
+        left().stream().filter(one -> one.startsWith("data/1/")).toList());
+  }
+
+  @Test
+  void aScriptDeletesOnlyWhatStartHasMade() throws Exception {
+    create("data/1/identity", "logs/replica-1.out");
+    new Clean(top).requireConsent(Optional.empty());
+
+    create("data/2/identity", "logs/replica-2.log");
+
+    String said =
+        assertThrows(Refused.class, () -> new Clean(top).requireConsent(Optional.empty()))
+            .getMessage();
+    assertTrue(String.valueOf(said).contains("all keys in " + top.resolve("data/2") + ","), said);
+  }
+
+  @Test
+  void aPersonIsShownAllDataAndMaySayNo() throws Exception {
+    create("data/1/identity", "logs/replica-1.out");
+    List<String> asked = new ArrayList<>();
+
+    new Clean(top).requireConsent(Optional.of(asked::add));
+
+    assertEquals(List.of("delete all keys in " + top.resolve("data/1")), asked);
+    assertThrows(Refused.class, () -> new Clean(top).requireConsent(Optional.of(no -> false)));
   }
 
   @Test
@@ -42,7 +86,7 @@ class CleanTest {
     Files.createSymbolicLink(top.resolve("run/data"), top.resolve("disk"));
     Files.createSymbolicLink(top.resolve("run/logs"), top.resolve("log"));
 
-    Clean.run(top.resolve("run"));
+    new Clean(top.resolve("run")).delete();
 
     assertEquals(
         List.of(

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -82,6 +83,21 @@ class ReplacementTest {
 
     assertTrue(String.valueOf(refusal.getMessage()).contains("move it away"));
     assertTrue(Files.exists(home.resolve("2.migrated")));
+  }
+
+  /** Each start writes the identity. */
+  @Test
+  void neverReplacesADirectoryOnWhichAReplicaHasRunMeanwhile() throws IOException {
+    prepared();
+    rename("2", "2.format-3");
+    Files.setLastModifiedTime(
+        Files.createFile(home.resolve("3.migrated/identity")), FileTime.fromMillis(0));
+    Files.createFile(home.resolve("3/identity"));
+
+    StoreException refusal = assertThrows(StoreException.class, () -> replacement().finish());
+
+    assertTrue(String.valueOf(refusal.getMessage()).contains("may have newer writes"));
+    assertEquals(List.of("none", "none", "old"), contents(""));
   }
 
   @Test
