@@ -25,7 +25,7 @@ class InterruptedCommandTest {
   private String file;
 
   @BeforeEach
-  void serveAndStop(@TempDir Path root) throws Exception {
+  void serveAndStop(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
     site = new Site(root, false);
     replicas = site.replicas();
     site.startAll();

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.backup.replay.WrittenHistory;
 import synod.tools.offline.HandReplicas;
+import synod.tools.offline.QuickSyncs;
 import synod.tools.offline.Site;
 
 /** Replica 3 was stopped after the key k1 in slot 2. The others have gone on to k3 in slot 4. */
@@ -23,7 +24,7 @@ class RecoverBesideBackupsTest {
   private WrittenHistory backups;
 
   @BeforeEach
-  void leaveOneBehind(@TempDir Path root) throws Exception {
+  void leaveOneBehind(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
     site = new Site(root, true);
     replicas = site.replicas();
     site.startAll();

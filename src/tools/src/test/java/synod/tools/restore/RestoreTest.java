@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.tools.offline.HandReplicas;
+import synod.tools.offline.QuickSyncs;
 import synod.tools.offline.Site;
 
 /** A cluster serves the keys k1 and k2. Last night's backup has only k1. */
@@ -29,7 +30,7 @@ class RestoreTest {
   private String nightly;
 
   @BeforeEach
-  void serve(@TempDir Path root) throws Exception {
+  void serve(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
     site = new Site(root, false);
     replicas = site.replicas();
     site.startAll();
