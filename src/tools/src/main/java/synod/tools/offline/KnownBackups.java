@@ -11,7 +11,10 @@ import synod.backup.History;
 import synod.base.StoreException;
 import synod.config.Settings;
 
-/** The histories in the configured backup directory, and in those of a command line. */
+/**
+ * The histories in the configured backup directory, and in those of a command line. Those that have
+ * the name of another cluster are left out.
+ */
 public record KnownBackups(List<History> histories) {
   public static final KnownBackups NONE = new KnownBackups(List.of());
 
@@ -35,6 +38,7 @@ public record KnownBackups(List<History> histories) {
         leftOut.accept(e);
       }
     }
+    found.removeIf(one -> !one.cluster().orElse(settings.cluster()).equals(settings.cluster()));
     return new KnownBackups(List.copyOf(found));
   }
 

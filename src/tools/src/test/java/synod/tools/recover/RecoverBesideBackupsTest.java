@@ -136,10 +136,12 @@ class RecoverBesideBackupsTest {
     site.type("restore backups").is(0);
     site.startAll();
     replicas.write();
-    Path restored = replicas.serving().orElseThrow().backups().folder();
+    WrittenHistory restored = replicas.serving().orElseThrow().backups();
     site.lose(1, 2, 3);
 
-    site.type("recover " + old).is(3, "'restore " + restored, "--no-backups");
+    site.type("recover " + old).is(3, "'restore " + restored.folder(), "--no-backups");
+    restored.name("another");
+    site.type("recover " + old).is(0, "3 keys");
   }
 
   @Test
