@@ -37,6 +37,9 @@ final class LivenessCheck {
   /** The longest back-off, a suspect timeout, a lost lap, a failed takeover, and some retries. */
   private static final long SERVED_WITHIN = 15_000_000;
 
+  /** A gateway first settles each unknown outcome, and a small slot takes only a few of them. */
+  private static final long BACKLOG_SETTLED = 30_000_000;
+
   /** Chance may send a lone client to the replica that cannot serve a dozen times in a row. */
   private static final long WRONG_REPLICA = 30_000_000;
 
@@ -146,7 +149,13 @@ final class LivenessCheck {
       new FaultInjector(world)
           .changeMembers(leader.get(), epoch.voters().replicas(), epoch.quorums());
     }
-    return noOldCopyVotes.getAsBoolean() && allVote && !world.isChanging() && !objects(voters);
+    boolean knowTheirEpoch =
+        voters.stream().allMatch(one -> one.epoch().number() == world.epoch().number());
+    return noOldCopyVotes.getAsBoolean()
+        && allVote
+        && knowTheirEpoch
+        && !world.isChanging()
+        && !objects(voters);
   }
 
   /** An old copy that has lost no vote also goes into quarantine when the objection arrives. */
@@ -187,7 +196,7 @@ final class LivenessCheck {
   private void serves(SimulatedReplica replica) {
     List<Outcome> outcomes = new ArrayList<>();
     await(
-        SERVED_WITHIN,
+        BACKLOG_SETTLED + SERVED_WITHIN,
         () -> {
           replica.write(Command.Call.of("ping"), outcomes::add);
           return outcomes.stream().anyMatch(Outcome.Done.class::isInstance);
@@ -266,7 +275,9 @@ final class LivenessCheck {
         .forEach(other -> world.network().cut(candidate.self(), other.self()));
     world.network().cut(acceptor.self(), candidate.self());
     Ballot before = acceptor.disk().promised();
-    world.network().inject(candidate, new Message.Lead(0, candidate.state().applied()));
+    world
+        .network()
+        .inject(candidate, new Message.Lead(before.round(), candidate.state().applied()));
     await(
         SOON,
         () -> acceptor.disk().promised().isAbove(before),

@@ -166,7 +166,9 @@ final class VoterCheck implements Observer {
 
   private void hearsWitness(SimulatedReplica at, Message.Met met) {
     Optional.ofNullable(onOldCopies.get(at.self())).ifPresent(TreeMap::clear);
-    if (met.opinion() == Message.Opinion.OBJECTS && at.disk().diskStatus().is(met.as())) {
+    // A new disk asks on: the witness may lose its own disk, and the objection with it.
+    boolean binds = met.as() != DiskStatus.Kind.FRESH && at.disk().diskStatus().is(met.as());
+    if (met.opinion() == Message.Opinion.OBJECTS && binds) {
       objectedTo.add(at.self());
     }
   }

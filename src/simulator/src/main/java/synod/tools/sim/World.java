@@ -213,10 +213,15 @@ final class World {
 
   private long wholeVoters(Epoch epoch, SimulatedReplica lost) {
     return replicas.values().stream()
-        .filter(one -> one != lost && one.isWhole())
+        .filter(one -> one != lost && one.isWhole() && !isExposed(one))
         .filter(one -> epoch.isVoter(one.self(), one.disk().incarnation()))
         .filter(one -> Addresses.isRight(epoch, one.self()))
         .count();
+  }
+
+  /** An old copy may vote for a while, and goes into quarantine when its witness answers. */
+  private boolean isExposed(SimulatedReplica one) {
+    return voters().stream().anyMatch(other -> VoterCheck.hasMetLaterLife(other, one));
   }
 
   /** The first replica that takes itself for the leader. */
