@@ -22,6 +22,7 @@ import com.tngtech.archunit.core.domain.TryCatchBlock;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +30,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.fixtures.Sources;
 import synod.gateway.Gateway;
@@ -313,6 +317,44 @@ class ArchitectureTest {
         .should()
         .haveSimpleName("StoreEvents")
         .check(CLASSES);
+  }
+
+  private static final Pattern OF_SEVERAL_THREADS =
+      Pattern.compile(
+          "\\b(synchronized|volatile|VarHandle|new Thread|Atomic\\w+|delayedExecutor)\\b"
+              + "|\\w+Async\\((?<!answerAsync\\()|Collections\\.synchronized"
+              + "|java\\.util\\.concurrent\\.(?!(TimeUnit|Executor|Future|CompletableFuture|ThreadLocalRandom)\\b)");
+
+  /** The event loop owns the server and the gateway. The manual names each exception. */
+  @Test
+  void onlyTheListedClassesOfTheServerKnowOfOtherThreads() throws IOException {
+    Set<String> found = new TreeSet<>();
+    for (Path root : SOURCES) {
+      try (Stream<Path> files = Files.walk(root)) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          String name = root.relativize(file).toString().replaceAll("^synod/|[.]java$", "");
+          if (name.matches("(server|gateway)/.*") && knowsOfOtherThreads(file)) {
+            found.add(name);
+          }
+        }
+      }
+    }
+    found.removeAll(Set.of("server/call/MemoryBudget", "gateway/RidingBudget"));
+
+    String page = Files.readString(Path.of("docs/internals/architecture.md"));
+    String table = page.split("\\| class \\| what it shares \\|", 2)[1].split("\n\n", 2)[0];
+    Set<String> listed =
+        Pattern.compile("(?m)^\\| `([^`]+)`")
+            .matcher(table)
+            .results()
+            .map(row -> row.group(1))
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertEquals(listed, found);
+  }
+
+  private static boolean knowsOfOtherThreads(Path source) throws IOException {
+    String code = Files.readString(source).replaceAll("(?s)/\\*\\*.*?\\*/", "");
+    return OF_SEVERAL_THREADS.matcher(code).find();
   }
 
   /** The simulator would prove little about a server whose roles were connected in another way. */

@@ -80,7 +80,7 @@ public final class Synod implements Extension, AutoCloseable {
       loop.close();
       throw e;
     }
-    log.ifPresent(server.settings()::follow);
+    log.ifPresent(follower -> loop.await(() -> server.settings().follow(follower)));
     String at = self.listen().clientHost();
     LOG.info("replica {} takes clients on {}:{}", self.id(), at, server.port());
     server
@@ -118,16 +118,12 @@ public final class Synod implements Extension, AutoCloseable {
   }
 
   /** Reads the file again after a signal, which only the log can answer. */
-  @SuppressWarnings("FutureReturnValueIgnored") // a change that has begun never fails
   void reloadAfterSignal() {
     RunningSettings settings = server.settings();
-    try {
-      settings
-          .reload()
-          .thenAccept(change -> AuditLog.reloadedBySignal(true, settings.describe(change)));
-    } catch (BadSettings e) {
-      AuditLog.reloadedBySignal(false, ConfigCommands.notReloaded(e));
-    }
+    settings.reload(
+        loop,
+        change -> AuditLog.reloadedBySignal(true, settings.describe(change)),
+        problems -> AuditLog.reloadedBySignal(false, ConfigCommands.notReloaded(problems)));
   }
 
   /**

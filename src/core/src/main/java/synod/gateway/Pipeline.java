@@ -42,9 +42,6 @@ import synod.store.log.Outcome.NotDone;
  *       later state.
  *   <li>A write passes only reads that fit into the {@link RidingBudget}.
  * </ol>
- *
- * <p>One thread uses the public methods, except for {@link Read#again}. The gateway and the state
- * machine may run on others. No lock is held while the state is read.
  */
 public final class Pipeline {
   private static final Result SKIPPED = refusal(Cause.READ_SKIPPED);
@@ -52,7 +49,7 @@ public final class Pipeline {
 
   private final RidingBudget budget;
 
-  /** The reads that no write has passed yet. Only the connection uses it. */
+  /** The reads that no write has passed yet. */
   private final Deque<Read> unpassed = new ArrayDeque<>(2);
 
   /** The reads that a write has passed, until their place in the log is reached. */
@@ -61,7 +58,7 @@ public final class Pipeline {
   /** The reads whose place was reached, until they have their outcome or have ended. */
   private final Deque<Read> arrived = new ArrayDeque<>(2);
 
-  /** All passed reads that have not ended. Only the connection uses it. */
+  /** All passed reads that have not ended. */
   private final Deque<Read> passed = new ArrayDeque<>(2);
 
   private long lastNumber;
@@ -71,7 +68,7 @@ public final class Pipeline {
   private long lastTooLarge;
 
   /** A read has outgrown its reserve. The other riders must not use up the time of the slot. */
-  private volatile boolean isOutgrown;
+  private boolean isOutgrown;
 
   public Pipeline(RidingBudget budget) {
     this.budget = budget;
@@ -127,9 +124,7 @@ public final class Pipeline {
       reservedSteps += steps;
       read.reserved = steps;
       passed.add(unpassed.remove());
-      synchronized (this) {
-        riding.add(read);
-      }
+      riding.add(read);
     }
     return true;
   }
@@ -186,11 +181,11 @@ public final class Pipeline {
     }
   }
 
-  private synchronized @Nullable Read nextRider(long last) {
+  private @Nullable Read nextRider(long last) {
     return !riding.isEmpty() && riding.element().number <= last ? riding.remove() : null;
   }
 
-  private synchronized void arrive(Read read, Result result, long bytes) {
+  private void arrive(Read read, Result result, long bytes) {
     if (!read.hasEnded) {
       read.atItsPlace = result;
       read.heldBytes = bytes;
@@ -206,7 +201,7 @@ public final class Pipeline {
     }
   }
 
-  private synchronized @Nullable Read nextArrived(long last) {
+  private @Nullable Read nextArrived(long last) {
     return !arrived.isEmpty() && arrived.element().number <= last ? arrived.remove() : null;
   }
 
@@ -223,8 +218,8 @@ public final class Pipeline {
     private long heldBytes;
     private boolean hasOutcome;
     private boolean hasEnded;
-    private volatile long time;
-    private volatile @Nullable Result atItsPlace;
+    private long time;
+    private @Nullable Result atItsPlace;
 
     private Read(long number, List<Bytes> arguments, CallLimits limits, Consumer<Outcome> then) {
       this.number = number;
@@ -246,12 +241,10 @@ public final class Pipeline {
 
     @Override
     public void accept(Outcome outcome) {
-      synchronized (Pipeline.this) {
-        if (hasOutcome) {
-          return;
-        }
-        hasOutcome = true;
+      if (hasOutcome) {
+        return;
       }
+      hasOutcome = true;
       time = Confirmation.timeOf(outcome);
       then.accept(outcome);
     }
@@ -261,9 +254,7 @@ public final class Pipeline {
      * among the requests. The caller passes the result to {@link Gateway#readAfterSlot}.
      */
     public Consumer<Outcome> again() {
-      synchronized (Pipeline.this) {
-        hasOutcome = false;
-      }
+      hasOutcome = false;
       return this;
     }
 
@@ -273,13 +264,12 @@ public final class Pipeline {
      * Reply#NEEDS_SLOT}, also from a slow read, call {@link #again}.
      */
     public Reply reply(StoreReader state) {
-      Reply present = atItsPlace == null ? state.readBriefly(arguments, limits, time) : Reply.NIL;
-      // Another thread may have applied the next write meanwhile. It has then answered before.
-      Result result = atItsPlace;
-      if (result instanceof Later later) {
+      if (atItsPlace instanceof Later later) {
         return later.state().read(arguments, limits);
       }
-      return result instanceof Ready ready ? ready.reply() : present;
+      return atItsPlace instanceof Ready ready
+          ? ready.reply()
+          : state.readBriefly(arguments, limits, time);
     }
 
     /** The client has its reply or its error. Reads end in their order. */
@@ -288,12 +278,10 @@ public final class Pipeline {
         unpassed.remove();
       } else if (passed.remove(this)) {
         reservedSteps -= reserved;
-        synchronized (Pipeline.this) {
-          hasEnded = true;
-          removeFirst(riding);
-          removeFirst(arrived);
-          budget.release(reserved, heldBytes);
-        }
+        hasEnded = true;
+        removeFirst(riding);
+        removeFirst(arrived);
+        budget.release(reserved, heldBytes);
       } else {
         unpassed.remove(this);
       }

@@ -8,7 +8,7 @@ import synod.store.log.CommandId;
 
 /**
  * The {@link Riders} of the commands that a gateway has sent. The gateway and the state machine of
- * its replica share it, on any threads.
+ * its replica share it.
  *
  * <p>Invariant: riders are here from before their command is first sent until the log has settled
  * it. A timeout does not remove them, since the command may still take effect.
@@ -20,9 +20,9 @@ final class SentRiders implements InterimState.Observer {
   private final TreeMap<Long, Riders> byNumber = new TreeMap<>();
 
   /** That of the commands in {@link #byNumber}. Most commands of a slot need no other look. */
-  private volatile long session = NO_SESSION;
+  private long session = NO_SESSION;
 
-  synchronized void add(long ofSession, long number, Riders riders) {
+  void add(long ofSession, long number, Riders riders) {
     byNumber.put(number, riders);
     session = ofSession;
   }
@@ -34,7 +34,7 @@ final class SentRiders implements InterimState.Observer {
     }
   }
 
-  private synchronized @Nullable Riders take(long ofSession, long number) {
+  private @Nullable Riders take(long ofSession, long number) {
     Riders riders = ofSession == session ? byNumber.remove(number) : null;
     session = byNumber.isEmpty() ? NO_SESSION : session;
     return riders;
@@ -53,7 +53,7 @@ final class SentRiders implements InterimState.Observer {
     takeAll().forEach(Riders::skip);
   }
 
-  private synchronized List<Riders> takeAll() {
+  private List<Riders> takeAll() {
     List<Riders> all = List.copyOf(byNumber.values());
     byNumber.clear();
     session = NO_SESSION;

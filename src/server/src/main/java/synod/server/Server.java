@@ -54,6 +54,7 @@ public final class Server implements AutoCloseable {
   private static final long MIN_SWEEP_MS = 25;
   private static final long MAX_SWEEP_MS = 500;
 
+  private final EventLoopThread loop;
   private final Future<?> sweeps;
   private final ServerParts parts;
   private final Channel channel;
@@ -66,7 +67,7 @@ public final class Server implements AutoCloseable {
 
   private Server(
       ServerParts parts, Channel channel, Optional<Sentinel> sentinel, Optional<Tls> tls) {
-    EventLoopGroup loops = channel.eventLoop();
+    this.loop = parts.shared().events().loop();
     this.sentinel = sentinel;
     this.parts = parts;
     this.channel = channel;
@@ -74,7 +75,8 @@ public final class Server implements AutoCloseable {
     this.metrics = parts.writeMetrics();
     sentinel.ifPresent(open -> parts.running().follow(open.port().shared().connections()::apply));
     long period = sweepPeriodMs(parts.settings().limits());
-    this.sweeps = loops.scheduleWithFixedDelay(this::sweep, period, period, TimeUnit.MILLISECONDS);
+    this.sweeps =
+        loop.group().scheduleWithFixedDelay(this::sweep, period, period, TimeUnit.MILLISECONDS);
   }
 
   /** The server cannot listen. The message says where, why, and what to do. */
@@ -127,15 +129,17 @@ public final class Server implements AutoCloseable {
     Optional<Tls> tls =
         settings.access().encryption().map(encryption -> Tls.forClients(encryption.files(), name));
     ServerParts parts = new ServerParts(settings, replica, loop, host);
+    loop.await(() -> parts.start(replica));
     Channel channel = null;
     try {
       channel = listen(loop.group(), parts, tls);
       Optional<Sentinel> sentinel =
           settings
               .ofSentinelPort()
-              .map(own -> new SentinelPort(own, replica, parts.shared().events()))
+              .map(own -> loop.call(() -> new SentinelPort(own, replica, parts.shared().events())))
               .map(port -> new Sentinel(port, listen(loop.group(), port, tls)));
-      return new Server(parts, channel, sentinel, tls);
+      Channel listener = channel;
+      return loop.call(() -> new Server(parts, listener, sentinel, tls));
     } catch (StartException e) {
       if (channel != null) {
         channel.close().awaitUninterruptibly();
@@ -257,21 +261,26 @@ public final class Server implements AutoCloseable {
    */
   @Override
   public void close() {
+    if (sweeps.isCancelled()) {
+      return;
+    }
     metrics.ifPresent(MetricsFile::close);
     sweeps.cancel(false);
     channel.close().awaitUninterruptibly();
-    sentinel.ifPresent(
-        open -> {
-          open.channel().close().awaitUninterruptibly();
-          open.port().close();
-        });
+    sentinel.ifPresent(open -> open.channel().close().awaitUninterruptibly());
+    loop.call(this::finishConnections)
+        .completeOnTimeout(null, MAX_FAREWELL_MS, MILLISECONDS)
+        .join();
+    loop.await(parts::close);
+    tls.ifPresent(Tls::close);
+  }
+
+  private CompletableFuture<Void> finishConnections() {
+    sentinel.ifPresent(open -> open.port().close());
     parts.endWaits();
-    CompletableFuture<?>[] last =
+    return CompletableFuture.allOf(
         parts.connections().all().stream()
             .map(Connection::finish)
-            .toArray(CompletableFuture<?>[]::new);
-    CompletableFuture.allOf(last).completeOnTimeout(null, MAX_FAREWELL_MS, MILLISECONDS).join();
-    parts.close();
-    tls.ifPresent(Tls::close);
+            .toArray(CompletableFuture<?>[]::new));
   }
 }

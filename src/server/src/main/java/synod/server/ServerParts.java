@@ -1,13 +1,8 @@
 package synod.server;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import synod.diagnostics.Subscription;
 import synod.replica.api.Replica;
 import synod.server.admin.AdminCommands;
@@ -28,11 +23,12 @@ import synod.server.call.Client;
 import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
-import synod.server.call.Hold;
+import synod.server.call.Holds;
 import synod.server.call.MemoryBudget;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.server.call.StoreEvents;
+import synod.server.call.Worker;
 import synod.server.data.BlockedClients;
 import synod.server.data.DatabaseSelection;
 import synod.server.data.DoCommand;
@@ -85,7 +81,7 @@ final class ServerParts implements Port, AutoCloseable {
   private final ServerStats stats = new ServerStats();
   private final MemoryBudget memory;
   private final Connections connections;
-  private final CopyOnWriteArrayList<Hold> holds = new CopyOnWriteArrayList<>();
+  private final Holds holds = new Holds();
   private final StartupHold startupHold;
   private final Pause pause;
   private final CommandTable commands = new CommandTable(List.of());
@@ -99,7 +95,8 @@ final class ServerParts implements Port, AutoCloseable {
   private final BlockedClients blocked;
   private final Tracking tracking;
   private final SubscriberCounts subscribers;
-  private final List<Subscription> followers;
+  private final List<Subscription> followers = new ArrayList<>();
+  private final Costs costs;
   private final Metrics metrics;
   private final SentinelCommands sentinel;
 
@@ -121,7 +118,7 @@ final class ServerParts implements Port, AutoCloseable {
     this.events = new StoreEvents(loop, memory.max(), stats);
     this.startupHold = new StartupHold(replica, events, this::triedToCatchUp);
     holds.add(startupHold);
-    this.pause = new Pause(holds, this::wakeAll);
+    this.pause = new Pause(holds, loop, this::wakeAll);
     this.metrics =
         new Metrics(
             settings.monitoring().metrics().cluster(),
@@ -141,6 +138,7 @@ final class ServerParts implements Port, AutoCloseable {
     this.blocked = new BlockedClients(replica, loop, events);
     this.tracking = new Tracking(replica, memory.max());
     this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub);
+    this.costs = new Costs(replica.self(), System::nanoTime);
     this.shared =
         new ConnectionHandler.Shared(
             settings,
@@ -151,24 +149,17 @@ final class ServerParts implements Port, AutoCloseable {
             events,
             stats,
             store::requestLimits,
-            slowReads(),
+            new Worker("slow-reads"),
             new PipelineLimits(replica));
     List.of(users, blocked, pubSub, tracking).forEach(events::add);
-    this.followers = List.of(replica.followStore(events), sentinel.announceLeaders(events));
-
-    users.skipped();
-    startupHold.tryAgain();
   }
 
-  /** One thread for the reads that take long. It ends while there are none. */
-  private static Executor slowReads() {
-    return new ThreadPoolExecutor(
-        0,
-        1,
-        5,
-        TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(),
-        new DefaultThreadFactory("slow-reads", true));
+  /** Connects the parts with the replica. From here on they belong to the event loop. */
+  void start(Replica replica) {
+    replica.measureWith(costs);
+    followers.addAll(List.of(replica.followStore(events), sentinel.announceLeaders(events)));
+    access.users().skipped();
+    startupHold.tryAgain();
   }
 
   private void triedToCatchUp() {
@@ -190,8 +181,6 @@ final class ServerParts implements Port, AutoCloseable {
   private CommandExecutor executor(Replica replica, PubSub pubSub) {
     var monitor = new CommandMonitor(stats, commands);
     running.follow(monitor::apply);
-    var costs = new Costs(replica.self(), System::nanoTime);
-    replica.measureWith(costs);
     var locks = new LockHolders(replica);
     var transactions = new TransactionCommands(replica, store, memory, events);
     var subscriptions = new PubSubCommands(pubSub, subscribers, store);
@@ -301,7 +290,7 @@ final class ServerParts implements Port, AutoCloseable {
         .monitoring()
         .metrics()
         .directory()
-        .map(directory -> new MetricsFile(directory, metrics));
+        .map(directory -> new MetricsFile(directory, metrics, events.loop()));
   }
 
   @Override

@@ -6,7 +6,7 @@
  * bytes -> RequestDecoder, RequestReader -> ConnectionHandler -> RequestQueue
  *                                                                      |
  *                            CommandSpec.handler <- CommandExecutor <--+
- *                                    | Call.answer, on any thread
+ *                                    | Call.answer
  * bytes <- ReplyEncoder <- ConnectionWriter
  * }</pre>
  *
@@ -30,6 +30,11 @@
  *
  * <p>{@link synod.Main} opens a {@link synod.server.Server}. The classes of these packages are
  * public for each other, and are no interface for applications.
+ *
+ * <p>Everything in these packages belongs to the event loop of the replica, and needs no lock.
+ * Other threads get values that nobody changes, and post their results to the loop: {@link
+ * synod.server.call.Call#compute}, {@link synod.server.call.Call#post}. {@code
+ * docs/internals/architecture.md} lists these threads and the few classes that they share.
  *
  * <p>Invariants: 1. a client receives its replies in the order of its requests; 2. a read sees the
  * writes that its client has sent before it, and no later ones; 3. every buffer has a bound ({@link

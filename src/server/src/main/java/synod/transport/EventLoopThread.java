@@ -1,12 +1,19 @@
 package synod.transport;
 
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+import synod.paxos.Invariant;
 
 /**
  * The thread that runs the sockets of a replica, and all roles that never wait for a disk. A
@@ -19,9 +26,11 @@ public final class EventLoopThread implements AutoCloseable {
   private static final int CLOSE_TIMEOUT_SECONDS = 5;
 
   private final EventLoopGroup group;
+  private final EventLoop loop;
 
   private EventLoopThread(EventLoopGroup group) {
     this.group = group;
+    this.loop = group.next();
   }
 
   /** {@code name} is the name of the thread. */
@@ -32,12 +41,50 @@ public final class EventLoopThread implements AutoCloseable {
 
   /** Runs tasks on this thread, in order. */
   public Executor executor() {
-    return group.next();
+    return loop;
   }
 
   /** Whether the caller is on this thread. */
   public boolean isCurrent() {
-    return group.next().inEventLoop();
+    return loop.inEventLoop();
+  }
+
+  /** Asserts that the caller is on this thread. */
+  public void check() {
+    if (!isCurrent()) {
+      Invariant.check(false, "%s uses what the event loop owns", Thread.currentThread().getName());
+    }
+  }
+
+  /** Runs the task soon, and never inside the caller. A loop that has closed drops it. */
+  public void post(Runnable task) {
+    try {
+      loop.execute(task);
+    } catch (RejectedExecutionException closed) {
+      LoggerFactory.getLogger(EventLoopThread.class).debug("a task is dropped", closed);
+    }
+  }
+
+  /** Runs the task on this thread, and waits for its result or its exception. */
+  public <T> T call(Supplier<T> task) {
+    if (isCurrent()) {
+      return task.get();
+    }
+    try {
+      return CompletableFuture.supplyAsync(task, loop).join();
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+    }
+  }
+
+  /** The same for a task without a result. */
+  public void await(Runnable task) {
+    var unused =
+        call(
+            () -> {
+              task.run();
+              return this;
+            });
   }
 
   /** Runs the task at once if the caller is on this thread, else soon. */
@@ -45,13 +92,13 @@ public final class EventLoopThread implements AutoCloseable {
     if (isCurrent()) {
       task.run();
     } else {
-      group.next().execute(task);
+      loop.execute(task);
     }
   }
 
   /** Runs the task after a delay. */
   public Future<?> after(Duration delay, Runnable task) {
-    return group.next().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** For Netty's bootstraps. */

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -52,6 +53,7 @@ import synod.store.log.CommandId;
 import synod.store.log.Outcome;
 import synod.store.log.SessionId;
 import synod.store.tables.StateSummary;
+import synod.transport.EventLoopThread;
 
 /**
  * An in-memory store with the interface of a replica. After {@link #hold} its requests wait until
@@ -89,22 +91,46 @@ public final class MemoryReplica implements Replica {
   private Optional<Outcome> outcome = Optional.empty();
   private Optional<ReplicaId> leader = Optional.of(new ReplicaId(1));
 
+  private final Executor thread;
+
+  /** Applies commands on the thread of the caller. */
+  public MemoryReplica() {
+    this.thread = Runnable::run;
+  }
+
+  /** Applies commands and calls back on the event loop, as a server needs it. */
+  public MemoryReplica(EventLoopThread loop) {
+    this.thread = loop::await;
+  }
+
+  private void inTurn(Runnable step) {
+    thread.execute(
+        () -> {
+          synchronized (this) {
+            step.run();
+          }
+        });
+  }
+
   @Override
   public ReplicaId self() {
     return new ReplicaId(2);
   }
 
   @Override
-  public synchronized void write(Command command, Riders riders, Consumer<Outcome> ofWrite) {
-    Consumer<Outcome> then = riders.before(ofWrite);
-    if (nextWrite.isPresent()) {
-      Outcome done = nextWrite.get().apply(command);
-      nextWrite = Optional.empty();
-      held.add(() -> then.accept(done));
-      notifyAll();
-    } else {
-      settle(() -> then.accept(outcome.orElseGet(() -> carrying(riders, command))));
-    }
+  public void write(Command command, Riders riders, Consumer<Outcome> ofWrite) {
+    inTurn(
+        () -> {
+          Consumer<Outcome> then = riders.before(ofWrite);
+          if (nextWrite.isPresent()) {
+            Outcome done = nextWrite.get().apply(command);
+            nextWrite = Optional.empty();
+            held.add(() -> then.accept(done));
+            notifyAll();
+          } else {
+            settle(() -> then.accept(outcome.orElseGet(() -> carrying(riders, command))));
+          }
+        });
   }
 
   @Override
@@ -113,13 +139,13 @@ public final class MemoryReplica implements Replica {
   }
 
   @Override
-  public synchronized void read(Consumer<Outcome> then) {
-    settle(() -> then.accept(outcome.orElse(Confirmation.at(time - 1))));
+  public void read(Consumer<Outcome> then) {
+    inTurn(() -> settle(() -> then.accept(outcome.orElse(Confirmation.at(time - 1)))));
   }
 
   @Override
-  public synchronized void readAfterSlot(Consumer<Outcome> then) {
-    settle(() -> then.accept(outcome.orElseGet(this::confirmBySlot)));
+  public void readAfterSlot(Consumer<Outcome> then) {
+    inTurn(() -> settle(() -> then.accept(outcome.orElseGet(this::confirmBySlot))));
   }
 
   private Outcome confirmBySlot() {
@@ -143,11 +169,14 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Applies a command as a snapshot brings it: the followers get no events. */
-  public synchronized void skip(String... arguments) {
-    followers.forEach(machine::unfollow);
-    apply(Command.Call.of(arguments));
-    followers.forEach(machine::follow);
-    followers.forEach(KvStateMachine.Follower::skipped);
+  public void skip(String... arguments) {
+    inTurn(
+        () -> {
+          followers.forEach(machine::unfollow);
+          apply(Command.Call.of(arguments));
+          followers.forEach(machine::follow);
+          followers.forEach(KvStateMachine.Follower::skipped);
+        });
   }
 
   /** Applies these commands of other replicas around the next write, and holds its answer. */
@@ -217,12 +246,14 @@ public final class MemoryReplica implements Replica {
 
   /** All replicas answer at once, and the change is in force. */
   @Override
-  public synchronized void change(
-      Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then) {
-    settle(
+  public void change(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then) {
+    inTurn(
         () -> {
-          members = refusal.isEmpty() ? wanted.after(machine.applied() + 1) : members;
-          then.accept(refusal.orElse(new ChangeOutcome.Done(wanted.number())));
+          settle(
+              () -> {
+                members = refusal.isEmpty() ? wanted.after(machine.applied() + 1) : members;
+                then.accept(refusal.orElse(new ChangeOutcome.Done(wanted.number())));
+              });
         });
   }
 
@@ -285,9 +316,12 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Advances the time of the log. Each command adds one ms as well. */
-  public synchronized void advance(long ms) {
-    time += ms;
-    apply(Command.Call.of("ping"));
+  public void advance(long ms) {
+    inTurn(
+        () -> {
+          time += ms;
+          apply(Command.Call.of("ping"));
+        });
   }
 
   /** Lets time pass at the leader, without a slot. */
@@ -320,21 +354,24 @@ public final class MemoryReplica implements Replica {
     return held.size();
   }
 
-  public synchronized void releaseNewest() {
-    run(held.removeLast());
+  public void releaseNewest() {
+    inTurn(() -> run(held.removeLast()));
   }
 
   /** Answers the first of the held requests. */
-  public synchronized void releaseOldest() {
-    run(held.removeFirst());
+  public void releaseOldest() {
+    inTurn(() -> run(held.removeFirst()));
   }
 
   /** Answers all held requests, and stops holding further ones. */
-  public synchronized void releaseAll() {
-    holds = false;
-    while (!held.isEmpty()) {
-      run(held.removeFirst());
-    }
+  public void releaseAll() {
+    inTurn(
+        () -> {
+          holds = false;
+          while (!held.isEmpty()) {
+            run(held.removeFirst());
+          }
+        });
   }
 
   /** Sets the outcome of all further commands and queries. */
@@ -489,7 +526,7 @@ public final class MemoryReplica implements Replica {
   @Override
   public void lead(Consumer<TakeoverOutcome> then) {
     emit("takeover-ended");
-    settle(() -> then.accept(takeover()));
+    inTurn(() -> settle(() -> then.accept(takeover())));
   }
 
   private TakeoverOutcome takeover() {

@@ -43,7 +43,8 @@ public final class RequestFuzz {
     if (inputs++ % INPUTS_PER_STORE == 0) {
       server.ifPresent(Server::close);
       server =
-          Optional.of(Server.open(ServerSettings.of("127.0.0.1", 0), LOOP, new MemoryReplica()));
+          Optional.of(
+              Server.open(ServerSettings.of("127.0.0.1", 0), LOOP, new MemoryReplica(LOOP)));
     }
     Stranger.send(server.orElseThrow().port(), input);
   }

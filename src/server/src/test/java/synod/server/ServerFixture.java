@@ -11,7 +11,7 @@ public abstract class ServerFixture {
   public static final int MIB = 1024 * 1024;
 
   public final EventLoopThread loop = EventLoopThread.start("server");
-  public final MemoryReplica replica = new MemoryReplica();
+  public final MemoryReplica replica = new MemoryReplica(loop);
   public Server server;
 
   @BeforeEach

@@ -181,6 +181,7 @@ final class UsersTest extends ServerFixture {
   @Test
   void withoutAPasswordOnlyThisMachineIsServed() throws IOException {
     ServerParts parts = new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop);
+    loop.await(() -> parts.start(replica));
     MemoryBudget.Share memory = parts.memory().share();
     Client loopback = new Client(1, address(127, 1), address(10, 1), memory);
     Client same = new Client(2, address(10, 1), address(10, 1), memory);

@@ -13,11 +13,12 @@ import synod.store.tables.StateSummary;
 
 /**
  * What an operator can make a replica do. The {@link Diagnostics} tell whether a request is sound.
+ * Callbacks may run on any thread, unless their method names one.
  */
 public interface Administration extends Diagnostics {
   /**
    * Changes the members. {@link Epoch#next} makes {@code wanted} from {@link #members}, without
-   * disks. The callback is called once.
+   * disks. The event loop calls back once.
    *
    * @param needed members that must answer, since their disks are new
    */

@@ -20,7 +20,10 @@ import synod.store.KvStateMachine;
 import synod.store.StoreReader;
 import synod.store.tables.StateSummary;
 
-/** Tells what a replica knows and does. Nothing here changes the data or the cluster. */
+/**
+ * Tells what a replica knows and does. Nothing here changes the data or the cluster. Listeners and
+ * callbacks may run on any thread; the meter runs on the event loop.
+ */
 public interface Diagnostics {
   ReplicaId self();
 

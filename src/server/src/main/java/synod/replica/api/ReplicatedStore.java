@@ -13,7 +13,10 @@ import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
 
-/** Reads and writes the data through one replica. Commands of clients need nothing else. */
+/**
+ * Reads and writes the data through one replica. Commands of clients need nothing else. The server
+ * calls it on the event loop, and callbacks and followers run there.
+ */
 public interface ReplicatedStore {
   ReplicaId self();
 
@@ -41,7 +44,7 @@ public interface ReplicatedStore {
   /**
    * One after the other, if the read needs both.
    *
-   * @param needsSlot gets the time of the confirmation on any thread, and must be quick
+   * @param needsSlot gets the time of the confirmation, and must be quick
    */
   default void read(LongPredicate needsSlot, Consumer<Outcome> then) {
     read(

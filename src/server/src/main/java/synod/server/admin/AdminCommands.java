@@ -73,7 +73,7 @@ public final class AdminCommands {
 
   private void lead(Call call) {
     requireVoter("does not lead");
-    replica.lead(outcome -> call.answer(replyTo(outcome)));
+    replica.lead(outcome -> call.postAnswer(replyTo(outcome)));
   }
 
   private Reply replyTo(TakeoverOutcome outcome) {

@@ -65,7 +65,7 @@ public final class BackupCommands {
   private void snapshot(Call call) {
     replica.snapshot(
         result ->
-            call.answer(
+            call.postAnswer(
                 result instanceof CopyResult.Done done
                     ? new Reply.Int(done.state().applied())
                     : Reply.error(((CopyResult.Refused) result).why())));
@@ -120,7 +120,7 @@ public final class BackupCommands {
                     CommandError.of(
                         "SYNOD BACKUP takes an absolute path on the machine of replica "
                             + replica.self()));
-    confirm(warning -> replica.backup(file, result -> call.answer(written(result, warning))));
+    confirm(warning -> replica.backup(file, result -> call.postAnswer(written(result, warning))));
   }
 
   private static Optional<Path> path(String text) {
@@ -148,9 +148,9 @@ public final class BackupCommands {
                   Map<String, String> fields = fields(state, warning);
                   fields.put("id", HexFormat.of().toHexDigits(snapshot.id()));
                   fields.put("bytes", String.valueOf(snapshot.bytes()));
-                  call.answer(Reply.fields(fields));
+                  call.postAnswer(Reply.fields(fields));
                 },
-                why -> call.answer(Reply.error(why))));
+                why -> call.postAnswer(Reply.error(why))));
   }
 
   private void read(Call call) {
@@ -164,7 +164,7 @@ public final class BackupCommands {
         HexFormat.fromHexDigitsToLong(call.text(2)),
         offset,
         piece ->
-            call.answer(
+            call.postAnswer(
                 piece
                     .<Reply>map(Reply.Bulk::new)
                     .orElse(Reply.error("this replica does not have that backup: make another"))));

@@ -1,14 +1,12 @@
 package synod.server.admin;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -46,8 +44,7 @@ import synod.server.call.Outcomes;
 public final class MemberCommands {
 
   /** Clients ask for the members once a second. Until then, those that leave must run on. */
-  private static final Executor WHEN_CLIENTS_KNOW =
-      CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
+  private static final Duration UNTIL_CLIENTS_KNOW = Duration.ofSeconds(2);
 
   private final Administration replica;
 
@@ -209,14 +206,15 @@ public final class MemberCommands {
 
   private void change(MemberPlan plan, Set<ReplicaId> needed, Call call, Reply done) {
     call.setNote(plan.next().describe());
-    Executor then =
-        plan.next().ids().containsAll(replica.members().ids()) ? Runnable::run : WHEN_CLIENTS_KNOW;
+    boolean allStay = plan.next().ids().containsAll(replica.members().ids());
     replica.change(
         plan.next(),
         needed,
         outcome -> {
-          Executor when = outcome instanceof ChangeOutcome.Done ? then : Runnable::run;
-          when.execute(() -> call.answer(Outcomes.ofChange(outcome, done)));
+          boolean waits = !allStay && outcome instanceof ChangeOutcome.Done;
+          call.after(
+              waits ? UNTIL_CLIENTS_KNOW : Duration.ZERO,
+              () -> call.answer(Outcomes.ofChange(outcome, done)));
         });
   }
 }

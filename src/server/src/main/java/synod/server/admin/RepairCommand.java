@@ -42,6 +42,6 @@ public final class RepairCommand {
               + replica.self()
               + " is a voter, and no majority has another state");
     }
-    replica.repair(() -> call.answer(Reply.OK));
+    replica.repair(() -> call.postAnswer(Reply.OK));
   }
 }

@@ -25,7 +25,6 @@ import synod.server.call.CommandSpec;
  * The commands of Redis about durability. An acknowledged write is on the disks of a quorum, so
  * {@code WAIT} and {@code WAITAOF} have nothing to wait for. {@code SAVE}, {@code BGSAVE} and
  * {@code BGREWRITEAOF} make a snapshot at this replica, which also lets it shorten its log.
- * Thread-safe.
  */
 public final class SaveCommands {
   private static final Logger LOG = LoggerFactory.getLogger(SaveCommands.class);
@@ -109,30 +108,26 @@ public final class SaveCommands {
   // ---------------------------------------------------------------- snapshots
 
   private void save(Call call) {
-    begin(save, refusal -> call.answer(refusal.map(Reply::error).orElse(Reply.OK)));
+    begin(call, save, refusal -> call.answer(refusal.map(Reply::error).orElse(Reply.OK)));
   }
 
   /** A save never has to wait for a rewrite here, so {@code SCHEDULE} changes nothing. */
   private void beginSave(Call call) {
     if (call.size() == 2 && call.is(1, "CANCEL")) {
       throw CommandError.of(
-          isSaving()
+          save.isRunning
               ? "a snapshot that has begun cannot be cancelled"
               : "Background saving is currently not in progress or scheduled");
     }
     if (call.size() > 2 || (call.size() == 2 && !call.is(1, "SCHEDULE"))) {
       throw CommandError.syntax();
     }
-    begin(save, SaveCommands::log);
+    begin(call, save, SaveCommands::log);
     call.answer(new Reply.Simple("Background saving started"));
   }
 
-  private synchronized boolean isSaving() {
-    return save.isRunning;
-  }
-
   private void beginRewrite(Call call) {
-    begin(rewrite, SaveCommands::log);
+    begin(call, rewrite, SaveCommands::log);
     call.answer(new Reply.Simple("Background append only file rewriting started"));
   }
 
@@ -144,21 +139,21 @@ public final class SaveCommands {
    * The read brings all acknowledged writes here. Without a quorum the snapshot is made all the
    * same, as a backup is. {@code then} gets the reason if there is no snapshot.
    */
-  private void begin(Job job, Consumer<Optional<String>> then) {
-    synchronized (this) {
-      if (job.isRunning) {
-        throw CommandError.of(
-            job == save
-                ? "Background save already in progress"
-                : "Background append only file rewriting already in progress");
-      }
-      job.isRunning = true;
+  private void begin(Call call, Job job, Consumer<Optional<String>> then) {
+    if (job.isRunning) {
+      throw CommandError.of(
+          job == save
+              ? "Background save already in progress"
+              : "Background append only file rewriting already in progress");
     }
+    job.isRunning = true;
     long began = System.nanoTime();
-    store.read(outcome -> replica.snapshot(result -> then.accept(end(job, began, result))));
+    store.read(
+        outcome ->
+            replica.snapshot(result -> call.post(() -> then.accept(end(job, began, result)))));
   }
 
-  private synchronized Optional<String> end(Job job, long began, CopyResult result) {
+  private Optional<String> end(Job job, long began, CopyResult result) {
     job.isRunning = false;
     job.hasFailed = result instanceof CopyResult.Refused;
     job.lastSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
@@ -173,9 +168,7 @@ public final class SaveCommands {
   /** As in Redis, the start of the process counts as a save. So does every automatic snapshot. */
   private long lastSave() {
     long automatic = replica.upkeep().snapshotAt().map(Instant::getEpochSecond).orElse(0L);
-    synchronized (this) {
-      return Math.max(automatic, savedAt.getEpochSecond());
-    }
+    return Math.max(automatic, savedAt.getEpochSecond());
   }
 
   /**
@@ -186,18 +179,16 @@ public final class SaveCommands {
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("loading", 0);
     lines.put("rdb_last_save_time", lastSave());
-    synchronized (this) {
-      lines.put("rdb_bgsave_in_progress", save.isRunning ? 1 : 0);
-      lines.put("rdb_last_bgsave_status", save.hasFailed ? "err" : "ok");
-      lines.put("rdb_last_bgsave_time_sec", save.lastSeconds);
-      lines.put("rdb_saves", save.runs);
-      lines.put("aof_enabled", 1);
-      lines.put("aof_rewrite_in_progress", rewrite.isRunning ? 1 : 0);
-      lines.put("aof_rewrite_scheduled", 0);
-      lines.put("aof_last_rewrite_time_sec", rewrite.lastSeconds);
-      lines.put("aof_last_bgrewrite_status", rewrite.hasFailed ? "err" : "ok");
-      lines.put("aof_rewrites", rewrite.runs);
-    }
+    lines.put("rdb_bgsave_in_progress", save.isRunning ? 1 : 0);
+    lines.put("rdb_last_bgsave_status", save.hasFailed ? "err" : "ok");
+    lines.put("rdb_last_bgsave_time_sec", save.lastSeconds);
+    lines.put("rdb_saves", save.runs);
+    lines.put("aof_enabled", 1);
+    lines.put("aof_rewrite_in_progress", rewrite.isRunning ? 1 : 0);
+    lines.put("aof_rewrite_scheduled", 0);
+    lines.put("aof_last_rewrite_time_sec", rewrite.lastSeconds);
+    lines.put("aof_last_bgrewrite_status", rewrite.hasFailed ? "err" : "ok");
+    lines.put("aof_rewrites", rewrite.runs);
     lines.put("aof_last_write_status", "ok");
     return lines;
   }

@@ -3,6 +3,7 @@ package synod.server.audit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -22,7 +23,7 @@ import synod.server.call.Transaction;
 
 /**
  * Logs the acts of operators: see {@link CommandSpec#isAct}. A line is written when the outcome is
- * known, also if the client has left by then. Thread-safe.
+ * known, also if the client has left by then.
  */
 public final class AuditLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("synod.audit");
@@ -48,13 +49,18 @@ public final class AuditLog implements AutoCloseable {
       watchTransaction(call);
     } else if (call.has(Trait.RUNS_SCRIPT)) {
       Author author = author(call.client());
-      call.onAnswer(reply -> logScripts(author, call.clearings()));
+      observe(call, reply -> logScripts(author, call.clearings()));
     } else if (spec.isAct(call.arguments())) {
       Author author = author(call.client());
       Request request = new Request(spec, call.arguments());
       Place place = new Place(call.database(), "");
-      call.onAnswer(reply -> log(request.answered(author, place, reply, call.note())));
+      observe(call, reply -> log(request.answered(author, place, reply, call.note())));
     }
+  }
+
+  /** Shows the reply to the observer before the client can get it. */
+  private static void observe(Call call, Consumer<Reply> observer) {
+    call.continueWith(observer.andThen(call::answer));
   }
 
   private static Author author(Client client) {
@@ -64,7 +70,8 @@ public final class AuditLog implements AutoCloseable {
   private void watchTransaction(Call exec) {
     Author author = author(exec.client());
     List<Queued> acts = queuedActs(exec.client().transaction(), exec.database());
-    exec.onAnswer(
+    observe(
+        exec,
         reply -> {
           List<Clearing> ofScripts = new ArrayList<>(exec.clearings());
           for (Queued queued : acts) {

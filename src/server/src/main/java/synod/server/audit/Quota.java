@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * Limits the lines of one kind: {@link #BURST} at once, and then one a minute. The others are
  * counted. Each user, command and outcome is a kind of its own, so a program that repeats one act
- * hides no other. Times are those of {@link System#nanoTime}. Thread-safe.
+ * hides no other. Times are those of {@link System#nanoTime}.
  */
 final class Quota {
   static final int BURST = 100;
@@ -44,7 +44,7 @@ final class Quota {
   }
 
   /** Whether the act gets a line. */
-  synchronized boolean admits(Act act, long now) {
+  boolean admits(Act act, long now) {
     Kind kind = new Kind(act.author().user(), act.command(), act.result());
     if (accounts.size() >= MAX_KINDS && !accounts.containsKey(kind)) {
       kind = new Kind(OTHERS, act.command(), act.result());
@@ -60,14 +60,14 @@ final class Quota {
   }
 
   /** Gives each kind its line of the minute: the count of what was omitted, or room for an act. */
-  synchronized void sweep(long now) {
+  void sweep(long now) {
     accounts
         .values()
         .removeIf(account -> now - account.renewedAt >= PERIOD && !renew(account, now));
   }
 
   /** Reports all that was omitted. */
-  synchronized void flush(long now) {
+  void flush(long now) {
     accounts.values().forEach(account -> renew(account, now));
   }
 

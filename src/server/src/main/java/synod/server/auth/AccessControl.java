@@ -161,13 +161,13 @@ public final class AccessControl {
   }
 
   /** A new client is the user default, if that needs no password. */
-  public synchronized void begin(Client client) {
+  public void begin(Client client) {
     Optional<User> user = users.find(User.DEFAULT, false).filter(AccessControl::isOpenToAll);
     client.setUser(isClosedTo(client) ? Optional.empty() : user);
   }
 
   /** Gives all clients the present rights of their users. */
-  public synchronized void update(Connections connections, StartupHold catchUp) {
+  public void update(Connections connections, StartupHold catchUp) {
     connections.all().forEach(connection -> update(connection, catchUp));
   }
 
@@ -195,7 +195,7 @@ public final class AccessControl {
   }
 
   /** Returns false if the user has changed while the password was checked. */
-  synchronized boolean enter(Client client, User user) {
+  boolean enter(Client client, User user) {
     Optional<User> now = users.find(user.name(), client.isLocal());
     boolean isSame = now.equals(Optional.of(user));
     if (isSame) {

@@ -37,7 +37,7 @@ public final class AccessLog {
   private long nextId;
 
   /** Adds a refusal. {@code client} describes the connection, as in {@code CLIENT LIST}. */
-  synchronized void add(Refusal refusal, String client) {
+  void add(Refusal refusal, String client) {
     totals.merge(refusal.reason().equals("command") ? "cmd" : refusal.reason(), 1L, Long::sum);
     long now = System.currentTimeMillis();
     Optional<Entry> same =
@@ -54,16 +54,16 @@ public final class AccessLog {
   }
 
   /** The number of refusals since the start: auth, cmd, key or channel. */
-  public synchronized long total(String reason) {
+  public long total(String reason) {
     return totals.getOrDefault(reason, 0L);
   }
 
-  synchronized void clear() {
+  void clear() {
     entries.clear();
   }
 
   /** The newest entries first. */
-  synchronized Reply latest(int count) {
+  Reply latest(int count) {
     List<Reply> latest = new ArrayList<>();
     entries.stream().limit(count).forEach(entry -> latest.add(reply(entry)));
     return new Reply.Array(latest);

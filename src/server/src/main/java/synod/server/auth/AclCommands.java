@@ -117,19 +117,35 @@ public final class AclCommands {
     Optional<Bytes> before = access.users().stored(name);
     User user = access.users().toChange(name);
     Set<String> commands = table.withSubcommands().keySet();
-    for (Bytes rule : UserRules.withWholeSelectors(call.arguments().subList(3, call.size()))) {
+    List<Bytes> rules = UserRules.withWholeSelectors(call.arguments().subList(3, call.size()));
+    logins.hash(
+        call,
+        () -> withRules(user, rules, commands),
+        changed -> {
+          requireLevel(changed, commands);
+          Optional<Bytes> after = Optional.of(Bytes.utf8(changed.rules()));
+          replace(call, new Command.ChangeUser(Bytes.utf8(name), before, after), attempt);
+        });
+  }
+
+  /** Hashes the passwords among the rules. */
+  private User withRules(User before, List<Bytes> rules, Set<String> commands) {
+    User user = before;
+    for (Bytes rule : rules) {
       user = user.with(passwords.seal(rule, user.login().passwords()), commands);
     }
-    requireLevel(user, commands);
-    Optional<Bytes> after = Optional.of(Bytes.utf8(user.rules()));
+    return user;
+  }
+
+  private void replace(Call call, Command.ChangeUser change, int attempt) {
     change(
         call,
-        new Command.ChangeUser(Bytes.utf8(name), before, after),
+        change,
         isDone -> {
           if (isDone) {
             call.answer(Reply.OK);
           } else if (attempt < MAX_TRIES) {
-            withNewestUsers(call, () -> setUser(call, name, attempt + 1));
+            withNewestUsers(call, () -> setUser(call, call.text(2), attempt + 1));
           } else {
             call.answer(new Reply.Failure("TRYAGAIN others change this user all the time"));
           }
@@ -187,7 +203,7 @@ public final class AclCommands {
 
   private void continueAfter(Call call, Outcome outcome, Consumer<Answer> then) {
     if (outcome instanceof Outcome.Done done) {
-      logins.answerLater(call, () -> then.accept(done.answer()));
+      call.run(() -> then.accept(done.answer()));
     } else {
       call.answer(Outcomes.ofOutcome(outcome, answer -> Reply.NIL));
     }

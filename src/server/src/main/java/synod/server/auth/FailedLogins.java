@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import synod.base.Bytes;
 import synod.base.UserText;
 
-/** Counts the failed log-ins of each origin, and makes the next ones wait. Thread-safe. */
+/** Counts the failed log-ins of each origin, and makes the next ones wait. */
 final class FailedLogins {
   private static final Logger LOG = LoggerFactory.getLogger(FailedLogins.class);
 
@@ -62,7 +62,7 @@ final class FailedLogins {
    *
    * @return how many ms it has to wait
    */
-  synchronized long reserve(Origin origin) {
+  long reserve(Origin origin) {
     long now = System.nanoTime();
     Optional<Failures> found = find(origin, now);
     if (found.isEmpty()) {
@@ -82,15 +82,15 @@ final class FailedLogins {
    * Whether a password that was right before may be compared at once. Otherwise a stranger could
    * tell it by the time of the answer, and try thousands a second.
    */
-  synchronized boolean isTrusted(Origin origin) {
+  boolean isTrusted(Origin origin) {
     return !checked.containsKey(origin) && find(origin, System.nanoTime()).isEmpty();
   }
 
-  synchronized void begin(Origin origin) {
+  void begin(Origin origin) {
     checked.merge(origin, 1, Integer::sum);
   }
 
-  synchronized void end(Origin origin, boolean succeeded) {
+  void end(Origin origin, boolean succeeded) {
     checked.computeIfPresent(origin, (same, count) -> count == 1 ? null : count - 1);
     if (succeeded) {
       failed.remove(origin);

@@ -1,14 +1,11 @@
 package synod.server.auth;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import synod.acl.User;
 import synod.base.Bytes;
 import synod.commands.CommandError;
@@ -16,8 +13,9 @@ import synod.commands.Reply;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.FailedLogins.Origin;
 import synod.server.call.Call;
-import synod.server.call.Client;
+import synod.server.call.Connection;
 import synod.server.call.StoreEvents;
+import synod.server.call.Worker;
 
 /**
  * Checks the passwords of clients that log in.
@@ -40,15 +38,9 @@ public final class Logins implements AutoCloseable {
   private final FailedLogins failures = new FailedLogins();
 
   /** Passwords are checked one after the other. Each connection has one at most that waits. */
-  private final ThreadPoolExecutor worker =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          10,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Logins::thread,
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final Worker worker = new Worker("passwords");
+
+  private int waiting;
 
   public Logins(
       ReplicatedStore replica, StoreEvents events, AccessControl access, Passwords passwords) {
@@ -57,27 +49,20 @@ public final class Logins implements AutoCloseable {
     this.access = access;
     this.users = access.users();
     this.passwords = passwords;
-    worker.allowCoreThreadTimeOut(true);
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "passwords");
-    thread.setDaemon(true);
-    return thread;
   }
 
   Passwords passwords() {
     return passwords;
   }
 
-  /** Runs work that hashes passwords. Its reply answers the call. */
-  void answerLater(Call call, Runnable work) {
-    worker.execute(() -> call.run(work));
+  /** Runs work that hashes passwords: see {@link Call#compute}. */
+  <T> void hash(Call call, Supplier<T> work, Consumer<T> then) {
+    call.compute(worker, work, then);
   }
 
   @Override
   public void close() {
-    worker.shutdownNow();
+    worker.close();
   }
 
   /** A client that tries to log in. */
@@ -92,13 +77,13 @@ public final class Logins implements AutoCloseable {
   /**
    * Logs a client in.
    *
-   * @param then is called once, with whether the password is right, on any thread
+   * @param then is called once, with whether the password is right
    */
   public void logIn(Call call, String user, Bytes password, Consumer<Boolean> then) {
     if (call.request().bytes() > MAX_BYTES) {
       throw CommandError.of("a log-in has at most " + MAX_BYTES + " bytes");
     }
-    if (worker.getQueue().size() > MAX_WAITING) {
+    if (waiting > MAX_WAITING) {
       throw new CommandError("BUSY too many clients log in at once: try again");
     }
     Origin origin = new Origin(call.client().host(), user);
@@ -108,12 +93,11 @@ public final class Logins implements AutoCloseable {
           then.accept(succeeded);
         };
     Attempt attempt = new Attempt(call, user, Passwords.digest(password), settle);
-    if (failures.isTrusted(origin)
-        && enter(attempt, hashes -> passwords.findKnown(hashes, attempt.digest()))) {
+    if (failures.isTrusted(origin) && enterAtOnce(attempt)) {
       then.accept(true);
     } else {
       failures.begin(origin);
-      answerLater(call, () -> verifyInTime(attempt, origin));
+      verifyInTime(attempt, origin);
     }
   }
 
@@ -125,8 +109,7 @@ public final class Logins implements AutoCloseable {
       failures.end(origin, false);
       call.answer(new Reply.Failure("BUSY too many of your log-ins fail: try later"));
     } else if (delay > 0) {
-      CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS, worker)
-          .execute(() -> call.run(() -> verify(attempt)));
+      call.after(Duration.ofMillis(delay), () -> verify(attempt));
     } else {
       verify(attempt);
     }
@@ -134,22 +117,29 @@ public final class Logins implements AutoCloseable {
 
   /** A user that seems to be wrong may be newer than the state of this replica. */
   private void verify(Attempt attempt) {
-    if (!attempt.call().connection().isOpen()) {
-      attempt.then().accept(false);
-      return;
-    }
+    Call call = attempt.call();
     Map<String, User> known = users.all();
-    if (enterSlowly(attempt)) {
-      attempt.then().accept(true);
+    enterSlowly(
+        attempt,
+        entered -> {
+          if (entered || !call.connection().isOpen()) {
+            attempt.then().accept(entered);
+          } else {
+            replica.read(
+                events.after(read -> call.run(() -> tryAgain(attempt, known != users.all()))));
+          }
+        });
+  }
+
+  private void tryAgain(Attempt attempt, boolean haveUsersChanged) {
+    if (haveUsersChanged) {
+      enterSlowly(attempt, entered -> end(attempt, entered));
     } else {
-      replica.read(
-          events.after(
-              read -> answerLater(attempt.call(), () -> end(attempt, known != users.all()))));
+      end(attempt, false);
     }
   }
 
-  private void end(Attempt attempt, boolean tryAgain) {
-    boolean entered = tryAgain && enterSlowly(attempt);
+  private void end(Attempt attempt, boolean entered) {
     if (!entered) {
       access
           .log()
@@ -160,24 +150,47 @@ public final class Logins implements AutoCloseable {
     attempt.then().accept(entered);
   }
 
-  /**
-   * Logs the client in if its password is right.
-   *
-   * @param finder finds the hash that the password matches, among those of the user
-   */
-  private boolean enter(Attempt attempt, Function<List<String>, Optional<String>> finder) {
-    Client client = attempt.call().client();
-    Optional<User> user =
-        users.find(attempt.user(), client.isLocal()).filter(found -> found.login().isOn());
-    if (user.filter(found -> found.login().needsNoPassword()).isPresent()) {
-      return access.enter(client, user.get());
-    }
-    // The answer for an unknown user must not come sooner.
-    List<String> hashes = user.map(found -> found.login().passwords()).orElse(Passwords.DECOYS);
-    return finder.apply(hashes).isPresent() && user.isPresent() && access.enter(client, user.get());
+  /** Logs the client in if its user needs no password, or if this one has matched before. */
+  private boolean enterAtOnce(Attempt attempt) {
+    Optional<User> user = userOf(attempt);
+    return (needsNoPassword(user)
+            || passwords.findKnown(hashesOf(user), attempt.digest()).isPresent())
+        && enter(attempt, user);
   }
 
-  private boolean enterSlowly(Attempt attempt) {
-    return enter(attempt, hashes -> passwords.find(hashes, attempt.digest()));
+  /** Logs the client in if its password is right. {@code then} hears whether it was. */
+  private void enterSlowly(Attempt attempt, Consumer<Boolean> then) {
+    Optional<User> user = userOf(attempt);
+    Connection connection = attempt.call().connection();
+    waiting++;
+    hash(
+        attempt.call(),
+        () ->
+            connection.isOpen()
+                && (needsNoPassword(user)
+                    || passwords.find(hashesOf(user), attempt.digest()).isPresent()),
+        isRight -> {
+          waiting--;
+          then.accept(isRight && enter(attempt, user));
+        });
+  }
+
+  private boolean enter(Attempt attempt, Optional<User> user) {
+    return user.isPresent() && access.enter(attempt.call().client(), user.get());
+  }
+
+  private Optional<User> userOf(Attempt attempt) {
+    return users
+        .find(attempt.user(), attempt.call().client().isLocal())
+        .filter(found -> found.login().isOn());
+  }
+
+  private static boolean needsNoPassword(Optional<User> user) {
+    return user.filter(found -> found.login().needsNoPassword()).isPresent();
+  }
+
+  /** The answer for an unknown user must not come sooner. */
+  private static List<String> hashesOf(Optional<User> user) {
+    return user.map(found -> found.login().passwords()).orElse(Passwords.DECOYS);
   }
 }

@@ -21,7 +21,8 @@ import synod.base.Bytes;
 /**
  * Salted hashes of passwords. To compute one takes a tenth of a second on purpose, so it must not
  * happen on the event loop. Passwords that have matched before are found at once, because clients
- * open many connections. Thread-safe.
+ * open many connections. The event loop and the worker of {@link Logins} share that cache, so one
+ * check serves all clients that wait with the same password.
  *
  * <p>The password is hashed with SHA-256 first. Redis keeps only that, and shows it to its
  * administrators. Thus users of a Redis can move here with their passwords: {@code #hash}.

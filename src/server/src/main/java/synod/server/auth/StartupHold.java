@@ -12,13 +12,13 @@ import synod.store.log.Outcome;
 /**
  * Holds commands back until this replica has caught up after its start. Before, it may not know
  * that a user was deleted, or that there is a password now. Commands that need no other replica run
- * at once, since an operator needs them when too few replicas run. Thread-safe.
+ * at once, since an operator needs them when too few replicas run.
  */
 public final class StartupHold implements Hold {
   private final ReplicatedStore replica;
   private final StoreEvents events;
   private final Runnable ended;
-  private volatile boolean isDone;
+  private boolean isDone;
   private Optional<Failure> failure = Optional.empty();
   private boolean isReading;
 
@@ -56,7 +56,7 @@ public final class StartupHold implements Hold {
   }
 
   @Override
-  public synchronized Optional<Outcome> refusal(Call call) {
+  public Optional<Outcome> refusal(Call call) {
     return isDone || needsNoOther(call)
         ? Optional.empty()
         : failure.filter(last -> last.settles(call)).map(Failure::outcome);
@@ -64,23 +64,19 @@ public final class StartupHold implements Hold {
 
   /** Confirms that this replica is up to date, unless that is under way. */
   public boolean tryAgain() {
-    synchronized (this) {
-      if (isReading || isDone) {
-        return isDone;
-      }
-      isReading = true;
+    if (isReading || isDone) {
+      return isDone;
     }
+    isReading = true;
     long beganAt = System.nanoTime();
     replica.read(events.after(outcome -> end(outcome, beganAt)));
     return isDone;
   }
 
   private void end(Outcome outcome, long beganAt) {
-    synchronized (this) {
-      isReading = false;
-      isDone = outcome instanceof Outcome.Done;
-      failure = Optional.of(new Failure(beganAt, outcome));
-    }
+    isReading = false;
+    isDone = outcome instanceof Outcome.Done;
+    failure = Optional.of(new Failure(beganAt, outcome));
     ended.run();
   }
 }

@@ -19,7 +19,7 @@ import synod.server.call.StoreEvents;
 
 /**
  * The users in the state of this replica, and those of its configuration file. They change when the
- * replica applies a change, so all replicas have the same ones. Thread-safe.
+ * replica applies a change, so all replicas have the same ones.
  */
 public final class Users implements StoreEvents.Listener {
   /**
@@ -35,8 +35,8 @@ public final class Users implements StoreEvents.Listener {
   private final Optional<String> configured;
   private final Optional<User> rescue;
   private final Runnable changed;
-  private volatile Map<String, Bytes> stored = Map.of();
-  private volatile Map<String, User> users = Map.of();
+  private Map<String, Bytes> stored = Map.of();
+  private Map<String, User> users = Map.of();
 
   /**
    * Call {@link #skipped} once this object follows the store.
@@ -75,7 +75,7 @@ public final class Users implements StoreEvents.Listener {
   @Override
   public void overflowed() {}
 
-  private synchronized void load() {
+  private void load() {
     Map<String, Bytes> rules = replica.state().users();
     Map<String, User> next = new TreeMap<>();
     rules.forEach((name, text) -> next.put(name, parse(name, text)));

@@ -1,8 +1,10 @@
 package synod.server.call;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,11 +24,18 @@ import synod.store.log.Command;
 import synod.store.log.CommandId;
 
 /**
- * One request, from its arrival until its reply is written. It belongs to the event loop of its
- * connection; only {@link #answer} and the methods that say so are thread-safe.
+ * One request, from its arrival until its reply is written.
  *
- * <p>{@code SYNOD DO} carries another command. That command has a call of its own, with its id, and
- * passes its reply to the outer call.
+ * <pre>
+ *   handler --answer--> continuations, the newest first --> reply --written--> afterAnswer
+ * </pre>
+ *
+ * <p>A request may contain other commands, as {@code SYNOD DO} and {@code EXEC} do. Each has a call
+ * of its own, a <em>part</em>, whose continuation passes the reply on. Its costs and its actions
+ * after the answer belong to the whole request.
+ *
+ * <p>A call belongs to the event loop. Other threads use only {@link #post} and {@link
+ * #postAnswer}.
  */
 public final class Call {
   private static final Logger LOG = LoggerFactory.getLogger(Call.class);
@@ -36,64 +45,65 @@ public final class Call {
   private final Optional<CommandSpec> spec;
   private final Kind kind;
   private final Set<Trait> traits;
-  private final Optional<Carrier> carrier;
+
+  /** The call whose reply is written: this one, unless it is a part. */
+  private final Call whole;
+
+  private Optional<CommandId> commandId = Optional.empty();
   private final long arrivedAt;
-  private volatile long workBegan;
+  private long workBegan;
   private boolean rejected;
   private boolean isSilent;
   private int protocol;
   private int database;
-  private Optional<Runnable> afterAnswer = Optional.empty();
-  private volatile @Nullable Reply reply;
-  private volatile @Nullable Consumer<Reply> diversion;
+  private @Nullable Runnable afterAnswer;
+  private @Nullable Reply reply;
+  private @Nullable Continuation continuation;
 
   /** What was written to the log for this call, for {@code Costs}. */
   private Optional<Command> written = Optional.empty();
 
-  private volatile @Nullable Consumer<Reply> observer;
-  private volatile List<Clearing> clearings = List.of();
-  private volatile String note = "";
-  private volatile long cost;
+  private List<Clearing> clearings = List.of();
+  private String note = "";
+  private long cost;
   private long readNanos;
   private Optional<Reply.Failure> readFailure = Optional.empty();
 
-  /** The {@code SYNOD DO} that carries this command, and the id that it names. */
-  private record Carrier(Call call, CommandId commandId) {}
+  private record Continuation(Consumer<Reply> step, @Nullable Continuation rest) {}
 
   /** {@code spec} is empty for an unknown command. */
   public Call(Connection connection, Request request, Optional<CommandSpec> spec) {
-    this(connection, request, spec, Optional.empty());
+    this(connection, request, spec, null);
   }
 
   private Call(
-      Connection connection,
-      Request request,
-      Optional<CommandSpec> spec,
-      Optional<Carrier> carrier) {
+      Connection connection, Request request, Optional<CommandSpec> spec, @Nullable Call whole) {
     this.arrivedAt = connection.readAt();
     this.workBegan = arrivedAt;
     this.connection = connection;
     this.request = request;
     this.spec = spec;
-    this.carrier = carrier;
+    this.whole = whole == null ? this : whole;
     this.kind = spec.isPresent() ? spec.get().kind(request.arguments()) : Kind.LOCAL;
     this.traits = spec.isPresent() ? spec.get().traits(request.arguments()) : Set.of();
   }
 
-  /** The call of the command that this {@code SYNOD DO} carries. */
-  public Call carried(CommandId id, List<Bytes> arguments, CommandSpec command) {
-    Request part = new Request(arguments, request.bytes(), Optional.empty());
-    return new Call(connection, part, Optional.of(command), Optional.of(new Carrier(this, id)));
+  /** The call of a command within this request. {@code then} gets its reply. */
+  public Call part(Request inner, Optional<CommandSpec> command, Consumer<Reply> then) {
+    Call part = new Call(connection, inner, command, whole);
+    part.protocol = protocol;
+    part.database = database;
+    part.continueWith(then);
+    return part;
   }
 
   /** The session and number that the client gave to this command, if any. */
   public Optional<CommandId> commandId() {
-    return carrier.map(Carrier::commandId);
+    return commandId;
   }
 
-  /** The call whose reply is written: this one, or the {@code SYNOD DO} that carries it. */
-  public Call outermost() {
-    return carrier.map(Carrier::call).orElse(this);
+  public void useCommandId(CommandId id) {
+    commandId = Optional.of(id);
   }
 
   public Request request() {
@@ -163,7 +173,7 @@ public final class Call {
   }
 
   public int database() {
-    return carrier.isPresent() ? carrier.get().call().database : database;
+    return database;
   }
 
   /** Whether the client gets no reply: it has asked for that. */
@@ -178,7 +188,7 @@ public final class Call {
   /** The call sends this command to the log. */
   public void writes(Command command) {
     written = Optional.of(command);
-    carrier.ifPresent(outer -> outer.call().writes(command));
+    whole.written = whole.written.isPresent() ? whole.written : written;
   }
 
   /** Empty if the call only reads. */
@@ -186,9 +196,9 @@ public final class Call {
     return written;
   }
 
-  /** See {@link synod.store.log.Outcome.Done}. Thread-safe. */
+  /** See {@link synod.store.log.Outcome.Done}. */
   void setCost(long steps) {
-    cost = steps;
+    whole.cost = steps;
   }
 
   public long cost() {
@@ -196,12 +206,12 @@ public final class Call {
   }
 
   void setClearings(List<Clearing> done) {
-    clearings = done;
+    whole.clearings = done;
   }
 
   /** What the command has done to whole databases, also through scripts. */
   public List<Clearing> clearings() {
-    return outermost().clearings;
+    return whole.clearings;
   }
 
   /** Adds to the line that the call gets in the log of operators' acts. */
@@ -213,18 +223,10 @@ public final class Call {
     return note;
   }
 
-  /** Shows the reply to one observer, on the thread that answers, before the client can get it. */
-  public void onAnswer(Consumer<Reply> action) {
-    outermost().observer = action;
-  }
-
-  /** Reads the state for this call, and measures the time. */
-  public Reply measured(Supplier<Reply> read) {
-    long began = System.nanoTime();
-    Reply answer = read.get();
-    readNanos += System.nanoTime() - began;
+  /** A read of the state for this call has given this reply. */
+  public void hasRead(Reply answer, long nanos) {
+    readNanos += nanos;
     readFailure = answer instanceof Reply.Failure failure ? Optional.of(failure) : readFailure;
-    return answer;
   }
 
   /** How long the reads of this call have taken. */
@@ -237,19 +239,22 @@ public final class Call {
     return reply instanceof Reply.Failure failure ? Optional.of(failure) : readFailure;
   }
 
-  /** Adds an action that the event loop runs once the reply has been written. */
+  /** Adds an action that runs once the reply has been written. */
   public void afterAnswer(Runnable action) {
-    Optional<Runnable> before = afterAnswer;
-    afterAnswer =
-        Optional.of(
-            () -> {
-              before.ifPresent(Runnable::run);
+    Runnable before = whole.afterAnswer;
+    whole.afterAnswer =
+        before == null
+            ? action
+            : () -> {
+              before.run();
               action.run();
-            });
+            };
   }
 
   public void runAfterAnswer() {
-    afterAnswer.ifPresent(Runnable::run);
+    if (afterAnswer != null) {
+      afterAnswer.run();
+    }
   }
 
   /** Answers a command whose handler did not run. */
@@ -278,8 +283,8 @@ public final class Call {
   }
 
   /**
-   * Runs a part of the command, on any thread. An unexpected exception closes the connection
-   * without a reply: the request may have taken effect, and an error would deny that.
+   * Runs a part of the command. An unexpected exception closes the connection without a reply: the
+   * request may have taken effect, and an error would deny that.
    */
   public void run(Runnable part) {
     try {
@@ -295,38 +300,69 @@ public final class Call {
     }
   }
 
-  /** The next {@link #answer} goes to this consumer, and leaves the call unanswered. */
-  public void divertReply(Consumer<Reply> consumer) {
-    diversion = consumer;
+  /**
+   * The next {@link #answer} goes to this step, also if the client has left. The call goes on when
+   * the step answers it again.
+   */
+  public void continueWith(Consumer<Reply> step) {
+    continuation = new Continuation(step, continuation);
   }
 
-  /** Sets the reply. Later calls have no effect. */
+  /** Passes the reply to the continuation, or else sets it. Later calls have no effect. */
   public void answer(Reply answer) {
-    Consumer<Reply> diverted = diversion;
-    if (diverted != null) {
-      diversion = null;
-      diverted.accept(answer);
-    } else if (carrier.isPresent()) {
-      carrier.get().call().answer(answer);
+    connection.loop().check();
+    Continuation next = continuation;
+    if (next != null) {
+      continuation = next.rest();
+      next.step().accept(answer);
     } else if (reply == null) {
-      Consumer<Reply> observing = observer;
-      if (observing != null) {
-        observer = null;
-        observing.accept(answer);
-      }
       reply = answer;
       connection.wake();
     }
   }
 
-  /** A deferred read has given no reply, so the call waits for another answer. Thread-safe. */
+  /** A deferred read has given no reply, so the call waits for another answer. */
   public void withdrawAnswer() {
-    outermost().reply = null;
+    reply = null;
+  }
+
+  /** Has the event loop {@link #run} a step of the command. Any thread may call it. */
+  public void post(Runnable step) {
+    connection.loop().post(() -> run(step));
+  }
+
+  /** Has the event loop {@link #answer} the call. Any thread may call it. */
+  public void postAnswer(Reply answer) {
+    post(() -> answer(answer));
+  }
+
+  /** Runs a step of the command after a delay. */
+  public void after(Duration delay, Runnable step) {
+    var unused = connection.loop().after(delay, () -> run(step));
+  }
+
+  /**
+   * Runs work on another thread, and goes on with its result or its exception on the event loop.
+   * The work must use nothing that the loop owns.
+   */
+  public <T> void compute(Executor worker, Supplier<T> work, Consumer<T> then) {
+    worker.execute(
+        () -> {
+          try {
+            T result = work.get();
+            post(() -> then.accept(result));
+          } catch (RuntimeException failure) {
+            post(
+                () -> {
+                  throw failure;
+                });
+          }
+        });
   }
 
   /** Computes the reply on another thread, because it may read the log and the disk may hang. */
   public void answerAsync(Supplier<Reply> answer) {
-    ForkJoinPool.commonPool().execute(() -> answer(readLog(answer)));
+    compute(ForkJoinPool.commonPool(), () -> readLog(answer), this::answer);
   }
 
   private static Reply readLog(Supplier<Reply> answer) {

@@ -13,10 +13,7 @@ import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.CommandError;
 
-/**
- * The state of a client's connection that commands read and set, such as its name and protocol. Any
- * thread may read it. Only the event loop writes, except for the session.
- */
+/** The state of a client's connection that commands read and set, such as its name and protocol. */
 public final class Client {
   /** The reason with which a client is refused if it speaks without TLS to a port with TLS. */
   public static final String NO_TLS =
@@ -33,20 +30,20 @@ public final class Client {
   private final Transaction transaction;
   private final ModeProbe modeProbe = new ModeProbe();
   private final long connectedAt = System.nanoTime();
-  private volatile int protocol = 2;
-  private volatile int database;
-  private volatile long session;
-  private volatile String lastCommand = "NULL";
-  private volatile boolean monitoring;
-  private volatile boolean waiting;
-  private volatile boolean mayOnlyAskReadiness;
-  private volatile Identity identity = new Identity(Optional.empty(), false);
-  private volatile Replies replies = Replies.ALL;
-  private volatile String name = "";
-  private volatile String libraryName = "";
-  private volatile String libraryVersion = "";
-  private volatile Optional<ClientTracker> tracker = Optional.empty();
-  private volatile Optional<Feed> invalidations = Optional.empty();
+  private int protocol = 2;
+  private int database;
+  private long session;
+  private String lastCommand = "NULL";
+  private boolean monitoring;
+  private boolean waiting;
+  private boolean mayOnlyAskReadiness;
+  private Identity identity = new Identity(Optional.empty(), false);
+  private Replies replies = Replies.ALL;
+  private String name = "";
+  private String libraryName = "";
+  private String libraryVersion = "";
+  private Optional<ClientTracker> tracker = Optional.empty();
+  private Optional<Feed> invalidations = Optional.empty();
 
   public Client(
       long id, SocketAddress address, SocketAddress localAddress, MemoryBudget.Share memory) {
@@ -199,7 +196,6 @@ public final class Client {
     return session;
   }
 
-  /** Thread-safe: the replica calls back from any thread. */
   public void setSession(long sessionId) {
     session = sessionId;
   }
@@ -247,8 +243,7 @@ public final class Client {
   }
 
   public boolean has(Predicate<Rights> right) {
-    Identity now = identity;
-    return now.isUnlimited() || now.user().map(User::rights).filter(right).isPresent();
+    return identity.isUnlimited() || identity.user().map(User::rights).filter(right).isPresent();
   }
 
   public static CommandError notLoggedIn() {
@@ -257,10 +252,9 @@ public final class Client {
 
   /** The name of the user if its rights are limited, else nothing. */
   public Bytes limitedUser() {
-    Identity now = identity;
-    return now.isUnlimited()
+    return identity.isUnlimited()
         ? Bytes.EMPTY
-        : Bytes.utf8(now.user().map(User::name).orElseThrow(Client::notLoggedIn));
+        : Bytes.utf8(identity.user().map(User::name).orElseThrow(Client::notLoggedIn));
   }
 
   /** Which requests get a reply. */

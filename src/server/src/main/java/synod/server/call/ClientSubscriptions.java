@@ -6,7 +6,7 @@ import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.Topic;
 
-/** The channels, patterns and keys that one client listens to. Only the event loop uses it. */
+/** The channels, patterns and keys that one client listens to. */
 public interface ClientSubscriptions {
   /** Whether the memory of the server suffices for these further subscriptions. */
   boolean hasRoomFor(List<Bytes> names);

@@ -6,7 +6,7 @@ import synod.store.log.Command;
 
 /**
  * Follows the commands of a client with {@code CLIENT TRACKING}, to learn which keys it may have in
- * its cache. The event loop calls these methods; those that say so are thread-safe.
+ * its cache.
  */
 public interface ClientTracker {
   /** Starts a command of the client. */
@@ -24,9 +24,9 @@ public interface ClientTracker {
   /** Ends the cache without waiting for writes, which may hang, and again after their replies. */
   void distrust();
 
-  /** The id in {@code REDIRECT}, or 0. Thread-safe. */
+  /** The id in {@code REDIRECT}, or 0. */
   long redirect();
 
-  /** The flags in {@code CLIENT LIST}. Thread-safe. */
+  /** The flags in {@code CLIENT LIST}. */
   String flags();
 }

@@ -1,14 +1,11 @@
 package synod.server.call;
 
-import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
-import org.HdrHistogram.AtomicHistogram;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The number of calls of one command, and a histogram of their latencies in microseconds. A latency
- * lasts from the arrival of the request until its reply is written. Thread-safe.
+ * lasts from the arrival of the request until its reply is written.
  */
 public final class CommandStats {
   /** Longer calls are recorded as this long, about four and a half minutes. */
@@ -17,71 +14,57 @@ public final class CommandStats {
   /** Buckets are at most a sixteenth of their values wide, and a histogram takes 3 KiB. */
   private static final int SIGNIFICANT_DIGITS = 1;
 
-  private final LongAdder micros = new LongAdder();
-  private final LongAdder rejected = new LongAdder();
-  private final LongAdder failed = new LongAdder();
+  private long micros;
+  private long rejected;
+  private long failed;
 
   /** Allocated by the first call: most commands are never used. */
-  private volatile @Nullable Histogram latencies;
+  private @Nullable Histogram latencies;
 
   public void recordCall(long latencyMicros, boolean succeeded) {
-    histogram().recordValue(Math.max(0, Math.min(latencyMicros, MAX_MICROS)));
-    micros.add(latencyMicros);
-    if (!succeeded) {
-      failed.increment();
+    if (latencies == null) {
+      latencies = new Histogram(MAX_MICROS, SIGNIFICANT_DIGITS);
     }
-  }
-
-  private Histogram histogram() {
-    Histogram allocated = latencies;
-    return allocated != null ? allocated : allocate();
-  }
-
-  private synchronized Histogram allocate() {
-    Histogram allocated = latencies;
-    if (allocated == null) {
-      allocated = new AtomicHistogram(MAX_MICROS, SIGNIFICANT_DIGITS);
-      latencies = allocated;
-    }
-    return allocated;
+    latencies.recordValue(Math.max(0, Math.min(latencyMicros, MAX_MICROS)));
+    micros += latencyMicros;
+    failed += succeeded ? 0 : 1;
   }
 
   /** The server refused the command before its handler ran. */
   public void recordRejection() {
-    rejected.increment();
+    rejected++;
   }
 
   public void reset() {
-    List.of(micros, rejected, failed).forEach(LongAdder::reset);
+    micros = 0;
+    rejected = 0;
+    failed = 0;
     latencies = null;
   }
 
   public long calls() {
-    Histogram recorded = latencies;
-    return recorded == null ? 0 : recorded.getTotalCount();
+    return latencies == null ? 0 : latencies.getTotalCount();
   }
 
   public long micros() {
-    return micros.sum();
+    return micros;
   }
 
   public long rejected() {
-    return rejected.sum();
+    return rejected;
   }
 
   public long failed() {
-    return failed.sum();
+    return failed;
   }
 
   /** A latency in microseconds that {@code percent} of the calls did not exceed. */
   public long percentile(double percent) {
-    Histogram recorded = latencies;
-    return recorded == null ? 0 : recorded.getValueAtPercentile(percent);
+    return latencies == null ? 0 : latencies.getValueAtPercentile(percent);
   }
 
   /** The number of calls that took less than 2^{@code exponent} microseconds. */
   public long callsBelow(int exponent) {
-    Histogram recorded = latencies;
-    return recorded == null ? 0 : recorded.getCountBetweenValues(0, (1L << exponent) - 1);
+    return latencies == null ? 0 : latencies.getCountBetweenValues(0, (1L << exponent) - 1);
   }
 }

@@ -2,16 +2,16 @@ package synod.server.call;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import synod.gateway.Pipeline;
+import synod.transport.EventLoopThread;
 
-/**
- * The connection of a client, as commands see it. Its event loop calls these methods; those that
- * say so are thread-safe.
- */
+/** The connection of a client, as commands see it. */
 public interface Connection {
   Client client();
+
+  /** The thread that owns this connection. */
+  EventLoopThread loop();
 
   /** The reads of the store that have no reply yet. */
   Pipeline pipeline();
@@ -19,13 +19,12 @@ public interface Connection {
   /** Makes them at the first call: most clients never subscribe. */
   ClientSubscriptions subscriptions();
 
-  /** Thread-safe. */
   boolean isSubscriber();
 
   /** The arrival of the current batch of requests: requests of one read share it. */
   long readAt();
 
-  /** The fields of CLIENT LIST. Thread-safe, but slightly out of date on other threads. */
+  /** The fields of CLIENT LIST. */
   Map<String, Object> fields();
 
   /** These fields as one line. */
@@ -33,7 +32,7 @@ public interface Connection {
     return fields().entrySet().stream().map(Map.Entry::toString).collect(Collectors.joining(" "));
   }
 
-  /** Thread-safe. */
+  /** Any thread may ask, so that a worker can skip the work for a client that has left. */
   boolean isOpen();
 
   /** Whether no further requests come: the client has closed its side, or the server ends. */
@@ -45,15 +44,11 @@ public interface Connection {
   /** Whether the machine has stopped answering these probes. */
   boolean isSilent();
 
-  /** A reply or an event is ready. Thread-safe. */
+  /** A reply or an event is ready. */
   void wake();
 
-  /**
-   * Sends the events of a feed to the client, in place of those of an earlier one.
-   *
-   * @param source makes the feed, which calls its argument at each event
-   */
-  void follow(Function<Runnable, Feed> source);
+  /** Sends the events of a feed to the client, in place of those of an earlier one. */
+  void follow(Feed events);
 
   void endFeed();
 
@@ -62,19 +57,19 @@ public interface Connection {
 
   /**
    * Closes the connection if its user is gone, or if it has subscriptions, which were allowed by
-   * the old rights. What has started is answered. The client's cache ends. Thread-safe.
+   * the old rights. What has started is answered. The client's cache ends.
    */
   void rightsChanged();
 
-  /** Closes the connection if it has stalled or been idle for too long. Thread-safe. */
+  /** Closes the connection if it has stalled or been idle for too long. */
   void sweep();
 
   /**
    * Ignores all further requests, and closes the connection once the others are answered. The
-   * result is complete then. Thread-safe.
+   * result is complete then.
    */
   CompletableFuture<Void> finish();
 
-  /** Unanswered requests get no reply. Thread-safe. */
+  /** Unanswered requests get no reply. */
   void close();
 }

@@ -2,16 +2,16 @@ package synod.server.call;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.config.LiveSettings;
 
-/** All connections of a server, and the most that it takes. Thread-safe. */
+/** All connections of a server, and the most that it takes. */
 public final class Connections {
   private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
 
@@ -19,16 +19,15 @@ public final class Connections {
   private static final long HTTP_WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final ServerStats stats;
-  private final AtomicLong ids = new AtomicLong();
-  private final AtomicLong lastHttpWarning =
-      new AtomicLong(System.nanoTime() - 2 * HTTP_WARNING_NANOS);
-  private final ConcurrentHashMap<Long, Connection> open = new ConcurrentHashMap<>();
+  private final Map<Long, Connection> open = new LinkedHashMap<>();
+  private long lastId;
+  private long lastHttpWarning = System.nanoTime() - 2 * HTTP_WARNING_NANOS;
 
   /** Whether the log says that the server refuses new clients. */
-  private final AtomicBoolean refusalLogged = new AtomicBoolean();
+  private boolean refusalLogged;
 
-  private volatile int max;
-  private volatile Duration idleLimit;
+  private int max;
+  private Duration idleLimit;
 
   public Connections(ServerSettings.Limits limits, ServerStats stats) {
     this.max = limits.maxConnections();
@@ -52,27 +51,28 @@ public final class Connections {
   }
 
   public long nextId() {
-    return ids.incrementAndGet();
+    return ++lastId;
   }
 
   public Optional<Connection> find(long id) {
     return Optional.ofNullable(open.get(id));
   }
 
+  /** A copy, so the caller may close connections. */
   public Collection<Connection> all() {
-    return open.values();
+    return List.copyOf(open.values());
   }
 
   /** Adds a connection, or returns false if there are too many. */
   public boolean add(Connection connection) {
-    open.put(connection.client().id(), connection);
-    if (open.size() <= max) {
+    if (open.size() < max) {
+      open.put(connection.client().id(), connection);
       stats.connections.increment();
       return true;
     }
-    open.remove(connection.client().id());
     stats.rejectedConnections.increment();
-    if (refusalLogged.compareAndSet(false, true)) {
+    if (!refusalLogged) {
+      refusalLogged = true;
       LOG.warn("refuses new clients: {} are connected, the most allowed", max);
     }
     return false;
@@ -80,7 +80,8 @@ public final class Connections {
 
   public void remove(Connection connection) {
     open.remove(connection.client().id());
-    if (refusalLogged.get() && hasRoom() && refusalLogged.compareAndSet(true, false)) {
+    if (refusalLogged && hasRoom()) {
+      refusalLogged = false;
       LOG.info(
           "accepts new clients again: {} were refused since the start", stats.rejectedConnections);
     }
@@ -93,8 +94,8 @@ public final class Connections {
 
   public void warnOfHttp(Client client) {
     long now = System.nanoTime();
-    long last = lastHttpWarning.get();
-    if (now - last > HTTP_WARNING_NANOS && lastHttpWarning.compareAndSet(last, now)) {
+    if (now - lastHttpWarning > HTTP_WARNING_NANOS) {
+      lastHttpWarning = now;
       LOG.warn(
           "{} speaks HTTP to this port; the server has executed none of its requests. If the client"
               + " is a browser, a web page may be trying to reach the store: do not let browsers"

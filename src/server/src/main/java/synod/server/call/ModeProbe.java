@@ -21,8 +21,8 @@ public final class ModeProbe {
 
   private static final Set<String> GO = Set.of("rueidis", "valkey");
 
-  private volatile boolean hasAskedForSettings;
-  private volatile boolean hasAskedForSentinels;
+  private boolean hasAskedForSettings;
+  private boolean hasAskedForSentinels;
 
   /** The client sends this command, and may not have the right to it. */
   void asks(String command) {

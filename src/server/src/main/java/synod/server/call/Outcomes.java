@@ -53,10 +53,10 @@ public final class Outcomes {
   public static Consumer<Outcome> toAny(Call call, Function<Answer, Reply> done) {
     return outcome -> {
       if (outcome instanceof Outcome.Done ended && ended.cost() > 0) {
-        call.outermost().setCost(ended.cost());
+        call.setCost(ended.cost());
       }
       if (outcome instanceof Outcome.Done ended && !ended.clearings().isEmpty()) {
-        call.outermost().setClearings(ended.clearings());
+        call.setClearings(ended.clearings());
       }
       // The gateway calls back, and an exception there would end the process.
       call.run(() -> call.answer(ofOutcome(outcome, done)));

@@ -3,26 +3,23 @@ package synod.server.call;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import synod.base.UserText;
 
-/** Counters of a server since its start or reset, and rates of some of them. Thread-safe. */
+/** Counters of a server since its start or reset, and rates of some of them. */
 public final class ServerStats {
-  public final LongAdder connections = new LongAdder();
-  public final LongAdder rejectedConnections = new LongAdder();
-  public final LongAdder stalledConnections = new LongAdder();
-  public final LongAdder commands = new LongAdder();
-  public final LongAdder protocolErrors = new LongAdder();
-  public final LongAdder eventsDropped = new LongAdder();
-  public final LongAdder monitorDropped = new LongAdder();
-  public final LongAdder bytesIn = new LongAdder();
-  public final LongAdder bytesOut = new LongAdder();
-  public final LongAdder hits = new LongAdder();
-  public final LongAdder misses = new LongAdder();
-  public final LongAdder expiredKeys = new LongAdder();
+  public final Count connections = new Count();
+  public final Count rejectedConnections = new Count();
+  public final Count stalledConnections = new Count();
+  public final Count commands = new Count();
+  public final Count protocolErrors = new Count();
+  public final Count eventsDropped = new Count();
+  public final Count monitorDropped = new Count();
+  public final Count bytesIn = new Count();
+  public final Count bytesOut = new Count();
+  public final Count hits = new Count();
+  public final Count misses = new Count();
+  public final Count expiredKeys = new Count();
   public final Rate commandRate = new Rate(commands::sum);
   public final Rate inputRate = new Rate(bytesIn::sum);
   public final Rate outputRate = new Rate(bytesOut::sum);
@@ -36,30 +33,30 @@ public final class ServerStats {
   private static final String OTHER_CODES = "ERRORSTATS_OVERFLOW";
 
   private final long startedAt = System.currentTimeMillis();
-  private volatile long ranAt = startedAt;
-  private final ConcurrentHashMap<String, LongAdder> errors = new ConcurrentHashMap<>();
-  private final AtomicLong peakHeap = new AtomicLong();
+  private long ranAt = startedAt;
+  private final Map<String, Long> errors = new TreeMap<>();
+  private long peakHeap;
 
   /** The bytes of the Java heap that are in use now. */
   public long sampleHeap() {
     long used = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    peakHeap.accumulateAndGet(used, Math::max);
+    peakHeap = Math.max(peakHeap, used);
     return used;
   }
 
   /** The greatest of these samples. */
   public long peakHeap() {
-    return peakHeap.get();
+    return peakHeap;
   }
 
   /** Sets all counters to zero. */
   public void reset() {
     List.of(connections, rejectedConnections, stalledConnections, commands, protocolErrors)
-        .forEach(LongAdder::reset);
+        .forEach(Count::reset);
     List.of(eventsDropped, monitorDropped, bytesIn, bytesOut, hits, misses, expiredKeys)
-        .forEach(LongAdder::reset);
+        .forEach(Count::reset);
     errors.clear();
-    peakHeap.set(0);
+    peakHeap = 0;
   }
 
   /** Counts an error reply by its code, the first word. */
@@ -69,17 +66,15 @@ public final class ServerStats {
     String code =
         blank < 0 || blank >= MAX_CODE ? "ERR" : UserText.inLine(text.substring(0, blank));
     boolean isNew = !errors.containsKey(code) && errors.size() >= MAX_CODES;
-    errors.computeIfAbsent(isNew ? OTHER_CODES : code, unseen -> new LongAdder()).increment();
+    errors.merge(isNew ? OTHER_CODES : code, 1L, Long::sum);
   }
 
   /** The number of error replies by code. */
   public Map<String, Long> errors() {
-    Map<String, Long> all = new TreeMap<>();
-    errors.forEach((code, count) -> all.put(code, count.sum()));
-    return all;
+    return new TreeMap<>(errors);
   }
 
-  /** Updates the rates. One thread calls this periodically. */
+  /** Updates the rates. The server calls this periodically. */
   public void sampleRates(long now) {
     ranAt = System.currentTimeMillis();
     sampleHeap();
@@ -105,7 +100,7 @@ public final class ServerStats {
     private final long[] counts = new long[SAMPLES];
     private final long[] times = new long[SAMPLES];
     private int taken;
-    private volatile long perSecond;
+    private long perSecond;
 
     private Rate(LongSupplier counter) {
       this.counter = counter;

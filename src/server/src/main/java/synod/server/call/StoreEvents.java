@@ -1,12 +1,9 @@
 package synod.server.call;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -44,11 +41,11 @@ public final class StoreEvents implements KvStateMachine.Follower {
   private final EventLoopThread loop;
   private final long maxBytes;
   private final ServerStats stats;
-  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-  private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
-  private final AtomicLong queuedBytes = new AtomicLong();
-  private final AtomicBoolean isScheduled = new AtomicBoolean();
-  private final AtomicBoolean hasOverflowed = new AtomicBoolean();
+  private final List<Listener> listeners = new ArrayList<>();
+  private final Queue<Runnable> queue = new ArrayDeque<>();
+  private long queuedBytes;
+  private boolean isScheduled;
+  private boolean hasOverflowed;
   private boolean isDelivering;
 
   /** Follows the applied slots on the event loop. The state may have later slots by then. */
@@ -97,6 +94,10 @@ public final class StoreEvents implements KvStateMachine.Follower {
     this.maxBytes = maxBytes;
   }
 
+  public EventLoopThread loop() {
+    return loop;
+  }
+
   /** Listeners get each event in the order in which they were added. */
   public void add(Listener listener) {
     listeners.add(listener);
@@ -118,6 +119,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
   @Override
   public void applied(SlotEvents events) {
+    loop.check();
     countExpired(events);
     if (events.changeUsers()) {
       post(() -> tell(Listener::usersChanged));
@@ -125,15 +127,15 @@ public final class StoreEvents implements KvStateMachine.Follower {
     if (!any(Listener::wantsChanges)) {
       return;
     }
-    long queued = queuedBytes.get();
-    if (queued <= MAX_VALUE_BYTES) {
+    if (queuedBytes <= MAX_VALUE_BYTES) {
       post(events, Listener::applied);
-    } else if (queued <= MAX_VALUE_BYTES + maxBytes) {
+    } else if (queuedBytes <= MAX_VALUE_BYTES + maxBytes) {
       post(events.withoutValues(), Listener::appliedWithoutValues);
-    } else if (hasOverflowed.compareAndSet(false, true)) {
+    } else if (!hasOverflowed) {
+      hasOverflowed = true;
       post(
           () -> {
-            hasOverflowed.set(false);
+            hasOverflowed = false;
             tell(Listener::overflowed);
           });
     }
@@ -165,36 +167,31 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
   private void post(SlotEvents events, BiConsumer<Listener, SlotEvents> how) {
     long bytes = events.memory();
-    queuedBytes.addAndGet(bytes);
+    queuedBytes += bytes;
     post(
         () -> {
-          queuedBytes.addAndGet(-bytes);
+          queuedBytes -= bytes;
           tell(listener -> how.accept(listener, events));
         });
   }
 
-  /** Runs the task on the event loop after the events so far, and never inside the caller. */
+  /** Runs the task after the events so far, and never inside the caller. */
   public void post(Runnable task) {
+    loop.check();
     queue.add(task);
-    if (isScheduled.compareAndSet(false, true)) {
-      try {
-        loop.executor().execute(this::deliverScheduled);
-      } catch (RejectedExecutionException closed) {
-        LOG.debug("the server has closed: events are dropped", closed);
-      }
+    if (!isScheduled) {
+      isScheduled = true;
+      loop.post(this::deliverScheduled);
     }
   }
 
-  // ---------------------------------------------------------------- on the event loop
+  // ---------------------------------------------------------------- after apply
 
-  /** Runs the task on the event loop after the events so far: at once if that is possible. */
+  /** Runs the task after the events so far: at once, unless it comes from one of them. */
   public void run(Runnable task) {
-    if (loop.isCurrent()) {
-      queue.add(task);
-      deliver();
-    } else {
-      post(task);
-    }
+    loop.check();
+    queue.add(task);
+    deliver();
   }
 
   /** A callback for the replica that sees the effects of all slots before its outcome. */
@@ -203,11 +200,11 @@ public final class StoreEvents implements KvStateMachine.Follower {
   }
 
   private void deliverScheduled() {
-    isScheduled.set(false);
+    isScheduled = false;
     deliver();
   }
 
-  /** Empties the queue. Only the event loop calls it. */
+  /** Empties the queue. */
   public void deliver() {
     if (isDelivering || queue.isEmpty()) {
       return;

@@ -52,8 +52,8 @@ public final class Transaction {
   private boolean hasFailed;
   private OptionalInt selected = OptionalInt.empty();
 
-  /** The number of queued commands. Any thread may read it. */
-  private volatile int size = NOT_OPEN;
+  /** The number of queued commands. */
+  private int size = NOT_OPEN;
 
   /** A command that the server answers itself. {@code place} is that of its reply. */
   public record OfServer(int place, Request request, Optional<CommandSpec> spec) {}

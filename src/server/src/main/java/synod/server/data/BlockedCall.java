@@ -9,7 +9,7 @@ import synod.server.call.Connection;
 import synod.store.log.Command.CallLimits;
 import synod.waiting.WaitingClient;
 
-/** The call of a blocking command, while it waits. Only the event loop uses it. */
+/** The call of a blocking command, while it waits. */
 final class BlockedCall implements WaitingClient {
   private static final Denied NO_USER =
       new Denied(new Reply.Failure("NOPERM the user of this connection was deleted or disabled"));

@@ -37,8 +37,8 @@ final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   private final Waiters role = new Waiters(this);
   private final long startedAt = System.nanoTime();
   private long plannedTick = Long.MAX_VALUE;
-  private volatile boolean isInUse;
-  private volatile boolean isClosed;
+  private boolean isInUse;
+  private boolean isClosed;
 
   public BlockedClients(ReplicatedStore replica, EventLoopThread loop, StoreEvents events) {
     this.replica = replica;
@@ -64,12 +64,12 @@ final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     run(() -> call.answer(Reply.of(role.unblock(clientId, isError))));
   }
 
-  /** Ends all waits, and each that begins from now on. Thread-safe. */
+  /** Ends all waits, and each that begins from now on. */
   public void stop() {
     run(role::stop);
   }
 
-  /** Plans no further ticks. Thread-safe. */
+  /** Plans no further ticks. */
   public void close() {
     isClosed = true;
   }
@@ -81,7 +81,7 @@ final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   }
 
   private void step(Runnable step) {
-    // Set before the role reads the state: a slot is either in that state, or reported.
+    // A step may apply a slot, by a write or a read that the replica answers at once.
     isInUse = true;
     long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
     try {

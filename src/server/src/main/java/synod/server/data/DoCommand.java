@@ -17,6 +17,7 @@ import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Outcomes;
+import synod.server.call.Request;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
@@ -76,7 +77,9 @@ public final class DoCommand {
     Numbered numbered = Numbered.of(call);
     List<Bytes> arguments = numbered.arguments();
     CommandSpec spec = spec(arguments);
-    Call carried = call.carried(numbered.id(), arguments, spec);
+    Request request = new Request(arguments, call.request().bytes(), Optional.empty());
+    Call carried = call.part(request, Optional.of(spec), call::answer);
+    carried.useCommandId(numbered.id());
     audit.watch(carried);
     Optional<Outcome.NotDone> unread = call.request().refusal();
     Optional<Reply> denial = access.refusal(call, spec, arguments);

@@ -29,18 +29,14 @@ final class QueuedServerCommands {
     this.access = access;
   }
 
-  /** Gets the reply of the log, on any thread. Nothing runs unless the transaction was applied. */
+  /** Gets the reply of the log. Nothing runs unless the transaction was applied. */
   void runAfter(Reply ofStore) {
     if (ofStore instanceof Reply.Array applied) {
       replies.addAll(applied.items());
-      continueOnEventLoop();
+      events.post(() -> exec.run(this::runNext));
     } else {
       exec.answer(ofStore);
     }
-  }
-
-  private void continueOnEventLoop() {
-    events.post(() -> exec.run(this::runNext));
   }
 
   private void runNext() {
@@ -49,11 +45,12 @@ final class QueuedServerCommands {
       return;
     }
     OfServer next = commands.next();
-    Call call = new Call(exec.connection(), next.request(), next.spec());
-    call.useProtocol(exec.outermost().protocol());
+    Call call =
+        exec.part(
+            next.request(),
+            next.spec(),
+            reply -> events.post(() -> exec.run(() -> answered(next.place(), reply))));
     call.useDatabase(exec.client().database());
-    exec.outermost().afterAnswer(call::runAfterAnswer);
-    call.divertReply(reply -> events.post(() -> exec.run(() -> answered(next.place(), reply))));
     call.run(
         () ->
             access

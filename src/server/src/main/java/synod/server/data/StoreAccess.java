@@ -232,7 +232,7 @@ public final class StoreAccess {
     if (!memory.tryHoldReply(size.size())) {
       return DROPPED;
     }
-    call.outermost().afterAnswer(() -> memory.releaseReply(size.size()));
+    call.afterAnswer(() -> memory.releaseReply(size.size()));
     return reply;
   }
 }

@@ -1,7 +1,6 @@
 package synod.server.data;
 
 import java.util.Optional;
-import java.util.function.Supplier;
 import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Keys;
@@ -17,8 +16,8 @@ import synod.store.log.Command.CallLimits;
 /**
  * A command that reads the store. It runs when the client can receive the reply, so that the value
  * does not wait in memory, unless it has ridden on a later write: see {@link Pipeline}. Either way
- * it is counted and tracked here, on the event loop. A read that meets a due key stays at the head
- * of its connection, and runs again after a slot.
+ * it is counted and tracked here. A read that meets a due key stays at the head of its connection,
+ * and runs again after a slot.
  */
 final class StoreRead {
   private final Call call;
@@ -48,7 +47,7 @@ final class StoreRead {
   record Starter(ReplicatedStore replica, ServerStats stats) {
     void begin(Call call, Usage usage, CallLimits limits) {
       Pipeline.Read read = new StoreRead(call, usage, limits, replica, stats).read;
-      call.outermost().afterAnswer(read::end);
+      call.afterAnswer(read::end);
       replica.read(read);
     }
   }
@@ -57,14 +56,23 @@ final class StoreRead {
     if (tracker.isPresent()) {
       tracker.get().track(usage.keys().of(new Arguments(call.arguments())));
     }
-    return counted(() -> read.reply(replica.state()));
+    long began = System.nanoTime();
+    return counted(read.reply(replica.state()), System.nanoTime() - began);
   }
 
-  /** Measures a read, and counts the keys that were found and those that were not. */
-  private Reply counted(Supplier<Reply> source) {
-    Reply reply = call.measured(source);
+  /** Runs on another thread, so it leaves the counting to the event loop. */
+  private Reply readSlowly(Reply.Slow slow) {
+    long began = System.nanoTime();
+    Reply reply = slow.read().get();
+    long nanos = System.nanoTime() - began;
+    return new Reply.Deferred(() -> counted(reply, nanos));
+  }
+
+  /** Counts the time of a read, the keys that it has found, and those that it has not. */
+  private Reply counted(Reply reply, long nanos) {
+    call.hasRead(reply, nanos);
     if (reply instanceof Reply.Slow slow) {
-      return new Reply.Slow(() -> counted(slow.read()), slow.isOutdated());
+      return new Reply.Slow(() -> readSlowly(slow), slow.isOutdated());
     }
     if (reply instanceof Reply.NeedsSlot) {
       call.withdrawAnswer();

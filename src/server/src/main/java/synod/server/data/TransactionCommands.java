@@ -166,7 +166,7 @@ public final class TransactionCommands {
     }
     call.afterAnswer(() -> DatabaseSelection.closeIfUnsure(call, calls));
     if (!ofServer.isEmpty()) {
-      call.divertReply(new QueuedServerCommands(call, ofServer, events, store.access())::runAfter);
+      call.continueWith(new QueuedServerCommands(call, ofServer, events, store.access())::runAfter);
     }
     store.write(call, command, reply -> replies(call, calls, reply));
   }

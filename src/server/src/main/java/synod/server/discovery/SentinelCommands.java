@@ -245,11 +245,11 @@ public final class SentinelCommands {
 
   /** Tells the subscribers at this replica of each new leader, until the subscription is closed. */
   public Subscription announceLeaders(StoreEvents events) {
-    return replica.followLeader(() -> events.post(this::announce));
+    return replica.followLeader(() -> events.loop().post(() -> events.run(this::announce)));
   }
 
   /** The form is {@code name old-host old-port new-host new-port}. */
-  private synchronized void announce() {
+  private void announce() {
     Topology topology = Topology.of(replica);
     Node leader = topology.master();
     boolean isSame =

@@ -1,10 +1,8 @@
 package synod.server.general;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import synod.commands.CommandError;
 import synod.commands.usage.Trait;
@@ -12,17 +10,20 @@ import synod.commands.usage.Usage.Kind;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Hold;
+import synod.server.call.Holds;
+import synod.transport.EventLoopThread;
 
 /**
  * Holds back the requests of this server's clients for a time: {@code CLIENT PAUSE}. A later pause
- * replaces an earlier one. Thread-safe.
+ * replaces an earlier one.
  */
 public final class Pause implements Hold {
   private static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
 
-  private final CopyOnWriteArrayList<Hold> holds;
+  private final Holds holds;
+  private final EventLoopThread loop;
   private final Runnable ended;
-  private volatile Optional<Period> period = Optional.empty();
+  private Optional<Period> period = Optional.empty();
 
   /** Until when, by {@link System#nanoTime}, and for which requests. */
   private record Period(long end, boolean isOfWrites) {
@@ -36,7 +37,8 @@ public final class Pause implements Hold {
    * @param holds contains this one during a pause
    * @param ended wakes all connections
    */
-  public Pause(CopyOnWriteArrayList<Hold> holds, Runnable ended) {
+  public Pause(Holds holds, EventLoopThread loop, Runnable ended) {
+    this.loop = loop;
     this.holds = holds;
     this.ended = ended;
   }
@@ -74,24 +76,23 @@ public final class Pause implements Hold {
   }
 
   /** Transactions and subscriptions count as writes. */
-  synchronized void begin(long ms, boolean onlyWrites) {
+  void begin(long ms, boolean onlyWrites) {
     if (ms > MAX_MS) {
       throw badTimeout();
     }
     period =
         Optional.of(new Period(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms), onlyWrites));
-    holds.addIfAbsent(this);
-    Executor later = CompletableFuture.delayedExecutor(ms + 1, TimeUnit.MILLISECONDS);
-    later.execute(this::endIfOver);
+    holds.add(this);
+    var unused = loop.after(Duration.ofMillis(ms + 1), this::endIfOver);
   }
 
-  private synchronized void endIfOver() {
+  private void endIfOver() {
     if (period.filter(now -> now.end() - System.nanoTime() > 0).isEmpty()) {
       end();
     }
   }
 
-  synchronized void end() {
+  void end() {
     period = Optional.empty();
     holds.remove(this);
     ended.run();

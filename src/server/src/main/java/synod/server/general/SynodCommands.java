@@ -4,8 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
@@ -25,6 +24,7 @@ import synod.replica.api.Diagnostics;
 import synod.server.admin.MemberCommands;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
+import synod.server.call.Count;
 import synod.server.call.Feed;
 import synod.server.call.Outcomes;
 import synod.server.call.Subcommands;
@@ -59,14 +59,14 @@ public final class SynodCommands {
 
   private final Diagnostics replica;
   private final StoreAccess store;
-  private final LongAdder dropped;
+  private final Count dropped;
   private final Costs costs;
   private final Pause pause;
   private final Subcommands subcommands;
 
   /** {@code dropped} counts the events that slow readers have missed. */
   public SynodCommands(
-      Diagnostics replica, StoreAccess store, LongAdder dropped, Costs costs, Pause pause) {
+      Diagnostics replica, StoreAccess store, Count dropped, Costs costs, Pause pause) {
     this.replica = replica;
     this.store = store;
     this.dropped = dropped;
@@ -172,17 +172,17 @@ public final class SynodCommands {
 
   private void events(Call call) {
     boolean fields = wantsFields(call);
-    follow(call, wake -> EventFeed.ofEvents(replica, fields, dropped, wake));
+    follow(call, () -> EventFeed.ofEvents(replica, fields, dropped, call.connection()));
   }
 
-  private static void follow(Call call, Function<Runnable, Feed> source) {
-    call.afterAnswer(() -> call.connection().follow(source));
+  private static void follow(Call call, Supplier<Feed> source) {
+    call.afterAnswer(() -> call.connection().follow(source.get()));
     call.answer(Reply.OK);
   }
 
   private void trace(Call call) {
     boolean fields = wantsFields(call);
-    follow(call, wake -> EventFeed.ofTrace(replica, fields, dropped, wake));
+    follow(call, () -> EventFeed.ofTrace(replica, fields, dropped, call.connection()));
   }
 
   /** Without {@code FIELDS}, a client gets the sentences that earlier versions sent. */
@@ -260,7 +260,7 @@ public final class SynodCommands {
   }
 
   private void audit(Call call) {
-    replica.audit(audit -> call.answer(Reply.fields(fields(audit))));
+    replica.audit(audit -> call.postAnswer(Reply.fields(fields(audit))));
   }
 
   private static Map<String, String> fields(Audit audit) {

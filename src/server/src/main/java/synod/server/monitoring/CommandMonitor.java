@@ -1,9 +1,9 @@
 package synod.server.monitoring;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -17,13 +17,14 @@ import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandStats;
 import synod.server.call.CommandTable;
+import synod.server.call.Connection;
 import synod.server.call.Feed;
 import synod.server.call.ServerStats;
 import synod.server.data.DoCommand;
 
 /**
  * Observes the commands of a server: their statistics, the slow log and the clients that {@code
- * MONITOR}. Without such clients and slow commands it takes no lock. Thread-safe.
+ * MONITOR}.
  */
 public final class CommandMonitor {
   /** A command in the slow log, with truncated arguments and the time of its arrival. */
@@ -32,12 +33,12 @@ public final class CommandMonitor {
 
   private final ServerStats totals;
   private final CommandTable commands;
-  private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<String>> listeners = new ArrayList<>();
   private final ArrayDeque<SlowCommand> slow = new ArrayDeque<>();
   private final LatencySpikes spikes = new LatencySpikes();
   private long nextId;
-  private volatile LiveSettings settings = LiveSettings.DEFAULTS;
-  private volatile long slowNanos = settings.slowerThan().toNanos();
+  private LiveSettings settings = LiveSettings.DEFAULTS;
+  private long slowNanos = settings.slowerThan().toNanos();
 
   public CommandMonitor(ServerStats totals, CommandTable commands) {
     this.commands = commands;
@@ -45,7 +46,7 @@ public final class CommandMonitor {
   }
 
   /** Takes another threshold and length of the slow log. */
-  public synchronized void apply(LiveSettings other) {
+  public void apply(LiveSettings other) {
     settings = other;
     slowNanos = other.slowerThan().toNanos();
     trim();
@@ -62,8 +63,8 @@ public final class CommandMonitor {
   }
 
   /** The commands of all clients, for {@code MONITOR}. */
-  Feed feed(Runnable wake) {
-    return EventFeed.ofCommands(this::follow, totals.monitorDropped, wake);
+  Feed feed(Connection connection) {
+    return EventFeed.ofCommands(this::follow, totals.monitorDropped, connection);
   }
 
   private Subscription follow(Consumer<String> listener) {
@@ -150,7 +151,7 @@ public final class CommandMonitor {
     }
   }
 
-  private synchronized void addSlow(Call call, long micros) {
+  private void addSlow(Call call, long micros) {
     long now = System.currentTimeMillis();
     long arrived = TimeUnit.MILLISECONDS.toSeconds(now - TimeUnit.MICROSECONDS.toMillis(micros));
     List<Bytes> arguments = shown(call);
@@ -159,15 +160,15 @@ public final class CommandMonitor {
     spikes.add(new LatencySpikes.Spike(TimeUnit.MILLISECONDS.toSeconds(now), micros / 1000));
   }
 
-  synchronized List<SlowCommand> latestSlow(long count) {
+  List<SlowCommand> latestSlow(long count) {
     return slow.stream().limit(count).toList();
   }
 
-  synchronized int slowCount() {
+  int slowCount() {
     return slow.size();
   }
 
-  synchronized void clearSlow() {
+  void clearSlow() {
     slow.clear();
   }
 

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import synod.base.Bytes;
 import synod.base.UserText;
@@ -30,7 +29,7 @@ import synod.store.log.SessionId;
  *
  * <p>A write is executed when its slot is applied, by the state machine, which knows no clients. So
  * the server looks up the time by the content of the command. Only those that take long are
- * remembered, and the others count as much as such a command takes on average. Thread-safe.
+ * remembered, and the others count as much as such a command takes on average.
  */
 public final class Costs implements KvStateMachine.Meter {
   private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -67,14 +66,12 @@ public final class Costs implements KvStateMachine.Meter {
   private final Map<Integer, Long> longWrites = new HashMap<>();
 
   /** When the last long write was applied. A call that arrived later is none of them. */
-  private volatile long lastLongAt;
+  private long lastLongAt;
 
   /** Until then, quick calls are sampled. */
-  private volatile long samplesUntil;
+  private long samplesUntil;
 
-  /** Only the thread of the state machine writes these two. */
-  private final AtomicLong typicalNanos = new AtomicLong(TimeUnit.MICROSECONDS.toNanos(5));
-
+  private long typicalNanos = TimeUnit.MICROSECONDS.toNanos(5);
   private long appliedAt;
 
   /** {@code clock}: in nanoseconds, as {@link Call#arrivedAt}. */
@@ -98,7 +95,7 @@ public final class Costs implements KvStateMachine.Meter {
     }
   }
 
-  /** The sum of the costs of some calls. Not thread-safe. */
+  /** The sum of the costs of some calls. */
   private static final class Cost {
     private long nanos;
     private long calls;
@@ -124,14 +121,13 @@ public final class Costs implements KvStateMachine.Meter {
     long nanos = now - appliedAt;
     appliedAt = now;
     if (nanos < LONG_NANOS) {
-      long before = typicalNanos.get();
-      typicalNanos.lazySet(before + (nanos - before) / AVERAGED);
+      typicalNanos += (nanos - typicalNanos) / AVERAGED;
     } else if (SessionId.of(numbered.id().session()).replica().equals(self)) {
       remember(numbered.command(), nanos);
     }
   }
 
-  private synchronized void remember(Command command, long nanos) {
+  private void remember(Command command, long nanos) {
     if (longWrites.size() >= MAX_REMEMBERED) {
       longWrites.clear();
     }
@@ -159,9 +155,9 @@ public final class Costs implements KvStateMachine.Meter {
     return hash;
   }
 
-  private synchronized long takeLong(Command command) {
+  private long takeLong(Command command) {
     Long nanos = longWrites.remove(contentOf(command));
-    return nanos == null ? typicalNanos.get() : nanos;
+    return nanos == null ? typicalNanos : nanos;
   }
 
   // ---------------------------------------------------------------- the server
@@ -175,7 +171,7 @@ public final class Costs implements KvStateMachine.Meter {
     long nanos = call.readNanos();
     if (call.written().isPresent()) {
       boolean mayBeLong = call.arrivedAt() - lastLongAt <= 0;
-      nanos += mayBeLong ? takeLong(call.written().get()) : typicalNanos.get();
+      nanos += mayBeLong ? takeLong(call.written().get()) : typicalNanos;
     }
     boolean isSample = nanos < LONG_NANOS && call.arrivedAt() - samplesUntil < 0;
     if (isSample && ThreadLocalRandom.current().nextInt(CALLS_PER_SAMPLE) > 0) {
@@ -199,7 +195,7 @@ public final class Costs implements KvStateMachine.Meter {
   }
 
   /** Adds some equal calls to the cost of each subject. */
-  synchronized void add(List<Subject> subjects, long nanos, boolean failed, int calls) {
+  void add(List<Subject> subjects, long nanos, boolean failed, int calls) {
     long now = clock.getAsLong();
     forgetOld(now);
     if (periods.isEmpty() || now - periods.getLast().from >= PERIOD_NANOS) {
@@ -236,7 +232,7 @@ public final class Costs implements KvStateMachine.Meter {
 
   // ---------------------------------------------------------------- reports
 
-  private synchronized Map<Subject, Cost> sums() {
+  private Map<Subject, Cost> sums() {
     forgetOld(clock.getAsLong());
     Map<Subject, Cost> sums = new HashMap<>();
     for (Period period : periods) {

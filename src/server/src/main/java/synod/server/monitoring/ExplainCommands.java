@@ -27,6 +27,7 @@ import synod.server.call.Connections;
 import synod.server.call.Outcomes;
 import synod.store.log.Command;
 import synod.store.log.CommandCodec;
+import synod.store.log.Outcome;
 
 /**
  * {@code SYNOD EXPLAIN} and {@code SYNOD HISTORY}: the knowledge of this replica about a slot, the
@@ -104,12 +105,22 @@ public final class ExplainCommands {
   private void explainKey(Call call, DatabaseKey key) {
     data.read(
         time -> data.state().hasDueKey(key.database(), List.of(key.name()), time),
-        outcome ->
-            call.answerAsync(
-                () ->
-                    Outcomes.ofOutcome(
-                        outcome,
-                        confirmed -> Reply.fields(ofKey(key, Confirmation.timeOf(outcome))))));
+        outcome -> call.run(() -> explainKey(call, key, outcome)));
+  }
+
+  private void explainKey(Call call, DatabaseKey key, Outcome read) {
+    if (!(read instanceof Outcome.Done)) {
+      call.answer(Outcomes.ofOutcome(read, confirmed -> Reply.NIL));
+      return;
+    }
+    long version = data.state().versions(key.database(), List.of(key.name())).get(0);
+    long newest = version > 0 ? version >> PLACE_BITS : replica.status().applied();
+    Map<String, String> fields = ofKey(key, version, Confirmation.timeOf(read));
+    call.answerAsync(
+        () -> {
+          addLastCommand(key, newest, fields);
+          return Reply.fields(fields);
+        });
   }
 
   private static long slot(Bytes argument) {
@@ -122,9 +133,8 @@ public final class ExplainCommands {
 
   // ---------------------------------------------------------------- EXPLAIN KEY
 
-  private Map<String, String> ofKey(DatabaseKey key, long time) {
+  private Map<String, String> ofKey(DatabaseKey key, long version, long time) {
     Map<String, String> fields = new LinkedHashMap<>();
-    long version = data.state().versions(key.database(), List.of(key.name())).get(0);
     fields.put("version", Long.toString(version));
     if (version > 0) {
       fields.put("slot", Long.toString(version >> PLACE_BITS));
@@ -132,12 +142,11 @@ public final class ExplainCommands {
       fields.put("left", remaining(key, time));
       locks.find(key).ifPresent(holder -> addHolder(holder, fields));
     }
-    addLastCommand(key, version > 0 ? version >> PLACE_BITS : replica.status().applied(), fields);
     return fields;
   }
 
   private void addHolder(LockHolders.Holder holder, Map<String, String> fields) {
-    boolean connected = connections.all().stream().anyMatch(it -> it.client().id() == holder.id());
+    boolean connected = connections.find(holder.id()).isPresent();
     fields.put("holder.client", holder.label());
     fields.put("holder.at", Long.toString(holder.atMs()));
     fields.put("holder.connected", connected ? "yes" : "no");

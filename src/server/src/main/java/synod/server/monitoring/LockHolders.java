@@ -20,7 +20,7 @@ import synod.server.call.Client;
  * owner has given itself: the value of the key, or a field if the lock is a hash, as in Redisson.
  *
  * <p>A client holds a lock if it has sent that name with a command that takes or renews locks. So a
- * rival that tried in vain is never named. Thread-safe.
+ * rival that tried in vain is never named.
  */
 public final class LockHolders {
   private static final int MAX_HOLDERS = 10_000;
@@ -77,11 +77,9 @@ public final class LockHolders {
     if (owner.isPresent()) {
       Holder holder =
           new Holder(client.id(), client.label(), owner.get(), System.currentTimeMillis());
-      synchronized (holders) {
-        // The newest is the last one to be forgotten.
-        holders.remove(key);
-        holders.put(key, holder);
-      }
+      // The newest is the last one to be forgotten.
+      holders.remove(key);
+      holders.put(key, holder);
     }
   }
 
@@ -109,11 +107,9 @@ public final class LockHolders {
 
   /** The client that has this lock now, if it took or renewed it through this server. */
   Optional<Holder> find(DatabaseKey key) {
-    Optional<Holder> holder;
-    synchronized (holders) {
-      holder = Optional.ofNullable(holders.get(key));
-    }
-    return holder.filter(
-        one -> owner(key.database(), new LockClaim(key.name(), List.of(one.owner()))).isPresent());
+    return Optional.ofNullable(holders.get(key))
+        .filter(
+            one ->
+                owner(key.database(), new LockClaim(key.name(), List.of(one.owner()))).isPresent());
   }
 }

@@ -416,7 +416,7 @@ public final class Metrics {
             .in(Category.DANGEROUS));
   }
 
-  /** All metrics of now. Any thread may call it. */
+  /** All metrics of now. */
   String read() {
     Reading now = new Reading(this, replica.status(), replica.upkeep());
     MetricsText text =

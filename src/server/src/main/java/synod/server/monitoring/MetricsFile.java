@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.transport.EventLoopThread;
 
 /**
  * Writes the metrics of a replica to a file, for the textfile collector of Prometheus' node
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A reader sees a whole file or none: each text is written beside it, and then renamed.
  *   <li>A replica that stops gracefully removes its file. The file of one that was killed has an
  *       old {@code synod_alive_timestamp_seconds}.
+ *   <li>The event loop makes the text, so the file grows old while the loop hangs.
  *   <li>No other thread waits for the disk with the file. A failure is logged once, and the replica
  *       serves on.
  * </ol>
@@ -40,6 +42,7 @@ public final class MetricsFile implements AutoCloseable {
   private final Path file;
   private final Path draft;
   private final Metrics metrics;
+  private final EventLoopThread loop;
 
   /** Whether the log says that the file cannot be written. Only the thread uses it. */
   private boolean isFailing;
@@ -49,16 +52,17 @@ public final class MetricsFile implements AutoCloseable {
    */
   @SuppressWarnings("FutureReturnValueIgnored")
   public // the task catches everything
-  MetricsFile(Path directory, Metrics metrics) {
+  MetricsFile(Path directory, Metrics metrics, EventLoopThread loop) {
     this.file = directory.resolve(metrics.name() + ".prom");
     this.draft = directory.resolve(metrics.name() + ".prom.tmp");
     this.metrics = metrics;
+    this.loop = loop;
     thread.scheduleWithFixedDelay(this::write, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
   }
 
   private void write() {
     try {
-      Files.writeString(draft, metrics.read());
+      Files.writeString(draft, loop.call(metrics::read));
       makeReadable();
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
       if (isFailing) {

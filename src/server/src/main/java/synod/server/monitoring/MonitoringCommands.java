@@ -90,7 +90,7 @@ public final class MonitoringCommands {
     }
     call.afterAnswer(
         () -> {
-          call.connection().follow(monitor::feed);
+          call.connection().follow(monitor.feed(call.connection()));
           call.client().setMonitoring(true);
         });
     call.answer(Reply.OK);

@@ -27,7 +27,7 @@ final class ProcessUsage {
 
   private record Sample(String status, String stat, String memory, long takenAt) {}
 
-  private volatile Sample last = new Sample("", "", "", System.nanoTime() - MAX_AGE_NANOS);
+  private Sample last = new Sample("", "", "", System.nanoTime() - MAX_AGE_NANOS);
 
   private Sample sample() {
     long now = System.nanoTime();

@@ -1,6 +1,5 @@
 package synod.server.net;
 
-import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.Reply;
@@ -21,10 +20,10 @@ import synod.server.monitoring.LockHolders;
 import synod.server.pubsub.PubSubCommands;
 import synod.store.log.Outcome;
 
-/** Executes the commands of all connections, or refuses them. Thread-safe. */
+/** Executes the commands of all connections, or refuses them. */
 public final class CommandExecutor implements Dispatcher {
   private final CommandTable commands;
-  private final List<Hold> holds;
+  private final Hold holds;
   private final AccessControl access;
   private final TransactionCommands transactions;
   private final CommandMonitor monitor;
@@ -34,7 +33,7 @@ public final class CommandExecutor implements Dispatcher {
 
   public CommandExecutor(
       CommandTable commands,
-      List<Hold> holds,
+      Hold holds,
       AccessControl access,
       TransactionCommands transactions,
       CommandMonitor monitor,
@@ -58,7 +57,7 @@ public final class CommandExecutor implements Dispatcher {
 
   @Override
   public boolean admits(Call call) {
-    return holds.isEmpty() || holds.stream().allMatch(hold -> hold.admits(call));
+    return holds.admits(call);
   }
 
   @Override
@@ -102,11 +101,9 @@ public final class CommandExecutor implements Dispatcher {
     if (wrongSubcommand.isPresent()) {
       return wrongSubcommand;
     }
-    for (Hold hold : holds) {
-      Optional<Outcome> refusal = hold.refusal(call);
-      if (refusal.isPresent()) {
-        return Optional.of(DoCommand.refusal(call, refusal.get()));
-      }
+    Optional<Outcome> held = holds.refusal(call);
+    if (held.isPresent()) {
+      return Optional.of(DoCommand.refusal(call, held.get()));
     }
     Optional<Reply> denial = access.refusal(call);
     return denial.isEmpty() && call.connection().isSubscriber()

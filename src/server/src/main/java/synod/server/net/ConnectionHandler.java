@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +35,7 @@ import synod.server.net.RequestDecoder.ProtocolError;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.Subscriptions;
 import synod.server.tracking.Tracking;
+import synod.transport.EventLoopThread;
 
 /**
  * Reacts to the events of one client's channel: passes its requests to the {@link RequestQueue},
@@ -65,8 +63,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   private final ConnectionWriter writer;
   private final ConnectionTimeouts timeouts;
   private final KeepAlive keepAlive;
-  private final AtomicBoolean wakeupPending = new AtomicBoolean();
-  private volatile @Nullable Subscriptions subscriptions;
+  private boolean wakeupPending;
+  private @Nullable Subscriptions subscriptions;
   private @Nullable Feed feed;
 
   /** This connection's event loop is inside a batch of reads, and flushes at its end. */
@@ -75,7 +73,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   private boolean isScheduled;
 
   /** The server ignores all further input. */
-  private volatile boolean inputEnded;
+  private boolean inputEnded;
 
   private long readAt = System.nanoTime();
 
@@ -115,6 +113,11 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   @Override
   public Client client() {
     return client;
+  }
+
+  @Override
+  public EventLoopThread loop() {
+    return shared.events().loop();
   }
 
   @Override
@@ -160,9 +163,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   }
 
   @Override
-  public void follow(Function<Runnable, Feed> source) {
+  public void follow(Feed events) {
     endFeed();
-    feed = source.apply(this::wake);
+    feed = events;
   }
 
   @Override
@@ -277,18 +280,15 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   /** Schedules {@link #process} because a reply or an event is ready. */
   @Override
   public void wake() {
-    if (!(channel.eventLoop().inEventLoop() && inBatch)
-        && wakeupPending.compareAndSet(false, true)) {
+    loop().check();
+    if (!inBatch && !wakeupPending) {
+      wakeupPending = true;
       execute(this::process);
     }
   }
 
   private void execute(Runnable task) {
-    try {
-      channel.eventLoop().execute(() -> guard(task));
-    } catch (RejectedExecutionException closed) {
-      LOG.debug("the server has closed: a reply is dropped", closed);
-    }
+    loop().post(() -> guard(task));
   }
 
   private void guard(Runnable task) {
@@ -300,7 +300,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   }
 
   private void process() {
-    wakeupPending.set(false);
+    wakeupPending = false;
     inBatch = true;
     writer.beginTurn();
     do {

@@ -23,7 +23,7 @@ final class ConnectionTimeouts {
   private final MemoryBudget memory;
   private final Parts parts;
   private final long openedAt = System.nanoTime();
-  private volatile long lastReadAt = openedAt;
+  private long lastReadAt = openedAt;
   private long lastWaitedAt = openedAt;
   private long closingSince;
 
@@ -55,7 +55,6 @@ final class ConnectionTimeouts {
     closingSince = System.nanoTime();
   }
 
-  /** Thread-safe. */
   long idleSeconds() {
     return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - lastReadAt);
   }

@@ -4,13 +4,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.Reply;
 import synod.server.call.Call;
 import synod.server.call.Client;
+import synod.server.call.Count;
 import synod.server.call.Feed;
 import synod.server.call.MemoryBudget;
 
@@ -41,7 +41,7 @@ final class ConnectionWriter {
 
   private final Channel channel;
   private final MemoryBudget.Share memory;
-  private final LongAdder bytesOut;
+  private final Count bytesOut;
   private final Executor slowReads;
   private long unsentBytes;
   private long lastProgressAt = System.nanoTime();
@@ -65,8 +65,7 @@ final class ConnectionWriter {
   private boolean hasEnded;
 
   /** {@code bytesOut} counts the bytes of all connections. */
-  ConnectionWriter(
-      Channel channel, MemoryBudget.Share memory, LongAdder bytesOut, Executor slowReads) {
+  ConnectionWriter(Channel channel, MemoryBudget.Share memory, Count bytesOut, Executor slowReads) {
     this.slowReads = slowReads;
     this.bytesOut = bytesOut;
     this.channel = channel;

@@ -5,7 +5,7 @@ import synod.base.Bytes;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 
-/** Runs the requests that arrive at one port. Thread-safe. */
+/** Runs the requests that arrive at one port. */
 public interface Dispatcher {
   Optional<CommandSpec> find(Bytes name);
 

@@ -1,7 +1,6 @@
 package synod.server.net;
 
 import io.netty.buffer.ByteBuf;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +25,10 @@ final class LargeReply {
     DONE
   }
 
-  private final CompletableFuture<Reply> reply;
   private final BooleanSupplier isOutdated;
   private final Call call;
   private final MemoryBudget.Share memory;
+  private @Nullable Reply reply;
   private @Nullable ReplyPieces pieces;
 
   /** The memory that the reply needs. That of a write has been counted before. */
@@ -41,14 +40,19 @@ final class LargeReply {
     this.memory = call.client().memory();
     if (first instanceof Reply.Slow slow) {
       this.isOutdated = slow.isOutdated();
-      this.reply =
-          CompletableFuture.supplyAsync(
-              () -> call.connection().isOpen() ? slow.read().get() : Reply.NIL, slowReads);
-      var unused = reply.whenComplete((read, fault) -> call.connection().wake());
+      call.compute(
+          slowReads,
+          () -> call.connection().isOpen() ? slow.read().get() : Reply.NIL,
+          this::hasRead);
     } else {
       this.isOutdated = () -> false;
-      this.reply = CompletableFuture.completedFuture(first);
+      this.reply = first;
     }
+  }
+
+  private void hasRead(Reply read) {
+    reply = read instanceof Reply.Deferred rest ? rest.read().get() : read;
+    call.connection().wake();
   }
 
   /** Whether the state that the reply shows keeps too much memory by now. */
@@ -63,18 +67,18 @@ final class LargeReply {
   /** Writes until the buffer has about so many bytes. */
   State write(ByteBuf out, int pieceBytes) {
     if (pieces == null) {
-      if (!reply.isDone()) {
+      if (reply == null) {
         return State.READING;
       }
-      if (reply.join() instanceof Reply.NeedsSlot) {
+      if (reply instanceof Reply.NeedsSlot) {
         return State.NEEDS_SLOT;
       }
       boolean isRead = call.reply().orElseThrow() instanceof Reply.Deferred;
-      bytes = isRead ? ReplyPieces.memoryOf(reply.join()) : 0;
+      bytes = isRead ? ReplyPieces.memoryOf(reply) : 0;
       if (!memory.tryBeginSending(bytes)) {
         return State.NO_ROOM;
       }
-      pieces = new ReplyPieces(reply.join(), call.protocol());
+      pieces = new ReplyPieces(reply, call.protocol());
     }
     if (!pieces.write(out, pieceBytes)) {
       return State.WRITING;

@@ -8,7 +8,7 @@ import synod.gateway.RidingBudget;
 import synod.replica.api.ReplicatedStore;
 import synod.store.StoreReader;
 
-/** What the pipelines of all connections share. Only their event loop uses it. */
+/** What the pipelines of all connections share. */
 public final class PipelineLimits {
   private static final int KINDS = 4096;
 

@@ -6,7 +6,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
+import synod.server.call.Count;
 
 /**
  * Finds the pieces of requests in the bytes of a client, as Redis does (networking.c), and passes
@@ -56,7 +56,7 @@ public final class RequestDecoder extends ByteToMessageDecoder {
   }
 
   private final RequestReader reader;
-  private final LongAdder bytesIn;
+  private final Count bytesIn;
 
   /** Bytes of the open string that have not arrived, or {@link #NONE} between strings. */
   private int missing = NONE;
@@ -64,7 +64,7 @@ public final class RequestDecoder extends ByteToMessageDecoder {
   private boolean failed;
 
   /** {@code bytesIn} counts the bytes of all connections. */
-  public RequestDecoder(RequestReader reader, LongAdder bytesIn) {
+  public RequestDecoder(RequestReader reader, Count bytesIn) {
     this.reader = reader;
     this.bytesIn = bytesIn;
   }

@@ -25,7 +25,6 @@ import synod.store.keys.SlotEvents.Notification;
 /**
  * Passes messages and changes of keys to the subscribers at this replica. They come from the slots
  * that the replica applies, so the subscribers at all replicas receive them in the same order.
- * Thread-safe.
  *
  * <p>A message that was published while a client was away is lost for it, as in Redis. Changes of
  * keys are not: {@link WatchStream}.
@@ -49,8 +48,8 @@ public final class PubSub implements StoreEvents.Listener {
   /** Channels and patterns that may concern a keyspace notification. Most servers have none. */
   private int keyChannels;
 
-  private volatile boolean hasClients;
-  private volatile boolean wantsNotifications;
+  private boolean hasClients;
+  private boolean wantsNotifications;
 
   /** Counts the subscribers of this replica for all others. By default it counts nothing. */
   public interface Counter {
@@ -79,7 +78,7 @@ public final class PubSub implements StoreEvents.Listener {
     return history;
   }
 
-  /** A client that receives messages. Its methods are thread-safe. */
+  /** A client that receives messages. */
   interface Subscriber {
     void deliver(Reply message);
 
@@ -93,17 +92,17 @@ public final class PubSub implements StoreEvents.Listener {
   // ---------------------------------------------------------------- subscriptions
 
   /** Whether all subscriptions would take at most {@code max} bytes with these further ones. */
-  synchronized boolean hasRoomFor(List<Bytes> names, long max) {
+  boolean hasRoomFor(List<Bytes> names, long max) {
     return topics.memoryWith(names) <= max;
   }
 
-  synchronized void subscribe(Topic topic, Subscriber client) {
+  void subscribe(Topic topic, Subscriber client) {
     int subscribers = topics.add(topic, client);
     keyChannels += subscribers == 1 && isAboutKeys(topic) ? 1 : 0;
     changed(topic, subscribers);
   }
 
-  synchronized void unsubscribe(Topic topic, Subscriber client) {
+  void unsubscribe(Topic topic, Subscriber client) {
     int subscribers = topics.remove(topic, client);
     keyChannels -= subscribers == 0 && isAboutKeys(topic) ? 1 : 0;
     changed(topic, subscribers);
@@ -145,7 +144,7 @@ public final class PubSub implements StoreEvents.Listener {
    * @param from earlier versions do not concern the client
    * @return false, and begins nothing, if some changes since then are no longer known
    */
-  synchronized boolean watch(WatchStream client, DatabaseKey key, boolean isPrefix, long from) {
+  boolean watch(WatchStream client, DatabaseKey key, boolean isPrefix, long from) {
     boolean begins = client.begin(key, isPrefix, from, passed);
     if (begins && isPrefix) {
       prefixWatchers.add(client);
@@ -156,7 +155,7 @@ public final class PubSub implements StoreEvents.Listener {
     return begins;
   }
 
-  synchronized void unwatch(WatchStream client, Bytes key, boolean isPrefix) {
+  void unwatch(WatchStream client, Bytes key, boolean isPrefix) {
     client.end(key, isPrefix);
     if (client.all(true).isEmpty()) {
       prefixWatchers.remove(client);
@@ -176,12 +175,12 @@ public final class PubSub implements StoreEvents.Listener {
   // ---------------------------------------------------------------- statistics
 
   /** Asks a question about the subscribers at this replica alone. */
-  synchronized <T> T ask(Function<Topic.Subscribers, T> question) {
+  <T> T ask(Function<Topic.Subscribers, T> question) {
     return question.apply(topics);
   }
 
   /** The number of topics of a kind that have subscribers at this replica. */
-  public synchronized int count(Topic.Kind kind) {
+  public int count(Topic.Kind kind) {
     return topics.of(kind).size();
   }
 
@@ -198,7 +197,7 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   @Override
-  public synchronized void applied(SlotEvents events) {
+  public void applied(SlotEvents events) {
     publishAll(events);
     if (hasWatchers()) {
       ChangeHistory.lastOfEachCommand(events.changes()).forEach(this::passToWatchers);
@@ -207,7 +206,7 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   @Override
-  public synchronized void appliedWithoutValues(SlotEvents events) {
+  public void appliedWithoutValues(SlotEvents events) {
     publishAll(events);
     allWatchers().forEach(watcher -> watcher.fallBehind(passed));
     advancePassed(events);
@@ -243,7 +242,7 @@ public final class PubSub implements StoreEvents.Listener {
    * Publishes to the subscribers at this replica alone. A client cannot: it would lead the others,
    * with their passwords, to an address of its choice.
    */
-  public synchronized void publishNewLeader(String message) {
+  public void publishNewLeader(String message) {
     publish(Topic.NEW_LEADER, Bytes.utf8(message), client -> true);
   }
 
@@ -314,13 +313,13 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   @Override
-  public synchronized void skipped() {
+  public void skipped() {
     passed = history.next();
     allWatchers().forEach(WatchStream::skipped);
   }
 
   @Override
-  public synchronized void overflowed() {
+  public void overflowed() {
     allWatchers().forEach(watcher -> watcher.fallBehind(passed));
     topics.all().forEach(Subscriber::hasMissedMessages);
   }

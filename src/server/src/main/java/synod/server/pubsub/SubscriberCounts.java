@@ -19,7 +19,6 @@ import synod.subscribers.Reporter;
 
 /**
  * Runs the {@link Reporter} of this replica, and at the leader ends the counts of absent replicas.
- * Only the event loop uses it.
  */
 public final class SubscriberCounts implements PubSub.Counter {
   /**

@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.base.Bytes;
@@ -38,11 +37,11 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   private final Deque<Reply> messages = new ArrayDeque<>();
   private boolean isClosed;
 
-  /** All subscriptions. Any thread may read it. */
-  private volatile int count;
+  /** All subscriptions. */
+  private int count;
 
-  /** Those of each kind of topic. Any thread may read them. */
-  private final AtomicIntegerArray counts = new AtomicIntegerArray(Topic.Kind.values().length);
+  /** Those of each kind of topic. */
+  private final int[] counts = new int[Topic.Kind.values().length];
 
   /** The calls whose confirmations are not written yet. Messages wait for them. */
   private int unconfirmed;
@@ -62,7 +61,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   // ---------------------------------------------------------------- messages
 
   @Override
-  public synchronized void deliver(Reply message) {
+  public void deliver(Reply message) {
     if (isClosed) {
       return;
     }
@@ -75,7 +74,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   }
 
   @Override
-  public synchronized void hasMissedMessages() {
+  public void hasMissedMessages() {
     if (!isClosed) {
       isClosed = true;
       LOG.warn(
@@ -104,7 +103,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     return unconfirmed == 0;
   }
 
-  private synchronized boolean hasMessage() {
+  private boolean hasMessage() {
     return !messages.isEmpty();
   }
 
@@ -113,7 +112,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     return hasMessage() ? nextMessage() : watches.next();
   }
 
-  private synchronized Reply nextMessage() {
+  private Reply nextMessage() {
     Reply message = messages.remove();
     memory.release(bytes(message));
     return message;
@@ -132,7 +131,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
 
   @Override
   public int count(Topic.Kind kind) {
-    return counts.get(kind.code());
+    return counts[kind.code()];
   }
 
   private void updateCount() {
@@ -147,7 +146,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   @Override
   public void subscribe(Topic topic) {
     if (topics.add(topic)) {
-      counts.incrementAndGet(topic.kind().code());
+      counts[topic.kind().code()]++;
       pubSub.subscribe(topic, this);
       updateCount();
     }
@@ -156,7 +155,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   @Override
   public void unsubscribe(Topic topic) {
     if (topics.remove(topic)) {
-      counts.decrementAndGet(topic.kind().code());
+      counts[topic.kind().code()]--;
       pubSub.unsubscribe(topic, this);
       updateCount();
     }

@@ -21,7 +21,7 @@ import synod.store.keys.SlotEvents.KeyChange;
 
 /**
  * The changes of all keys that one client watches, in the order of their versions. The keys are in
- * one database, since a message names none. Thread-safe.
+ * one database, since a message names none.
  *
  * <p>A client that is behind reads them from the history as fast as it can. Once it has caught up,
  * each slot brings its own. A client that then reads too slowly goes back to the history, so the
@@ -65,7 +65,7 @@ final class WatchStream implements Feed {
 
   // ---------------------------------------------------------------- watches
 
-  synchronized int count() {
+  int count() {
     return keys.size() + prefixes.size();
   }
 
@@ -73,7 +73,7 @@ final class WatchStream implements Feed {
     return arePrefixes ? prefixes : keys;
   }
 
-  synchronized List<Bytes> all(boolean arePrefixes) {
+  List<Bytes> all(boolean arePrefixes) {
     return List.copyOf(watched(arePrefixes).keySet());
   }
 
@@ -84,7 +84,7 @@ final class WatchStream implements Feed {
    * @param passed all changes before this version have gone through {@link #changed}
    * @return false, and begins nothing, if some of the changes are no longer known
    */
-  synchronized boolean begin(DatabaseKey key, boolean isPrefix, long from, long passed) {
+  boolean begin(DatabaseKey key, boolean isPrefix, long from, long passed) {
     if (count() > 0 && key.database() != database) {
       throw CommandError.of(
           "this connection watches keys of database "
@@ -114,7 +114,7 @@ final class WatchStream implements Feed {
   }
 
   /** Returns whether there was such a watch. */
-  synchronized boolean end(Bytes key, boolean isPrefix) {
+  boolean end(Bytes key, boolean isPrefix) {
     return watched(isPrefix).remove(key) != null;
   }
 
@@ -151,7 +151,7 @@ final class WatchStream implements Feed {
    *
    * @param reply what a client is told of this change
    */
-  synchronized void changed(KeyChange change, Reply reply) {
+  void changed(KeyChange change, Reply reply) {
     if (behind.isPresent() || change.version() < next || !wants(change)) {
       return;
     }
@@ -171,7 +171,7 @@ final class WatchStream implements Feed {
   }
 
   /** The changes from the version {@code passed} on come from the history. */
-  synchronized void fallBehind(long passed) {
+  void fallBehind(long passed) {
     if (behind.isEmpty()) {
       behind = Optional.of(Place.of(Math.max(next, passed)));
       connection.wake();
@@ -179,13 +179,13 @@ final class WatchStream implements Feed {
   }
 
   /** This replica has skipped slots. */
-  synchronized void skipped() {
+  void skipped() {
     behind = Optional.of(Place.of(Long.MIN_VALUE));
     connection.wake();
   }
 
   /** The client waits for changes from the history. */
-  synchronized boolean isBehind() {
+  boolean isBehind() {
     return behind.isPresent();
   }
 
@@ -214,7 +214,7 @@ final class WatchStream implements Feed {
 
   /** While the memory for all clients is full, those that are behind wait. */
   @Override
-  public synchronized boolean hasNext() {
+  public boolean hasNext() {
     while (ready.isEmpty() && behind.isPresent() && !memory.budget().isFull()) {
       readHistory(behind.get());
     }
@@ -222,7 +222,7 @@ final class WatchStream implements Feed {
   }
 
   @Override
-  public synchronized Reply next() {
+  public Reply next() {
     Message message = ready.remove();
     memory.release(message.bytes());
     return message.reply();
@@ -234,7 +234,7 @@ final class WatchStream implements Feed {
   }
 
   @Override
-  public synchronized void close() {
+  public void close() {
     keys.clear();
     prefixes.clear();
     behind = Optional.empty();

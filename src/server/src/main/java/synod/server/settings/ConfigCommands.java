@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import synod.base.Bytes;
 import synod.base.UserText;
@@ -155,7 +153,7 @@ public final class ConfigCommands {
     Map<String, String> values = new LinkedHashMap<>();
     pairs.forEach((key, pair) -> values.put(key, pair.value()));
     try {
-      answer(call, settings.set(values), reply);
+      settings.set(values).thenAccept(change -> answer(call, change, reply.apply(change)));
     } catch (RunningSettings.Refused e) {
       Pair pair = Objects.requireNonNull(pairs.get(e.key));
       throw failure(pair.name(), UserText.inLine(String.valueOf(e.getMessage())));
@@ -205,17 +203,11 @@ public final class ConfigCommands {
             + why);
   }
 
-  /** The disk may hang, so another thread reads the file. */
   private void reload(Call call) {
-    ForkJoinPool.commonPool().execute(() -> call.run(() -> reloadNow(call)));
-  }
-
-  private void reloadNow(Call call) {
-    try {
-      answer(call, settings.reload(), this::fields);
-    } catch (BadSettings e) {
-      throw CommandError.of(notReloaded(e));
-    }
+    settings.reload(
+        call.connection().loop(),
+        change -> answer(call, change, fields(change)),
+        problems -> call.answer(Reply.error(notReloaded(problems))));
   }
 
   /** The problems of a file, on one line. */
@@ -223,12 +215,9 @@ public final class ConfigCommands {
     return "nothing has changed: " + UserText.inLine(problems.getMessage().replace("\n", " | "));
   }
 
-  private void answer(Call call, CompletableFuture<Change> change, Function<Change, Reply> reply) {
-    change.thenAccept(
-        done -> {
-          call.setNote(settings.describe(done));
-          call.answer(reply.apply(done));
-        });
+  private void answer(Call call, Change change, Reply reply) {
+    call.setNote(settings.describe(change));
+    call.answer(reply);
   }
 
   private Reply fields(Change change) {

@@ -15,6 +15,8 @@ import synod.config.LiveSettings;
 import synod.config.LiveSettings.Memory;
 import synod.config.SettingsFile;
 import synod.server.call.ServerSettings;
+import synod.server.call.Worker;
+import synod.transport.EventLoopThread;
 
 /** The present values of the settings that can change, and the only way to change them. */
 public final class RunningSettings {
@@ -26,11 +28,11 @@ public final class RunningSettings {
   private final LongSupplier memoryOfCluster;
   private final List<Consumer<LiveSettings>> followers = new ArrayList<>();
 
-  /** Held from the reading of the file until its values are set, so that the last reading wins. */
-  private final Object reloading = new Object();
+  /** One thread reads the file, so the last reading wins. */
+  private final Worker reader = new Worker("settings");
 
-  private volatile LiveSettings now;
-  private volatile LiveSettings ofFile;
+  private LiveSettings now;
+  private LiveSettings ofFile;
 
   /** A value is refused. The message names what is allowed. */
   static final class Refused extends Exception {
@@ -76,7 +78,7 @@ public final class RunningSettings {
   }
 
   /** Gives the follower the present settings, and each later change. */
-  public synchronized void follow(Consumer<LiveSettings> follower) {
+  public void follow(Consumer<LiveSettings> follower) {
     followers.add(follower);
     follower.accept(now);
   }
@@ -104,7 +106,7 @@ public final class RunningSettings {
   }
 
   /** Sets all of these keys, or none. The result completes when the change is in force. */
-  synchronized CompletableFuture<Change> set(Map<String, String> values) throws Refused {
+  CompletableFuture<Change> set(Map<String, String> values) throws Refused {
     LiveSettings next = now;
     for (Map.Entry<String, String> setting : values.entrySet()) {
       try {
@@ -123,21 +125,39 @@ public final class RunningSettings {
   }
 
   /**
-   * Takes the values of the file, also in place of those that {@link #set} has given. It may wait
-   * for a disk.
+   * Takes the values of the file, also in place of those that {@link #set} has given. Any thread
+   * may call it. The event loop calls back.
    *
-   * @throws BadSettings if the file is invalid; nothing has changed then
+   * @param done runs when the change is in force
+   * @param refused runs if the file is invalid; nothing has changed then
    */
-  public CompletableFuture<Change> reload() throws BadSettings {
-    SettingsFile file =
-        host.file().orElseThrow(() -> new BadSettings(List.of("this replica has read no file")));
-    synchronized (reloading) {
-      return take(file.readAgain());
+  public void reload(EventLoopThread loop, Consumer<Change> done, Consumer<BadSettings> refused) {
+    reader.execute(
+        () -> {
+          try {
+            SettingsFile.Reading file = readFile();
+            loop.post(
+                () -> {
+                  var unused = take(file).thenAccept(done);
+                });
+          } catch (BadSettings problems) {
+            loop.post(() -> refused.accept(problems));
+          }
+        });
+  }
+
+  private SettingsFile.Reading readFile() throws BadSettings {
+    try {
+      return host.file()
+          .orElseThrow(() -> new BadSettings(List.of("this replica has read no file")))
+          .readAgain();
+    } catch (RuntimeException fault) {
+      throw new BadSettings(List.of("the file cannot be read: " + fault));
     }
   }
 
   /** As at a start, a value that is too large for this process gives way to the largest one. */
-  private synchronized CompletableFuture<Change> take(SettingsFile.Reading file) {
+  private CompletableFuture<Change> take(SettingsFile.Reading file) {
     List<String> warnings = new ArrayList<>(file.warnings());
     LiveSettings wanted = file.live();
     if (wanted.maxConnections() > mostClients) {

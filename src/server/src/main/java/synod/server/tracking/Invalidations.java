@@ -11,7 +11,7 @@ import synod.server.call.MemoryBudget;
 
 /**
  * The messages about cached keys that wait until a connection can receive them. A key waits once,
- * however often it changes. Only the event loop uses it.
+ * however often it changes.
  */
 final class Invalidations implements Feed {
   /** The memory of a waiting key besides its bytes. */

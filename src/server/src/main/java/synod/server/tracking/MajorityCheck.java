@@ -1,7 +1,6 @@
 package synod.server.tracking;
 
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import synod.replica.api.ReplicatedStore;
 import synod.store.log.Outcome;
 
@@ -19,7 +18,7 @@ final class MajorityCheck {
   private final ReplicatedStore replica;
 
   /** The caches have missed no write from before this time. */
-  private final AtomicLong freshAt = new AtomicLong();
+  private long freshAt;
 
   private long askedAt;
 
@@ -29,7 +28,7 @@ final class MajorityCheck {
 
   /** The first cache begins. */
   void begin(long now) {
-    freshAt.set(now);
+    freshAt = now;
     askedAt = now;
   }
 
@@ -39,14 +38,14 @@ final class MajorityCheck {
       askedAt = now;
       replica.read(
           outcome -> {
-            if (outcome instanceof Outcome.Done) {
-              freshAt.updateAndGet(before -> now - before > 0 ? now : before);
+            if (outcome instanceof Outcome.Done && now - freshAt > 0) {
+              freshAt = now;
             }
           });
     }
-    boolean isOverdue = now - freshAt.get() > TRUST_NANOS;
+    boolean isOverdue = now - freshAt > TRUST_NANOS;
     if (isOverdue) {
-      freshAt.set(now);
+      freshAt = now;
     }
     return isOverdue;
   }

@@ -16,7 +16,7 @@ import synod.store.log.Command;
 
 /**
  * A write of a tracking client, until its reply is written. That reply may hold values from the
- * slot of the write, so messages about its keys wait here. Only the event loop uses it.
+ * slot of the write, so messages about its keys wait here.
  */
 final class TrackedWrite {
   /** In place of a version: a key has changed more than once. */

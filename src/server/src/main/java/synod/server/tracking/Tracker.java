@@ -19,7 +19,7 @@ import synod.server.tracking.TrackingOptions.Flag;
 import synod.store.log.Command;
 
 /**
- * The keys that one client may have in its cache. Only the event loop uses it.
+ * The keys that one client may have in its cache.
  *
  * <p>Invariant: if a reply has the value of a tracked key, the message about the next change of the
  * key is written after that reply. A read runs in the step that tracks its keys and writes its
@@ -40,10 +40,10 @@ final class Tracker implements ClientTracker {
   /** The last of these writes that names each key. */
   private Map<Bytes, TrackedWrite> lastWrites = new HashMap<>();
 
-  private volatile TrackingOptions options = new TrackingOptions(Set.of(), 0, List.of());
+  private TrackingOptions options = new TrackingOptions(Set.of(), 0, List.of());
 
   /** Empty once the connection of {@code REDIRECT} has closed. */
-  private volatile Optional<Invalidations> receiver = Optional.empty();
+  private Optional<Invalidations> receiver = Optional.empty();
 
   private long bytes;
 
@@ -162,7 +162,7 @@ final class Tracker implements ClientTracker {
       tables.noLoop().computeIfAbsent(command, unseen -> new LinkedHashSet<>()).add(write);
     }
     Set<Bytes> read = tracksReads() ? write.reads() : Set.of();
-    call.outermost().afterAnswer(() -> answered(write, read));
+    call.afterAnswer(() -> answered(write, read));
   }
 
   private void answered(TrackedWrite write, Set<Bytes> read) {

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import synod.commands.CommandError;
@@ -31,8 +30,6 @@ import synod.store.log.Command;
  *   applied slot -> Tracking -> Tracker --------------------> Invalidations -> ConnectionWriter
  *                                  +-> TrackedWrite, until its reply -^
  * </pre>
- *
- * The state belongs to the server's event loop.
  */
 public final class Tracking implements StoreEvents.Listener {
   /** The client with the most keys loses one in so many when the table is full. */
@@ -42,7 +39,7 @@ public final class Tracking implements StoreEvents.Listener {
   private final long maxKeyBytes;
   private final long maxPrefixBytes;
   private final MemoryBudget messages;
-  private final Map<Long, Tracker> trackers = new ConcurrentHashMap<>();
+  private final Map<Long, Tracker> trackers = new LinkedHashMap<>();
   private final Map<Long, Invalidations> receivers = new LinkedHashMap<>();
   private final Set<Long> redirectedTo = new LinkedHashSet<>();
   private final Tables tables =
@@ -50,7 +47,7 @@ public final class Tracking implements StoreEvents.Listener {
           new KeyIndex(),
           new KeyIndex(),
           new KeyIndex(),
-          new ConcurrentHashMap<>(),
+          new LinkedHashMap<>(),
           this::enforceLimits);
 
   /**

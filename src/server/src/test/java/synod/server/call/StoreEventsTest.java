@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import synod.server.RawClient;
 import synod.server.WaitingFixture;
@@ -15,11 +14,6 @@ import synod.store.log.Command;
 /** The queue between the state machine and the clients. */
 final class StoreEventsTest extends WaitingFixture {
   private static final String LARGE = "x".repeat(MIB);
-
-  /** A learner that catches up applies many slots in one turn of the event loop. */
-  private void onLoop(Runnable task) {
-    CompletableFuture.runAsync(task, loop.executor()).join();
-  }
 
   private record Recorder(List<String> seen, boolean isFaulty) implements StoreEvents.Listener {
     @Override
@@ -47,7 +41,7 @@ final class StoreEventsTest extends WaitingFixture {
     events.add(new Recorder(seen, false));
     replica.followStore(events);
 
-    onLoop(
+    loop.await(
         () -> {
           replica.write(Command.Call.of("set", "a", "1"), outcome -> seen.add("a is applied"));
           replica.write(Command.Call.of("set", "b", "1"), outcome -> seen.add("b is applied"));
@@ -57,6 +51,7 @@ final class StoreEventsTest extends WaitingFixture {
     assertEquals(List.of("a is applied", "b is applied", "a", "b", "read"), seen);
   }
 
+  /** A learner that catches up applies many slots in one turn of the event loop. */
   @Test
   void manyLargeValuesInOneTurnReachWatchersAndDisturbNoSubscriber() throws Exception {
     try (RawClient watcher = connect();
@@ -64,7 +59,7 @@ final class StoreEventsTest extends WaitingFixture {
       watcher.call("SYNOD", "WATCH", "small").reply();
       subscriber.call("SUBSCRIBE", "__keyspace@0__:small").reply();
 
-      onLoop(
+      loop.await(
           () -> {
             for (int i = 0; i < 8; i++) {
               replica.write(Command.Call.of("set", "large", LARGE), outcome -> {});
@@ -87,7 +82,7 @@ final class StoreEventsTest extends WaitingFixture {
         RawClient subscriber = connect()) {
       subscriber.call("SUBSCRIBE", "news").reply();
 
-      onLoop(
+      loop.await(
           () -> {
             for (int i = 0; i < 24; i++) {
               replica.write(Command.Call.of("publish", "other", LARGE), outcome -> {});

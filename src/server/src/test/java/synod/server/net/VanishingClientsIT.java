@@ -127,7 +127,7 @@ final class VanishingClientsIT {
               keepAlive,
               ServerSettings.Discovery.DEFAULTS,
               16);
-      return Server.open(settings, loop, new MemoryReplica());
+      return Server.open(settings, loop, new MemoryReplica(loop));
     }
 
     /** Sends the request from the other machine. The process prints what it receives. */

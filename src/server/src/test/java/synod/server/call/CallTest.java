@@ -1,0 +1,109 @@
+package synod.server.call;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import synod.base.Bytes;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.paxos.Invariant;
+import synod.server.MemoryReplica;
+import synod.store.log.Command;
+import synod.transport.EventLoopThread;
+
+/** The way of a reply through its call, and the thread on which it goes. */
+final class CallTest {
+  private static final Request PING = new Request(List.of(Bytes.utf8("ping")), 4, Optional.empty());
+
+  private final EventLoopThread loop = EventLoopThread.start("loop");
+  private final Worker worker = new Worker("worker");
+  private final Call call = new Call(connection(), PING, Optional.empty());
+
+  @AfterEach
+  void endThreads() {
+    worker.close();
+    loop.close();
+  }
+
+  /** A connection that has a loop, and writes nothing. */
+  private Connection connection() {
+    return (Connection)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Connection.class},
+            (self, method, arguments) -> method.getName().equals("loop") ? loop : (Object) 0L);
+  }
+
+  @Test
+  void noOtherThreadMayAnswer() {
+    assertThrows(Invariant.Violation.class, () -> call.answer(Reply.OK));
+    assertFalse(call.answered());
+  }
+
+  @Test
+  void noOtherThreadMayApplyASlotThatTheServerFollows() {
+    MemoryReplica onThisThread = new MemoryReplica();
+    onThisThread.followStore(new StoreEvents(loop, 1 << 20, new ServerStats()));
+
+    assertThrows(
+        Invariant.Violation.class,
+        () -> onThisThread.write(Command.Call.of("set", "a", "1"), outcome -> {}));
+  }
+
+  @Test
+  void theResultOfAWorkerArrivesOnTheLoop() throws Exception {
+    var threads = new CompletableFuture<List<Boolean>>();
+
+    call.compute(
+        worker, loop::isCurrent, worked -> threads.complete(List.of(worked, loop.isCurrent())));
+
+    assertEquals(List.of(false, true), threads.get(20, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void theErrorOfAWorkerAnswersTheCall() throws Exception {
+    var reply = new CompletableFuture<Reply>();
+    call.continueWith(reply::complete);
+
+    call.<Reply>compute(
+        worker,
+        () -> {
+          throw CommandError.of("no");
+        },
+        call::answer);
+
+    assertEquals(Reply.error("no"), reply.get(20, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void theReplyOfAPartPassesAllContinuationsWithTheNewestFirst() {
+    List<String> steps = new ArrayList<>();
+    call.continueWith(
+        reply -> {
+          steps.add("whole");
+          call.answer(reply);
+        });
+    Call part = call.part(PING, Optional.empty(), reply -> call.answer(Reply.array(reply)));
+    part.continueWith(
+        reply -> {
+          steps.add("part");
+          part.answer(reply);
+        });
+    part.afterAnswer(() -> steps.add("written"));
+
+    loop.await(() -> part.answer(Reply.OK));
+    call.runAfterAnswer();
+
+    assertEquals(List.of("part", "whole", "written"), steps);
+    assertEquals(Optional.of(Reply.array(Reply.OK)), call.reply());
+  }
+}
