@@ -15,6 +15,7 @@ import synod.config.LiveSettings;
 import synod.config.Settings;
 import synod.config.SettingsFile;
 import synod.logging.ProcessLog;
+import synod.logging.StandardStreams;
 import synod.paxos.ReplicaId;
 import synod.server.Server;
 import synod.storage.DataDirectory;
@@ -30,6 +31,7 @@ import synod.transport.TcpNetwork;
  * directory or a port that cannot be used, 4 if the data directory has gone while the replica ran.
  */
 public final class Main {
+  private static final StandardStreams STREAMS = StandardStreams.install();
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
   private static final int SHUTDOWN_TIMEOUT_SECONDS = 25;
   private static final int TERMINATED = 143;
@@ -145,9 +147,7 @@ public final class Main {
     } catch (RuntimeException e) {
       LOG.warn("while closing: {}", rootCause(e));
     }
-    if (synod.failure().isDone()) {
-      print(describe(self, synod.failure().join()));
-    }
+    STREAMS.finish(synod.failure().isDone() ? describe(self, synod.failure().join()) : "");
   }
 
   /**
@@ -158,15 +158,9 @@ public final class Main {
     CompletableFuture.delayedExecutor(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .execute(
             () -> {
-              print(why);
+              STREAMS.finish(why);
               Runtime.getRuntime().halt(code);
             });
-  }
-
-  private static void print(String why) {
-    if (!why.isEmpty()) {
-      System.err.println("synod: " + why);
-    }
   }
 
   /** Exits on a new thread, since the shutdown waits for the replica's threads, which call this. */
@@ -183,7 +177,7 @@ public final class Main {
 
   private static void end(Exit exit, String why) {
     LOG.error("{}", why);
-    print(why);
+    STREAMS.finish(why);
     haltLater(exit.code, "");
     System.exit(exit.code);
   }

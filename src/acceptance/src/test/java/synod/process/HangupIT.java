@@ -1,5 +1,6 @@
 package synod.process;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
@@ -11,12 +12,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 import synod.fixtures.Tools;
 
-/** SIGHUP asks for a reload, and also tells that a terminal has closed. */
+/**
+ * SIGHUP asks for a reload, and also tells that a terminal has closed. Meanwhile that terminal
+ * takes no output, like a journal that hangs.
+ */
 @Tag("full")
 @EnabledOnOs(OS.LINUX)
 class HangupIT {
+  private static final char CTRL_S = 0x13;
+
   @Test
   void aSignalReloadsAndAClosedTerminalStopsTheReplica(@TempDir Path directory) throws IOException {
     Tools.need("bash", "bash");
@@ -28,10 +35,15 @@ class HangupIT {
       ProcessHandle replica =
           ProcessHandle.of(terminal.pid()).orElseThrow().children().findFirst().orElseThrow();
       try {
+        terminal.type(CTRL_S);
         Path conf = directory.resolve("synod.conf");
         Files.writeString(conf, "clients.max-connections = 77\n", StandardOpenOption.APPEND);
         Program.signal("HUP", replica);
         Await.until("the reload", () -> lone.info("maxclients") == 77, lone::lastLines);
+        try (Jedis jedis = lone.connect()) {
+          assertEquals("OK", jedis.flushDB(), "a command that is logged");
+        }
+        assertEquals(0, lone.told("FLUSHDB"));
 
         terminal.kill();
 

@@ -119,6 +119,11 @@ final class ReplicaProcess implements AutoCloseable {
     return command;
   }
 
+  void type(char key) throws IOException {
+    process.getOutputStream().write(key);
+    process.getOutputStream().flush();
+  }
+
   long pid() {
     return process.pid();
   }
