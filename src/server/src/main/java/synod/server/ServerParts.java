@@ -203,7 +203,7 @@ final class ServerParts implements Port, AutoCloseable {
     commands.add(saves.specs());
     InfoText info = info(replica, pubSub, role, saves);
     commands.add(new ServerCommands(commands, info, stats).specs());
-    var config = new ConfigCommands(settings, running, access);
+    var config = new ConfigCommands(settings, running, access, pubSub::notifyAllPatterns);
     commands.addBelow("config", config.belowConfig());
     commands.add(List.of(new CommandCommands(commands).spec()));
     commands.addBelow("memory", new MemoryCommands(replica, stats, memory).specs());

@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
-import synod.commands.Glob;
 import synod.commands.Reply;
 import synod.commands.Topic;
 import synod.server.call.StoreEvents;
@@ -30,9 +29,6 @@ import synod.store.keys.SlotEvents.Notification;
  * keys are not: {@link WatchStream}.
  */
 public final class PubSub implements StoreEvents.Listener {
-  /** The beginning of both kinds of channels for keyspace notifications. */
-  private static final String KEY_CHANNELS = "__key";
-
   private static final String KEY_SPACE = "__keyspace@";
   private static final String KEY_EVENT = "__keyevent@";
 
@@ -45,11 +41,8 @@ public final class PubSub implements StoreEvents.Listener {
   /** The changes before this version have been passed to the clients that watch. */
   private long passed;
 
-  /** Channels and patterns that may concern a keyspace notification. Most servers have none. */
-  private int keyChannels;
-
-  private boolean hasClients;
-  private boolean wantsNotifications;
+  /** Whether patterns that do not name keyspace notifications, such as {@code *}, get them. */
+  private boolean notifiesAllPatterns;
 
   /** Counts the subscribers of this replica for all others. By default it counts nothing. */
   public interface Counter {
@@ -97,15 +90,11 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   void subscribe(Topic topic, Subscriber client) {
-    int subscribers = topics.add(topic, client);
-    keyChannels += subscribers == 1 && isAboutKeys(topic) ? 1 : 0;
-    changed(topic, subscribers);
+    changed(topic, topics.add(topic, client));
   }
 
   void unsubscribe(Topic topic, Subscriber client) {
-    int subscribers = topics.remove(topic, client);
-    keyChannels -= subscribers == 0 && isAboutKeys(topic) ? 1 : 0;
-    changed(topic, subscribers);
+    changed(topic, topics.remove(topic, client));
   }
 
   /** A client that looks for the leader must not wait for the log. */
@@ -113,29 +102,15 @@ public final class PubSub implements StoreEvents.Listener {
     if (!topic.equals(Topic.NEW_LEADER)) {
       counter.set(topic, subscribers);
     }
-    updateHasClients();
-  }
-
-  private void updateHasClients() {
-    hasClients = !topics.isEmpty() || hasWatchers();
-    wantsNotifications = keyChannels > 0;
   }
 
   private boolean hasWatchers() {
     return !watchers.isEmpty() || !prefixWatchers.isEmpty();
   }
 
-  private static boolean isAboutKeys(Topic topic) {
-    return switch (topic.kind()) {
-      case CHANNEL -> topic.name().utf8().startsWith(KEY_CHANNELS);
-      case PATTERN -> mayMatchKeyEvents(topic.name());
-      case SHARD -> false;
-    };
-  }
-
-  private static boolean mayMatchKeyEvents(Bytes pattern) {
-    String literal = pattern.utf8().split("[*?\\[\\\\]", 2)[0];
-    return literal.startsWith(KEY_CHANNELS) || KEY_CHANNELS.startsWith(literal);
+  /** A client has turned keyspace notifications on or off, as it would have to in Redis. */
+  public void notifyAllPatterns(boolean on) {
+    notifiesAllPatterns = on;
   }
 
   /**
@@ -151,7 +126,6 @@ public final class PubSub implements StoreEvents.Listener {
     } else if (begins) {
       watchers.computeIfAbsent(key.name(), unseen -> new LinkedHashSet<>()).add(client);
     }
-    updateHasClients();
     return begins;
   }
 
@@ -164,7 +138,6 @@ public final class PubSub implements StoreEvents.Listener {
     if (!isPrefix && ofKey != null && ofKey.remove(client) && ofKey.isEmpty()) {
       watchers.remove(key);
     }
-    updateHasClients();
   }
 
   /** The version from which a new watch misses nothing. */
@@ -188,12 +161,12 @@ public final class PubSub implements StoreEvents.Listener {
 
   @Override
   public boolean wantsChanges() {
-    return hasClients;
+    return !topics.isEmpty() || hasWatchers();
   }
 
   @Override
   public boolean wantsNotifications() {
-    return wantsNotifications;
+    return topics.wantNotifications(notifiesAllPatterns);
   }
 
   @Override
@@ -227,7 +200,7 @@ public final class PubSub implements StoreEvents.Listener {
       if (each.channel().kind() == Topic.Kind.SHARD) {
         publishWithoutPatterns(each.channel(), each.message(), client -> true);
       } else if (!each.channel().equals(Topic.NEW_LEADER)) {
-        publish(each.channel(), each.message(), client -> true);
+        publish(each.channel(), each.message(), true, client -> true);
       }
     }
   }
@@ -243,7 +216,7 @@ public final class PubSub implements StoreEvents.Listener {
    * with their passwords, to an address of its choice.
    */
   public void publishNewLeader(String message) {
-    publish(Topic.NEW_LEADER, Bytes.utf8(message), client -> true);
+    publish(Topic.NEW_LEADER, Bytes.utf8(message), true, client -> true);
   }
 
   private void publish(Notification notification) {
@@ -252,8 +225,9 @@ public final class PubSub implements StoreEvents.Listener {
     byte[] event = notification.event().getBytes(StandardCharsets.UTF_8);
     Predicate<Subscriber> mayKnow = client -> client.mayRead(notification.database(), key);
     if (notification.isStandard()) {
-      publish(join(KEY_SPACE + database, key.array()), Bytes.of(event), mayKnow);
-      publish(join(KEY_EVENT + database, event), key, mayKnow);
+      publish(
+          join(KEY_SPACE + database, key.array()), Bytes.of(event), notifiesAllPatterns, mayKnow);
+      publish(join(KEY_EVENT + database, event), key, notifiesAllPatterns, mayKnow);
     } else {
       publishWithoutPatterns(join(KEY_EVENT + database, event), key, mayKnow);
     }
@@ -275,17 +249,16 @@ public final class PubSub implements StoreEvents.Listener {
     }
   }
 
-  private void publish(Topic channel, Bytes message, Predicate<Subscriber> mayKnow) {
+  private void publish(
+      Topic channel, Bytes message, boolean toAllPatterns, Predicate<Subscriber> mayKnow) {
     publishWithoutPatterns(channel, message, mayKnow);
-    topics
-        .of(Topic.Kind.PATTERN)
-        .forEach(
-            (pattern, subscribers) -> {
-              if (new Glob(pattern).matches(channel.name())) {
-                Reply reply = message("pmessage", pattern, channel.name(), message);
-                subscribers.stream().filter(mayKnow).forEach(client -> client.deliver(reply));
-              }
-            });
+    topics.forEachPattern(
+        channel.name(),
+        toAllPatterns,
+        (pattern, subscribers) -> {
+          Reply reply = message("pmessage", pattern, channel.name(), message);
+          subscribers.stream().filter(mayKnow).forEach(client -> client.deliver(reply));
+        });
   }
 
   private static Reply message(String kind, Bytes... arguments) {

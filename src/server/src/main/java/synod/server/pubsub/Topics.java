@@ -7,7 +7,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.regex.Pattern;
 import synod.base.Bytes;
 import synod.commands.Glob;
 import synod.commands.Topic;
@@ -18,8 +21,23 @@ final class Topics implements Topic.Subscribers {
   /** The memory of a subscription besides its name: here, at its client and in the reporter. */
   private static final int OVERHEAD = 512;
 
+  /** The beginning of both kinds of channels for keyspace notifications. */
+  private static final Bytes KEY_CHANNELS = Bytes.utf8("__key");
+
+  /** As in {@code __key*__:*}, {@code *keyspace*} and {@code *__:expired}. */
+  private static final Pattern NAMES_NOTIFICATIONS = Pattern.compile("^__|__:|keyspace|keyevent");
+
   private final Map<Topic.Kind, Map<Bytes, Set<Subscriber>>> byKind =
       new EnumMap<>(Topic.Kind.class);
+
+  /** The patterns that name keyspace notifications, and all others. */
+  private final Patterns ofNotifications = new Patterns();
+
+  private final Patterns otherPatterns = new Patterns();
+
+  /** The channels of keyspace notifications that have subscribers. Most servers have none. */
+  private int keyChannels;
+
   private long bytes;
 
   Map<Bytes, Set<Subscriber>> of(Topic.Kind kind) {
@@ -34,7 +52,12 @@ final class Topics implements Topic.Subscribers {
   int add(Topic topic, Subscriber client) {
     of(topic.kind()).computeIfAbsent(topic.name(), unseen -> new LinkedHashSet<>()).add(client);
     bytes += memoryOf(topic.name());
-    return of(topic).size();
+    int subscribers = of(topic).size();
+    if (subscribers == 1 && topic.kind() == Topic.Kind.PATTERN) {
+      indexOf(topic.name()).add(topic.name());
+    }
+    keyChannels += subscribers == 1 && isKeyChannel(topic) ? 1 : 0;
+    return subscribers;
   }
 
   /** Removes a client that has subscribed. Returns the number of subscribers. */
@@ -44,8 +67,37 @@ final class Topics implements Topic.Subscribers {
     bytes -= memoryOf(topic.name());
     if (clients.isEmpty()) {
       of(topic.kind()).remove(topic.name());
+      keyChannels -= isKeyChannel(topic) ? 1 : 0;
+      if (topic.kind() == Topic.Kind.PATTERN) {
+        indexOf(topic.name()).remove(topic.name());
+      }
     }
     return clients.size();
+  }
+
+  private static boolean isKeyChannel(Topic topic) {
+    return topic.kind() == Topic.Kind.CHANNEL && topic.name().startsWith(KEY_CHANNELS);
+  }
+
+  private Patterns indexOf(Bytes pattern) {
+    return NAMES_NOTIFICATIONS.matcher(pattern.utf8()).find() ? ofNotifications : otherPatterns;
+  }
+
+  /** {@code withAllPatterns}: also those count that do not name the notifications. */
+  boolean wantNotifications(boolean withAllPatterns) {
+    return keyChannels > 0
+        || !ofNotifications.isEmpty()
+        || (withAllPatterns && !otherPatterns.isEmpty());
+  }
+
+  /** Visits the patterns that match: all, or only those that name keyspace notifications. */
+  void forEachPattern(Bytes channel, boolean all, BiConsumer<Bytes, Set<Subscriber>> visitor) {
+    Consumer<Bytes> visit =
+        pattern -> visitor.accept(pattern, of(Topic.Kind.PATTERN).getOrDefault(pattern, Set.of()));
+    ofNotifications.forEachMatch(channel, visit);
+    if (all) {
+      otherPatterns.forEachMatch(channel, visit);
+    }
   }
 
   boolean isEmpty() {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import synod.base.Bytes;
 import synod.base.UserText;
@@ -37,18 +38,24 @@ import synod.server.call.ServerSettings;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a change that has begun never fails
 public final class ConfigCommands {
-  /** Clients set it to what they need, and all notifications are always on. */
+  /** Clients that name notifications always get them. This decides only about other patterns. */
   private static final String NOTIFICATIONS = "notify-keyspace-events";
 
   private final ServerSettings server;
   private final RunningSettings settings;
   private final AccessControl access;
+  private final Consumer<Boolean> notifyAllPatterns;
 
   /** The rights for a {@code CONFIG SET} that is more than a check of the present values. */
   private final CommandSpec realChange =
       CommandSpec.exclusive("config|set", -4, "", this::set).in(Category.OPERATOR);
 
-  public ConfigCommands(ServerSettings server, RunningSettings settings, AccessControl access) {
+  public ConfigCommands(
+      ServerSettings server,
+      RunningSettings settings,
+      AccessControl access,
+      Consumer<Boolean> notifyAllPatterns) {
+    this.notifyAllPatterns = notifyAllPatterns;
     this.server = server;
     this.settings = settings;
     this.access = access;
@@ -139,6 +146,7 @@ public final class ConfigCommands {
     if (access.mayRun(call.client(), realChange, call.arguments())) {
       set(call, pairs, change -> Reply.OK);
     } else if (pairs.values().stream().allMatch(Pair::isSo)) {
+      switchNotifications(call);
       call.answer(Reply.OK);
     } else {
       call.answer(access.refusal(call, realChange, call.arguments()).orElseThrow());
@@ -154,9 +162,19 @@ public final class ConfigCommands {
     pairs.forEach((key, pair) -> values.put(key, pair.value()));
     try {
       settings.set(values).thenAccept(change -> answer(call, change, reply.apply(change)));
+      switchNotifications(call);
     } catch (RunningSettings.Refused e) {
       Pair pair = Objects.requireNonNull(pairs.get(e.key));
       throw failure(pair.name(), UserText.inLine(String.valueOf(e.getMessage())));
+    }
+  }
+
+  /** In Redis, notifications are off unless the flags name one of their two kinds of channels. */
+  private void switchNotifications(Call call) {
+    for (int i = 2; i < call.size(); i += 2) {
+      if (call.is(i, NOTIFICATIONS)) {
+        notifyAllPatterns.accept(call.text(i + 1).contains("K") || call.text(i + 1).contains("E"));
+      }
     }
   }
 

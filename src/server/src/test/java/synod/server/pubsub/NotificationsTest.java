@@ -61,6 +61,33 @@ final class NotificationsTest extends ServerFixture {
     assertEquals(events, received(List.of("SUBSCRIBE", EVENTS + channel), requests));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          *            |          | own m
+          ?*:*         |          | own m
+          *keyevent*   |          | set a, own m
+          __*:[so]??   |          | set a, own m
+          *event@?__:* |          | set a, own m
+          *event*      | KEA      | set a, own m
+          *event*      | KEA no 1 | own m
+          *event*      | EA,A     | own m
+          """)
+  void aPatternThatDoesNotNameNotificationsGetsThemOnlyWhileTheyAreTurnedOn(
+      String pattern, String settings, String events) throws IOException {
+    for (String flags : settings == null ? new String[0] : settings.split(",", -1)) {
+      run("config set notify-keyspace-events " + flags);
+    }
+    try (RawClient other = new RawClient(server)) {
+      other.call("SUBSCRIBE", EVENTS + "expired").reply();
+
+      String requests = "set a 1; publish " + EVENTS + "own m";
+      assertEquals(events, received(List.of("PSUBSCRIBE", pattern), requests));
+    }
+  }
+
   @Test
   void aScriptThatIsUndoneSendsNothing() throws IOException {
     String endless = "redis.call('ltrim','a',0,5)redis.call('incr','n')while(1)do\nend";
