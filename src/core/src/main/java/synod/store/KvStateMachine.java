@@ -442,6 +442,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return reads.users();
   }
 
+  @Override
+  public long scripts() {
+    return reads.scripts();
+  }
+
   /**
    * Answers the repeat of a numbered command from the last applied slot. The first answer is final,
    * so it does not matter how old this state is. Empty if the state has none.

@@ -54,6 +54,9 @@ public interface StoreReader {
   /** The registration of each replica that has reported subscribers. */
   SortedMap<ReplicaId, Long> registrations();
 
+  /** The number of scripts that clients can call by their hash. */
+  long scripts();
+
   /** The rules of all users, by name. */
   SortedMap<String, Bytes> users();
 }

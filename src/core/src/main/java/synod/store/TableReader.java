@@ -24,6 +24,7 @@ import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
 import synod.store.tables.SlotNeeded;
 import synod.store.tables.StateSummary;
+import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.TooLongForLock;
 
@@ -129,6 +130,11 @@ final class TableReader implements StoreReader {
   private boolean isOutdated(Tables tables, long unsharedBefore) {
     long room = machine.heap() / 8 + Math.max(0, machine.heap() / 2 - tables.memory());
     return tables != machine.tables() || tables.unshared() - unsharedBefore > room;
+  }
+
+  @Override
+  public long scripts() {
+    return machine.tables().size(Table.SCRIPTS);
   }
 
   @Override

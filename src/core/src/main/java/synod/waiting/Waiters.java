@@ -150,6 +150,11 @@ public final class Waiters {
     return !isCheckPlanned;
   }
 
+  /** The number of keys for which clients wait. */
+  public long awaitedKeys() {
+    return lines.keysWithClients();
+  }
+
   /** A slot has been applied. The state may have later ones by now. */
   public void applied(SlotEvents events) {
     for (SlotEvents.Miss miss : events.misses()) {

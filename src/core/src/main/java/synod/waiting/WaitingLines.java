@@ -66,6 +66,12 @@ final class WaitingLines {
     return List.copyOf(lines.keySet());
   }
 
+  long keysWithClients() {
+    return lines.values().stream()
+        .filter(ofKey -> ofKey.values().stream().anyMatch(line -> line.clients > 0))
+        .count();
+  }
+
   private Map<Source, Line> linesOf(DatabaseKey key) {
     return lines.getOrDefault(key, Collections.emptyMap());
   }

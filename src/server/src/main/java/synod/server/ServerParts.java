@@ -199,7 +199,7 @@ final class ServerParts implements Port, AutoCloseable {
         List.of(new ClientCommands(connections, access.users(), pause, blocked).spec(caches)));
     commands.add(new LoginCommands(access, logins, role, replica).specs());
     commands.add(new AclCommands(replica, events, access, logins, commands).specs());
-    var saves = new SaveCommands(replica, replica);
+    var saves = new SaveCommands(replica, replica, events::changes);
     commands.add(saves.specs());
     InfoText info = info(replica, pubSub, role, saves);
     commands.add(new ServerCommands(commands, info, stats).specs());
@@ -231,7 +231,8 @@ final class ServerParts implements Port, AutoCloseable {
   private InfoText info(Replica replica, PubSub pubSub, ReplicationRole role, SaveCommands saves) {
     return new InfoText(
         new ReplicaInfo(replica, settings, stats),
-        new ClientInfo(connections, memory, stats, access.log(), tracking, pubSub),
+        new ClientInfo(
+            connections, memory, stats, access.log(), tracking, pubSub, blocked::awaitedKeys),
         new CommandInfo(commands),
         role::info,
         saves);

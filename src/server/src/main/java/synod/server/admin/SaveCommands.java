@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.Arguments;
@@ -31,9 +32,11 @@ public final class SaveCommands {
 
   private final ReplicatedStore store;
   private final Administration replica;
+  private final LongSupplier changes;
   private final Job save = new Job();
   private final Job rewrite = new Job();
   private Instant savedAt = Instant.now();
+  private long savedChanges;
 
   /** Redis runs saves and rewrites apart, and reports each in {@code INFO}. */
   private static final class Job {
@@ -43,7 +46,9 @@ public final class SaveCommands {
     private long runs;
   }
 
-  public SaveCommands(ReplicatedStore store, Administration replica) {
+  /** {@code changes} counts the changes of keys. */
+  public SaveCommands(ReplicatedStore store, Administration replica, LongSupplier changes) {
+    this.changes = changes;
     this.store = store;
     this.replica = replica;
   }
@@ -149,11 +154,14 @@ public final class SaveCommands {
     job.isRunning = true;
     long began = System.nanoTime();
     store.read(
-        outcome ->
-            replica.snapshot(result -> call.post(() -> then.accept(end(job, began, result)))));
+        outcome -> {
+          long included = changes.getAsLong();
+          replica.snapshot(
+              result -> call.post(() -> then.accept(end(job, began, included, result))));
+        });
   }
 
-  private Optional<String> end(Job job, long began, CopyResult result) {
+  private Optional<String> end(Job job, long began, long includedChanges, CopyResult result) {
     job.isRunning = false;
     job.hasFailed = result instanceof CopyResult.Refused;
     job.lastSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
@@ -162,6 +170,7 @@ public final class SaveCommands {
       return Optional.of(refused.why());
     }
     savedAt = Instant.now();
+    savedChanges = Math.max(savedChanges, includedChanges);
     return Optional.empty();
   }
 
@@ -178,6 +187,7 @@ public final class SaveCommands {
   public Map<String, Object> info() {
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("loading", 0);
+    lines.put("rdb_changes_since_last_save", changes.getAsLong() - savedChanges);
     lines.put("rdb_last_save_time", lastSave());
     lines.put("rdb_bgsave_in_progress", save.isRunning ? 1 : 0);
     lines.put("rdb_last_bgsave_status", save.hasFailed ? "err" : "ok");

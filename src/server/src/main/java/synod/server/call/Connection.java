@@ -38,6 +38,9 @@ public interface Connection {
   /** Whether no further requests come: the client has closed its side, or the server ends. */
   boolean hasEnded();
 
+  /** Whether the last reply has been written, and only the socket is left. */
+  boolean isClosing();
+
   /** Has the client's machine probed often from now on: see {@code KeepAlive}. */
   void probeAsWorker();
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.config.LiveSettings;
@@ -61,6 +62,11 @@ public final class Connections {
   /** A copy, so the caller may close connections. */
   public Collection<Connection> all() {
     return List.copyOf(open.values());
+  }
+
+  /** Those that lists and counts show: a client has left once it has the reply to its QUIT. */
+  public Stream<Connection> present() {
+    return all().stream().filter(connection -> !connection.isClosing());
   }
 
   /** Adds a connection, or returns false if there are too many. */

@@ -44,6 +44,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
   private final List<Listener> listeners = new ArrayList<>();
   private final Queue<Runnable> queue = new ArrayDeque<>();
   private long queuedBytes;
+  private long changes;
   private boolean isScheduled;
   private boolean hasOverflowed;
   private boolean isDelivering;
@@ -98,6 +99,11 @@ public final class StoreEvents implements KvStateMachine.Follower {
     return loop;
   }
 
+  /** How many changes of keys this replica has applied since the server began. */
+  public long changes() {
+    return changes;
+  }
+
   /** Listeners get each event in the order in which they were added. */
   public void add(Listener listener) {
     listeners.add(listener);
@@ -121,6 +127,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
   public void applied(SlotEvents events) {
     loop.check();
     countExpired(events);
+    changes += events.changes().size();
     if (events.changeUsers()) {
       post(() -> tell(Listener::usersChanged));
     }

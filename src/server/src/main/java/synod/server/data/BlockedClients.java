@@ -64,6 +64,11 @@ final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     run(() -> call.answer(Reply.of(role.unblock(clientId, isError))));
   }
 
+  /** The number of keys for which clients wait. */
+  public long awaitedKeys() {
+    return role.awaitedKeys();
+  }
+
   /** Ends all waits, and each that begins from now on. */
   public void stop() {
     run(role::stop);

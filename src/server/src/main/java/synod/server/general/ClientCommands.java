@@ -166,7 +166,8 @@ public final class ClientCommands {
   private void list(Call call) {
     call.answer(
         new Reply.Verbatim(
-            connections.all().stream()
+            connections
+                .present()
                 .filter(ClientFilters.ofList(call, users))
                 .map(each -> each.describe() + "\n")
                 .collect(Collectors.joining())));
@@ -179,7 +180,7 @@ public final class ClientCommands {
         oldForm
             ? each -> each.client().address().equals(call.text(2))
             : ClientFilters.ofKill(call, users);
-    List<Connection> found = connections.all().stream().filter(isMeant).toList();
+    List<Connection> found = connections.present().filter(isMeant).toList();
     found.forEach(each -> close(each, call));
     Reply none = Reply.error("No such client");
     call.answer(oldForm ? (found.isEmpty() ? none : Reply.OK) : new Reply.Int(found.size()));

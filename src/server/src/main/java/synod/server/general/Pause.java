@@ -1,10 +1,14 @@
 package synod.server.general;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import synod.base.Bytes;
+import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.table.RedisCommands;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.server.call.Call;
@@ -28,9 +32,23 @@ public final class Pause implements Hold {
   /** Until when, by {@link System#nanoTime}, and for which requests. */
   private record Period(long end, boolean isOfWrites) {
     boolean holds(Call call) {
-      boolean isMeant = !isOfWrites || (call.kind() != Kind.READ && call.kind() != Kind.LOCAL);
-      return isMeant && System.nanoTime() - end < 0;
+      return (!isOfWrites || mayWrite(call)) && System.nanoTime() - end < 0;
     }
+  }
+
+  /** As in Redis, {@code PUBLISH} and scripts count as writes. */
+  private static boolean mayWrite(Call call) {
+    return call.has(Trait.RUNS_QUEUED)
+        ? call.client().transaction().calls().stream().anyMatch(Pause::isWriteOfStore)
+        : call.spec()
+            .filter(spec -> spec.resolve(call.arguments()).usage().kind().isWrite())
+            .isPresent();
+  }
+
+  private static boolean isWriteOfStore(List<Bytes> request) {
+    return RedisCommands.find(new Arguments(request))
+        .filter(command -> command.usage().kind().isWrite())
+        .isPresent();
   }
 
   /**
@@ -75,7 +93,6 @@ public final class Pause implements Hold {
         .orElse("");
   }
 
-  /** Transactions and subscriptions count as writes. */
   void begin(long ms, boolean onlyWrites) {
     if (ms > MAX_MS) {
       throw badTimeout();

@@ -34,7 +34,7 @@ public final class SentinelPortCommands {
     this.replica = replica;
     this.cluster = settings.cluster();
     info.add("Server", new ReplicaInfo(replica, settings, new ServerStats())::sentinelServer);
-    info.add("Clients", () -> Map.of("connected_clients", connections.all().size()));
+    info.add("Clients", () -> Map.of("connected_clients", connections.present().count()));
     info.add("Sentinel", sentinel::info);
   }
 

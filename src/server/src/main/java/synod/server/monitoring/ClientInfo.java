@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import synod.commands.Topic;
 import synod.server.auth.AccessLog;
 import synod.server.call.Connection;
@@ -21,6 +22,7 @@ public final class ClientInfo {
   private final AccessLog refusals;
   private final Tracking tracking;
   private final PubSub pubSub;
+  private final LongSupplier awaitedKeys;
 
   public ClientInfo(
       Connections connections,
@@ -28,7 +30,9 @@ public final class ClientInfo {
       ServerStats stats,
       AccessLog refusals,
       Tracking tracking,
-      PubSub pubSub) {
+      PubSub pubSub,
+      LongSupplier awaitedKeys) {
+    this.awaitedKeys = awaitedKeys;
     this.pubSub = pubSub;
     this.connections = connections;
     this.memory = memory;
@@ -39,11 +43,12 @@ public final class ClientInfo {
 
   Map<String, Object> clients() {
     Map<String, Object> lines = new LinkedHashMap<>();
-    lines.put("connected_clients", connections.all().size());
+    lines.put("connected_clients", connections.present().count());
     lines.put("maxclients", connections.max());
     lines.put(
         "blocked_clients",
         connections.all().stream().filter(each -> each.client().isWaiting()).count());
+    lines.put("total_blocking_keys", awaitedKeys.getAsLong());
     lines.put("tracking_clients", tracking.clients());
     lines.put(
         "pubsub_clients", connections.all().stream().filter(Connection::isSubscriber).count());

@@ -228,7 +228,7 @@ public final class Metrics {
           gauge(
               "synod_clients",
               "Clients that are connected",
-              now -> now.of.connections.all().size()),
+              now -> now.of.connections.present().count()),
           gauge(
               "synod_clients_limit",
               "Clients that may be connected",

@@ -87,6 +87,7 @@ public final class ReplicaInfo {
     usage.bytesOfMachine().ifPresent(bytes -> putSize(lines, "total_system_memory", bytes));
     putSize(lines, "maxmemory", resources.maxMemory());
     lines.put("maxmemory_policy", "noeviction");
+    lines.put("number_of_cached_scripts", replica.state().scripts());
     return lines;
   }
 

@@ -230,10 +230,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     inputEnded = true;
     writer.end();
     requests.clear();
-    endFeed();
-    if (subscriptions != null) {
-      subscriptions.close();
-    }
+    stopListening();
     shared.tracking().closed(client);
     memory.close();
     shared.connections().remove(this);
@@ -398,6 +395,19 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   private void beginClose() {
     writer.end();
     timeouts.beginClose();
+    stopListening();
+  }
+
+  private void stopListening() {
+    endFeed();
+    if (subscriptions != null) {
+      subscriptions.close();
+    }
+  }
+
+  @Override
+  public boolean isClosing() {
+    return writer.hasEnded();
   }
 
   @Override

@@ -169,7 +169,8 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   @Override
   public void confirm(Call call, List<Reply> confirmations) {
     List<Reply> replies = new ArrayList<>();
-    while (!call.isSilent() && hasMessage()) {
+    call.setSilent(false); // as in Redis, CLIENT REPLY OFF does not concern messages
+    while (hasMessage()) {
       replies.add(nextMessage());
     }
     long bytes = replies.stream().mapToLong(Subscriptions::bytes).sum();

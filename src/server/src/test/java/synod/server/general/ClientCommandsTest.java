@@ -1,0 +1,123 @@
+package synod.server.general;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import synod.server.RawClient;
+import synod.server.WaitingFixture;
+
+final class ClientCommandsTest extends WaitingFixture {
+  /** Sends requests, and returns the last reply. */
+  private static String say(RawClient client, String requests) throws IOException {
+    String reply = "";
+    for (String request : requests.split("; ", -1)) {
+      reply = client.call(request.split(" ", -1)).reply();
+    }
+    return reply;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SUBSCRIBE news                    | [subscribe, news, :1]
+          PSUBSCRIBE n*; PUNSUBSCRIBE       | [punsubscribe, n*, :0]
+          WATCH a; MULTI; GET a; TIME; DISCARD | +OK
+          WATCH a; MULTI; GET a; EXEC       | [1]
+          XREAD BLOCK 1 STREAMS s 0         | nil array
+          EVAL_RO return(7) 0               | :7
+          CONFIG SET timeout 0              | +OK
+          """)
+  void aPauseOfWritesLetsAllElsePass(String requests, String reply) throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      say(client, "SET a 1; CLIENT PAUSE 600000 WRITE");
+
+      assertEquals(reply, say(client, requests));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          MULTI; GET a; LPOP a | EXEC
+          PING                 | BLPOP a 0
+          PING                 | EVAL redis.call('lpop','a') 0
+          """)
+  void aPauseOfWritesHoldsEachFormOfThem(String before, String write) throws Exception {
+    try (RawClient operator = new RawClient(server);
+        RawClient client = new RawClient(server)) {
+      say(client, "RPUSH a job; " + before);
+      say(operator, "CLIENT PAUSE 600000 WRITE");
+      AtomicLong asked = new AtomicLong(field(operator, "total_commands_processed"));
+      client.call(write.split(" ", -1));
+      await(
+          "it arrives",
+          () -> field(operator, "total_commands_processed") > asked.incrementAndGet());
+      assertEquals(":1", say(operator, "LLEN a"));
+
+      say(operator, "CLIENT UNPAUSE");
+
+      client.reply();
+      assertEquals(":0", say(operator, "LLEN a"));
+    }
+  }
+
+  private static long field(RawClient client, String name) throws IOException {
+    return Long.parseLong(say(client, "INFO").replaceAll("(?s).*\n" + name + ":(\\d+).*", "$1"));
+  }
+
+  @Test
+  void subscriptionsAreConfirmedWhileRepliesAreOff() throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      client.call("CLIENT", "REPLY", "OFF").call("SUBSCRIBE", "a").call("PING");
+      client.call("UNSUBSCRIBE").call("GET", "a").call("CLIENT", "REPLY", "ON");
+
+      List<String> replies = new ArrayList<>();
+      for (String got = client.reply(); !got.equals("+OK"); got = client.reply()) {
+        replies.add(got);
+      }
+
+      assertEquals(List.of("[subscribe, a, :1]", "[unsubscribe, a, :0]"), replies);
+    }
+  }
+
+  @Test
+  void aClientHasLeftAfterItsQuitAlthoughItKeepsItsSocket() throws IOException {
+    try (RawClient leaving = new RawClient(server);
+        RawClient other = new RawClient(server)) {
+      assertEquals("+OK", say(leaving, "CLIENT SETNAME leaving; SUBSCRIBE news; QUIT"));
+      assertTrue(leaving.isClosedByServer());
+
+      assertFalse(say(other, "CLIENT LIST").contains("leaving"));
+      assertEquals(1, field(other, "connected_clients"));
+      assertEquals(0, field(other, "pubsub_channels"));
+    }
+  }
+
+  @Test
+  void infoCountsChangesScriptsAndTheKeysThatClientsWaitFor() throws Exception {
+    try (RawClient worker = new RawClient(server);
+        RawClient client = new RawClient(server)) {
+      say(client, "SET a 1; SAVE; MSET b 1 c 1; GET a; SCRIPT LOAD return(1); EVAL return(2) 0");
+      assertEquals(2, field(client, "rdb_changes_since_last_save"));
+      assertEquals(2, field(client, "number_of_cached_scripts"));
+
+      await(worker, "BLPOP", "urgent", "other", "0");
+      assertEquals(2, field(client, "total_blocking_keys"));
+      say(client, "RPUSH urgent job");
+      worker.reply();
+      assertEquals(0, field(client, "total_blocking_keys"));
+    }
+  }
+}
