@@ -217,6 +217,11 @@ public final class Client {
     return modeProbe.takesWhatItFinds(libraryName) || ModeProbe.isRedisInsight(name);
   }
 
+  /** Whether it would do so because of {@code INFO}, and may also be told of a cluster. */
+  public boolean looksForCluster() {
+    return takesWhatItFinds() || ModeProbe.isRedisCommander(name);
+  }
+
   public void setLibraryVersion(String version) {
     libraryVersion = version;
   }

@@ -13,6 +13,8 @@ import java.util.Set;
  *   <li>rueidis and valkey-go begin with {@code CLUSTER SLOTS}.
  *   <li>RedisInsight asks for {@code SENTINEL MASTERS}, and wants the address of a sentinel then.
  *       It names its connections.
+ *   <li>Redis Commander names them too, and asks for {@code INFO cluster}. It needs {@code CLUSTER}
+ *       if its user has configured a cluster.
  * </ul>
  */
 public final class ModeProbe {
@@ -35,6 +37,10 @@ public final class ModeProbe {
 
   public static boolean isRedisInsight(String clientName) {
     return clientName.startsWith("redisinsight");
+  }
+
+  static boolean isRedisCommander(String clientName) {
+    return clientName.equals("redis-commander");
   }
 
   boolean takesWhatItFinds(String library) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import synod.base.UserText;
@@ -16,7 +17,7 @@ public final class InfoText {
   /** Sections with a line for each command. As in Redis, INFO shows them only on request. */
   private static final List<String> NOT_BY_DEFAULT = List.of("commandstats", "latencystats");
 
-  private final Map<String, Supplier<Map<String, Object>>> sections = new LinkedHashMap<>();
+  private final Map<String, Function<Call, Map<String, Object>>> sections = new LinkedHashMap<>();
 
   /** A text without sections. */
   public InfoText() {}
@@ -28,31 +29,31 @@ public final class InfoText {
       CommandInfo commands,
       Supplier<Map<String, Object>> replication,
       SaveCommands saves) {
-    sections.put("Server", replica::server);
-    sections.put("Clients", clients::clients);
-    sections.put("Memory", () -> joined(replica.memory(), clients.memory()));
-    sections.put("Persistence", saves::info);
-    sections.put("Stats", clients::stats);
-    sections.put("Replication", replication);
-    sections.put("CPU", replica::cpu);
+    add("Server", replica::server);
+    add("Clients", clients::clients);
+    add("Memory", () -> joined(replica.memory(), clients.memory()));
+    add("Persistence", saves::info);
+    add("Stats", clients::stats);
+    add("Replication", replication);
+    add("CPU", replica::cpu);
     sections.put("Cluster", replica::cluster);
-    sections.put("Paxos", replica::paxos);
-    sections.put("Elector", replica::elector);
-    sections.put("Commandstats", commands::counts);
-    sections.put("Latencystats", commands::latencies);
-    sections.put("Errorstats", clients::errors);
-    sections.put("Keyspace", replica::keyspace);
+    add("Paxos", replica::paxos);
+    add("Elector", replica::elector);
+    add("Commandstats", commands::counts);
+    add("Latencystats", commands::latencies);
+    add("Errorstats", clients::errors);
+    add("Keyspace", replica::keyspace);
   }
 
   public void add(String name, Supplier<Map<String, Object>> section) {
-    sections.put(name, section);
+    sections.put(name, call -> section.get());
   }
 
   /** Answers {@code INFO [section...]}. */
   public void answer(Call call) {
     List<String> names =
         call.afterName().stream().map(name -> name.utf8().toLowerCase(Locale.ROOT)).toList();
-    call.answer(new Reply.Verbatim(of(names)));
+    call.answer(new Reply.Verbatim(of(names, call)));
   }
 
   private static Map<String, Object> joined(Map<String, Object> some, Map<String, Object> more) {
@@ -62,12 +63,12 @@ public final class InfoText {
   }
 
   /** The named sections, in lower case. No name means {@code default}. */
-  public String of(List<String> names) {
+  private String of(List<String> names, Call call) {
     boolean all = names.contains("all") || names.contains("everything");
     boolean byDefault = names.isEmpty() || names.contains("default");
     return sections.entrySet().stream()
         .filter(each -> all || isSelected(each.getKey().toLowerCase(Locale.ROOT), names, byDefault))
-        .map(each -> section(each.getKey(), each.getValue().get()))
+        .map(each -> section(each.getKey(), each.getValue().apply(call)))
         .collect(Collectors.joining("\r\n"));
   }
 

@@ -17,6 +17,7 @@ import synod.replica.api.Diagnostics;
 import synod.server.admin.BackupFields;
 import synod.server.admin.LeaseCommands;
 import synod.server.admin.StatusFields;
+import synod.server.call.Call;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.store.keys.SpaceDirectory;
@@ -109,9 +110,14 @@ public final class ReplicaInfo {
     return usage.cpu();
   }
 
-  /** Some clients with Cluster support refuse a server that does not say so. */
-  Map<String, Object> cluster() {
-    return Map.of("cluster_enabled", settings.discovery().cluster() ? 1 : 0);
+  /**
+   * The cluster client of redis-py 4 refuses a server that says 0. Programs that look for a cluster
+   * leave their database for number 0 if it says 1. No client of a cluster has selected another
+   * one.
+   */
+  Map<String, Object> cluster(Call call) {
+    boolean mayWantCluster = call.database() == 0 && !call.client().looksForCluster();
+    return Map.of("cluster_enabled", settings.discovery().cluster() && mayWantCluster ? 1 : 0);
   }
 
   Map<String, Object> paxos() {

@@ -93,6 +93,27 @@ final class FindTheLeaderTest extends ServerFixture {
 
   // ---------------------------------------------------------------- Cluster
 
+  @ParameterizedTest
+  @CsvSource({
+    "SELECT 0, 1, true",
+    "CLIENT SETINFO lib-name redis-py, 1, true",
+    "SELECT 1, 0, true",
+    "CLIENT SETNAME redis-commander, 0, true",
+    "CLIENT SETNAME redisinsight-browser, 0, false",
+  })
+  void infoNamesAClusterOnlyToThoseWhoMayWantOne(String greeting, int enabled, boolean hasSlots)
+      throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      client.call(greeting.split(" ", -1)).reply();
+
+      assertEquals(
+          "# Cluster\r\ncluster_enabled:" + enabled + "\r\n",
+          client.call("INFO", "cluster").reply());
+      assertTrue(client.call("INFO").reply().contains("cluster_enabled:" + enabled));
+      assertEquals(hasSlots, client.call("CLUSTER", "SLOTS").reply().startsWith("[[:0, :16383"));
+    }
+  }
+
   @Test
   void theLeaderServesAllSlots() throws IOException {
     assertEquals(
