@@ -339,7 +339,7 @@ class ArchitectureTest {
         }
       }
     }
-    found.removeAll(Set.of("server/call/MemoryBudget", "gateway/RidingBudget"));
+    found.remove("server/call/MemoryBudget");
 
     String page = Files.readString(Path.of("docs/internals/architecture.md"));
     String table = page.split("\\| class \\| what it shares \\|", 2)[1].split("\n\n", 2)[0];

@@ -6,7 +6,7 @@ import synod.store.log.Outcome;
 
 /**
  * The outcome of a read that the state of this replica may serve. It has the time at which the read
- * looks at that state: see {@link synod.store.StoreReader#readBriefly}.
+ * looks at that state: see {@link synod.store.StoreReader#read}.
  */
 public final class Confirmation {
   /** A slot was stamped after the read had arrived, so the time of the state is recent enough. */

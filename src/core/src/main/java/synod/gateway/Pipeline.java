@@ -10,12 +10,13 @@ import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.store.FrozenState;
 import synod.store.InterimState;
-import synod.store.MeasuredRead;
 import synod.store.StoreReader;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
+import synod.store.log.ReplyCodec;
+import synod.store.tables.ByteSink;
 
 /**
  * The unfinished reads of one connection. A later write need not wait for them: they <em>ride</em>
@@ -40,7 +41,9 @@ import synod.store.log.Outcome.NotDone;
  *       stamped after it had arrived.
  *   <li>A read whose place in the log has passed without an answer is refused. It never gets a
  *       later state.
- *   <li>A write passes only reads that fit into the {@link RidingBudget}.
+ *   <li>A write passes only reads whose keys fit into the {@link RidingBudget}. A read does not run
+ *       before its place is reached, so the elements of a collection do not count. A frozen state
+ *       shares them with the store.
  * </ol>
  */
 public final class Pipeline {
@@ -62,13 +65,12 @@ public final class Pipeline {
   private final Deque<Read> passed = new ArrayDeque<>(2);
 
   private long lastNumber;
-  private long reservedSteps;
 
-  /** One of the reads up to this one is too large to ride. Trying the others would waste time. */
-  private long lastTooLarge;
+  /** Its part of the budget. */
+  private long heldBytes;
 
-  /** A read has outgrown its reserve. The other riders must not use up the time of the slot. */
-  private boolean isOutgrown;
+  /** The newest frozen state, until all passed reads have ended. No write passes meanwhile. */
+  private InterimState.@Nullable Kept frozen;
 
   public Pipeline(RidingBudget budget) {
     this.budget = budget;
@@ -99,34 +101,25 @@ public final class Pipeline {
     return read;
   }
 
-  /**
-   * Whether a write may start now. If not, ask again when a read has ended. Each read is tried once
-   * on the local state, to estimate its cost.
-   *
-   * @param growth the bytes by which the unfinished writes of the connection may enlarge a reply
-   */
-  public boolean admitsWrite(StoreReader state, long growth) {
-    if (!unpassed.isEmpty() && unpassed.element().number <= lastTooLarge) {
-      return false;
-    }
+  /** Whether a write may start now. If not, ask again when a read has ended. */
+  public boolean admitsWrite(StoreReader state) {
     while (!unpassed.isEmpty()) {
       Read read = unpassed.element();
-      long steps = read.estimate(state, growth);
-      if (steps > RidingBudget.STEPS_OF_CONNECTION) {
-        lastTooLarge = lastNumber;
-      }
-      isOutgrown = isOutgrown && !passed.isEmpty();
-      if (isOutgrown
-          || steps > RidingBudget.STEPS_OF_CONNECTION - reservedSteps
-          || !budget.tryReserve(steps)) {
+      if (frozen != null || !budget.admits(heldBytes, read.bytesOfKeys(state))) {
         return false;
       }
-      reservedSteps += steps;
-      read.reserved = steps;
+      read.hold(read.bytesOfKeys(state));
       passed.add(unpassed.remove());
       riding.add(read);
+      read.isLastBeforeWrite = unpassed.isEmpty();
+      budget.countCarriers(read.isLastBeforeWrite ? 1 : 0);
     }
     return true;
+  }
+
+  private void hold(long more) {
+    heldBytes += more;
+    budget.hold(more);
   }
 
   /** The reads that the next write carries. Call it after {@link #admitsWrite} has agreed. */
@@ -151,26 +144,35 @@ public final class Pipeline {
   /** Answers the riding reads up to this one. Runs inside apply. */
   void answer(long last, InterimState state) {
     for (Read read = nextRider(last); read != null; read = nextRider(last)) {
-      Optional<MeasuredRead> result =
-          isOutgrown ? Optional.empty() : state.read(read.arguments, read.limits, read.reserved);
-      if (result.isPresent() && budget.hasRoomFor(result.get(), read.reserved)) {
-        arrive(read, new Ready(result.get().reply()), result.get().bytes());
+      Optional<Reply> reply =
+          frozen == null ? state.read(read.arguments, read.limits) : Optional.empty();
+      long bytes = reply.isPresent() ? sizeOf(reply.get()) : 0;
+      if (reply.isPresent() && budget.hasRoomForReply(bytes - read.ownBytes)) {
+        arrive(read, new Ready(reply.get()), bytes);
       } else {
-        isOutgrown = true;
         freeze(read, last, state);
       }
     }
   }
 
-  /** This read and the other riders share one frozen state. The last one pays for it. */
+  private static long sizeOf(Reply reply) {
+    ByteSink.Counter size = new ByteSink.Counter();
+    ReplyCodec.encode(reply, size);
+    return size.size();
+  }
+
+  /** This read and the other riders of the write share one frozen state. */
   private void freeze(Read first, long last, InterimState state) {
-    Optional<FrozenState> frozen =
-        budget.hasRoomForFrozenState() ? state.freeze() : Optional.empty();
-    Result result = frozen.isPresent() ? new Later(frozen.get()) : OUTGROWN;
-    for (Read read = first; read != null; ) {
-      Read next = nextRider(last);
-      arrive(read, result, next == null && frozen.isPresent() ? frozen.get().bytes() : 0);
-      read = next;
+    Result result = OUTGROWN;
+    Optional<InterimState.Kept> kept =
+        budget.hasRoomForFrozenState() ? state.freeze(frozen) : Optional.empty();
+    if (kept.isPresent()) {
+      frozen = kept.get();
+      hold(frozen.bytes());
+      result = new Later(kept.get().state());
+    }
+    for (Read read = first; read != null; read = nextRider(last)) {
+      arrive(read, result, 0);
     }
   }
 
@@ -186,12 +188,10 @@ public final class Pipeline {
   }
 
   private void arrive(Read read, Result result, long bytes) {
-    if (!read.hasEnded) {
-      read.atItsPlace = result;
-      read.heldBytes = bytes;
-      budget.hold(bytes);
-      arrived.add(read);
-    }
+    read.atItsPlace = result;
+    read.hold(bytes);
+    read.leaveCarrier();
+    arrived.add(read);
   }
 
   /** Gives the reads up to this one their outcome, if they have a reply. Runs in the gateway. */
@@ -207,17 +207,17 @@ public final class Pipeline {
 
   /** One read, from its start until its reply is written. It takes its confirmation. */
   public final class Read implements Consumer<Outcome> {
-    private static final long UNTRIED = -1;
+    private static final long UNKNOWN = -1;
 
     private final long number;
     private final List<Bytes> arguments;
     private final CallLimits limits;
     private final Consumer<Outcome> then;
-    private long estimate = UNTRIED;
-    private long reserved;
-    private long heldBytes;
+    private long bytesOfKeys = UNKNOWN;
+    private long ownBytes;
+    private boolean isLastBeforeWrite;
     private boolean hasOutcome;
-    private boolean hasEnded;
+
     private long time;
     private @Nullable Result atItsPlace;
 
@@ -228,15 +228,21 @@ public final class Pipeline {
       this.then = then;
     }
 
-    private long estimate(StoreReader state, long growth) {
-      if (estimate == UNTRIED) {
-        estimate =
-            state
-                .measure(arguments, limits, RidingBudget.STEPS_OF_CONNECTION)
-                .map(trial -> RidingBudget.stepsOf(trial, growth))
-                .orElse(Long.MAX_VALUE);
+    private long bytesOfKeys(StoreReader state) {
+      if (bytesOfKeys == UNKNOWN) {
+        bytesOfKeys = state.bytesOfKeys(limits.database(), arguments);
       }
-      return estimate;
+      return bytesOfKeys;
+    }
+
+    private void hold(long bytes) {
+      Pipeline.this.hold(bytes - ownBytes);
+      ownBytes = bytes;
+    }
+
+    private void leaveCarrier() {
+      budget.countCarriers(isLastBeforeWrite ? -1 : 0);
+      isLastBeforeWrite = false;
     }
 
     @Override
@@ -269,7 +275,7 @@ public final class Pipeline {
       }
       return atItsPlace instanceof Ready ready
           ? ready.reply()
-          : state.readBriefly(arguments, limits, time);
+          : state.read(arguments, limits, time);
     }
 
     /** The client has its reply or its error. Reads end in their order. */
@@ -277,11 +283,14 @@ public final class Pipeline {
       if (unpassed.peek() == this) {
         unpassed.remove();
       } else if (passed.remove(this)) {
-        reservedSteps -= reserved;
-        hasEnded = true;
         removeFirst(riding);
         removeFirst(arrived);
-        budget.release(reserved, heldBytes);
+        hold(0);
+        leaveCarrier();
+        if (passed.isEmpty()) {
+          Pipeline.this.hold(-heldBytes);
+          frozen = null;
+        }
       } else {
         unpassed.remove(this);
       }

@@ -5,30 +5,26 @@ import java.util.function.BooleanSupplier;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.Reply;
+import synod.commands.table.RedisCommands;
+import synod.commands.usage.Trait;
 import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
 import synod.store.log.Command.CallLimits;
 
-/**
- * An {@link InterimState} that stays, for reads that are too large to hold up a slot. They run
- * later, one at a time.
- */
+/** A state that stays as it is, for reads that take too long. They run later, one at a time. */
 public final class FrozenState {
-  private final Keyspace keys;
-  private final TableReader reader;
-  private final long bytes;
+  private final Keys keys;
   private final BooleanSupplier isOutdated;
 
-  FrozenState(Keyspace slot, TableReader reader) {
-    this.reader = reader;
-    this.isOutdated = reader.outdating();
-    this.keys = slot.freeze();
-    this.bytes = slot.budget().needed();
+  /** Gives each read a view of its own. */
+  interface Keys {
+    /** {@code inPages}: see {@link synod.commands.Database#isFrozen}. */
+    Keyspace view(CallLimits limits, boolean inPages);
   }
 
-  /** The memory of the slot's own changes, which this state may keep. */
-  public long bytes() {
-    return bytes;
+  FrozenState(Keys keys, BooleanSupplier isOutdated) {
+    this.keys = keys;
+    this.isOutdated = isOutdated;
   }
 
   /** See {@link Reply.Slow}. */
@@ -36,11 +32,15 @@ public final class FrozenState {
     return isOutdated.getAsBoolean();
   }
 
-  /** Runs a command that only reads. Unless it is a script, the reply is a {@link Reply.Slow}. */
+  /**
+   * Gives a {@link Reply.Slow}. Only a script runs at once: it has its limit of steps, and its
+   * compiled form is for one thread.
+   */
   public Reply read(List<Bytes> arguments, CallLimits limits) {
     Arguments request = new Arguments(arguments);
-    Keyspace view = reader.viewOf(keys, limits);
-    return TableReader.isScript(request)
+    boolean isScript = RedisCommands.find(request).orElseThrow().usage().has(Trait.RUNS_SCRIPT);
+    Keyspace view = keys.view(limits, !isScript);
+    return isScript
         ? Calls.read(request, view)
         : new Reply.Slow(() -> Calls.read(request, view), isOutdated);
   }

@@ -2,13 +2,17 @@ package synod.store;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Rules;
+import synod.commands.Arguments;
 import synod.commands.Database;
+import synod.commands.Reply;
 import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandId;
+import synod.store.tables.SlotBudget;
 
 /**
  * The state between two commands of the slot that is being applied. Only this replica reads it.
@@ -17,14 +21,17 @@ import synod.store.log.CommandId;
  *   <li>A read sees the earlier commands of the slot, at the time of the slot.
  *   <li>A read changes nothing that the slot computes. It has a view of its own, with its own
  *       budget, work and random numbers.
- *   <li>A read gets the steps that were promised to it, and the reads of a slot share some ms
- *       beyond that. No read begins after half of {@link Database#MAX_WORK}, and nothing is frozen
- *       after twice that limit.
+ *   <li>No read begins once those of the slot have worked for half of {@link Database#MAX_WORK},
+ *       and nothing is frozen after twice that limit.
  *   <li>A read never throws.
  * </ol>
  */
 public final class InterimState {
-  private static final long SHARED_STEPS = Database.MAX_WORK / 4;
+  /** {@link Keyspace#work} does not count the search for a key. */
+  private static final int STEPS_PER_ARGUMENT = 25;
+
+  /** The heap memory of the copy of one staged key or element, without its value. */
+  private static final int BYTES_PER_COPY = 128;
 
   /** Freezing costs so many steps, and those of copying the staged bytes. */
   private static final long STEPS_TO_FREEZE = 200;
@@ -49,33 +56,74 @@ public final class InterimState {
     this.reader = reader;
   }
 
-  /** Runs a command that only reads. Empty if the slot has no time left for it. */
-  public Optional<MeasuredRead> read(List<Bytes> arguments, CallLimits limits, long promised) {
+  /** Runs a command that only reads. Empty if it needs a {@linkplain #freeze frozen} state. */
+  public Optional<Reply> read(List<Bytes> arguments, CallLimits limits) {
     if (steps >= Database.MAX_WORK / 2) {
       return Optional.empty();
     }
-    long allowed = Math.max(SHARED_STEPS - steps, promised);
     try {
-      Optional<MeasuredRead> read = reader.readWithin(slot, arguments, limits, allowed);
-      steps += read.isPresent() ? read.get().steps() : allowed;
-      return read;
+      Keyspace view = reader.viewOf(slot, limits);
+      Optional<Reply> reply =
+          TableReader.readBriefly(new Arguments(arguments), view.tables(), () -> view);
+      steps +=
+          (long) STEPS_PER_ARGUMENT * arguments.size()
+              + Math.max(view.work(), reply.isPresent() ? 0 : TableReader.ALLOWANCE);
+      return reply;
     } catch (RuntimeException fault) {
-      return Optional.of(new MeasuredRead(Calls.fault(fault), 0, 0));
+      return Optional.of(Calls.fault(fault));
     }
   }
 
-  /** Keeps this state for later reads. Empty if the slot has no time left for that. */
-  public Optional<FrozenState> freeze() {
+  /**
+   * Keeps this state for later reads. Empty if the slot has no time left for that.
+   *
+   * @param earlier a state that the caller keeps anyway. The two may share records
+   */
+  public Optional<Kept> freeze(@Nullable Kept earlier) {
     if (steps >= 2 * Database.MAX_WORK) {
       return Optional.empty();
     }
     try {
-      FrozenState frozen = new FrozenState(slot, reader);
-      steps +=
-          STEPS_TO_FREEZE + frozen.bytes() / Rules.NEWEST.prices().steps().copiedBytesPerStep();
-      return Optional.of(frozen);
+      Kept kept = new Kept(this, earlier);
+      steps += STEPS_TO_FREEZE + kept.bytes / Rules.NEWEST.prices().steps().copiedBytesPerStep();
+      return Optional.of(kept);
     } catch (RuntimeException fault) {
       return Optional.empty(); // a line in the slot's log would count towards its memory
+    }
+  }
+
+  /** A frozen state from within a slot. It keeps a copy of the slot's changes so far. */
+  public static final class Kept {
+    private final Keyspace keys;
+    private final FrozenState state;
+    private final long slot;
+    private final long needed;
+    private final long bytes;
+
+    private Kept(InterimState of, @Nullable Kept earlier) {
+      Keyspace frozen = of.slot.freeze();
+      TableReader reader = of.reader;
+      SlotBudget budget = of.slot.budget();
+      this.keys = frozen;
+      this.state =
+          new FrozenState((limits, inPages) -> reader.viewOf(frozen, limits), reader.outdating());
+      this.slot = reader.begun();
+      this.needed = budget.needed();
+      if (earlier == null || earlier.slot != slot) {
+        this.bytes = needed;
+      } else {
+        long values = Math.max(needed - earlier.needed, frozen.bytesNotIn(earlier.keys));
+        this.bytes = Math.min(needed, values + BYTES_PER_COPY * budget.records());
+      }
+    }
+
+    public FrozenState state() {
+      return state;
+    }
+
+    /** The memory that it takes in addition to the earlier state. */
+    public long bytes() {
+      return bytes;
     }
   }
 }

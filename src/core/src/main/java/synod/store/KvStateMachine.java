@@ -393,8 +393,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
-  public Reply read(List<Bytes> arguments, CallLimits limits) {
-    return reads.read(arguments, limits);
+  public Reply read(List<Bytes> arguments, CallLimits limits, long time) {
+    return reads.read(arguments, limits, time);
   }
 
   @Override
@@ -403,18 +403,13 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
-  public Reply readBriefly(List<Bytes> arguments, CallLimits limits, long time) {
-    return reads.readBriefly(arguments, limits, time);
-  }
-
-  @Override
   public boolean hasDueKey(int database, List<Bytes> keys, long time) {
     return reads.hasDueKey(database, keys, time);
   }
 
   @Override
-  public Optional<MeasuredRead> measure(List<Bytes> arguments, CallLimits limits, long steps) {
-    return reads.measure(arguments, limits, steps);
+  public long bytesOfKeys(int database, List<Bytes> arguments) {
+    return reads.bytesOfKeys(database, arguments);
   }
 
   @Override

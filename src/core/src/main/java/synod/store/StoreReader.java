@@ -1,7 +1,6 @@
 package synod.store;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import synod.base.Bytes;
@@ -14,22 +13,26 @@ import synod.store.log.Command.Capacity;
 
 /** Reads the state after the last applied slot, or after a newer one. */
 public interface StoreReader {
-  /** Runs a command that only reads. An error is a reply, too. */
-  Reply read(List<Bytes> arguments, CallLimits limits);
-
   /**
-   * The same, but a read that takes more than a few ms gives a {@link Reply.Slow}.
+   * Runs a command that only reads. An error is a reply, too. A read that takes more than a few ms
+   * gives a {@link Reply.Slow}, which goes on with a frozen state.
    *
    * @param time of the log. If the state is older, remaining times count from then, and a read that
    *     meets a key or a field that has become due since gives {@link Reply#NEEDS_SLOT}
    */
-  Reply readBriefly(List<Bytes> arguments, CallLimits limits, long time);
+  Reply read(List<Bytes> arguments, CallLimits limits, long time);
+
+  /** The same at the time of the state, for a caller that can wait for a slow read. */
+  default Reply read(List<Bytes> arguments, CallLimits limits) {
+    Reply reply = read(arguments, limits, 0);
+    return reply instanceof Reply.Slow slow ? slow.read().get() : reply;
+  }
 
   /** Whether one of these keys, or a field of it, has become due between the state and a time. */
   boolean hasDueKey(int database, List<Bytes> keys, long time);
 
-  /** A {@link #read} with its cost. Empty if it would work for more than so many steps. */
-  Optional<MeasuredRead> measure(List<Bytes> arguments, CallLimits limits, long steps);
+  /** The bytes of the keys that a command names, without the elements of collections. */
+  long bytesOfKeys(int database, List<Bytes> arguments);
 
   /** Looks at the keys of one moment. The function keeps none of them, and changes nothing. */
   <T> T inspect(int database, Function<Database, T> look);

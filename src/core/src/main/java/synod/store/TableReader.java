@@ -6,13 +6,13 @@ import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.Database;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
-import synod.commands.usage.Trait;
 import synod.paxos.ReplicaId;
 import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
@@ -30,6 +30,9 @@ import synod.store.tables.TooLongForLock;
 
 /** Reads the tables of a state machine between two of its commits. Safe for any thread. */
 final class TableReader implements StoreReader {
+  /** A read may hold up the event loop for so many steps of a script: a few ms. */
+  static final long ALLOWANCE = 150_000;
+
   private final KvStateMachine machine;
   private final ScanCursors cursors;
   private final ToLongFunction<StateSummary> age;
@@ -42,12 +45,44 @@ final class TableReader implements StoreReader {
   }
 
   @Override
-  public Reply read(List<Bytes> arguments, CallLimits limits) {
-    return read(new Arguments(arguments), limits, 0);
+  public Reply read(List<Bytes> arguments, CallLimits limits, long time) {
+    Arguments request = new Arguments(arguments);
+    Keyspace.Reading reading = reading(time);
+    Tables tables = machine.tables();
+    Optional<Reply> reply = readBriefly(request, tables, () -> keyspace(tables, limits, reading));
+    return reply.isPresent() ? reply.get() : freeze(tables, reading).read(arguments, limits);
   }
 
-  private Reply read(Arguments request, CallLimits limits, long time) {
-    return inspect(keys -> Calls.read(request, keys), limits, time);
+  /**
+   * Every read begins here, also one between the commands of a slot. If it needs more than the
+   * {@link #ALLOWANCE}, the result is empty, and the read goes on with a {@link FrozenState}.
+   */
+  static Optional<Reply> readBriefly(Arguments request, Tables tables, Supplier<Keyspace> keys) {
+    try {
+      return Optional.of(tables.readWithin(ALLOWANCE, state -> Calls.read(request, keys.get())));
+    } catch (TooLongForLock tooLong) {
+      return Optional.empty();
+    }
+  }
+
+  private FrozenState freeze(Tables tables, Keyspace.Reading begun) {
+    BooleanSupplier isOutdated = outdating();
+    Tables frozen = tables.freeze();
+    long ageNow = age.applyAsLong(StateSummary.read(frozen));
+    return new FrozenState(
+        (limits, inPages) ->
+            keyspace(
+                frozen,
+                limits,
+                new Keyspace.Reading(begun.seed(), begun.time(), () -> ageNow, inPages)),
+        isOutdated);
+  }
+
+  @Override
+  public long bytesOfKeys(int database, List<Bytes> arguments) {
+    Arguments request = new Arguments(arguments);
+    List<Bytes> names = RedisCommands.find(request).orElseThrow().usage().keys().of(request);
+    return SpaceDirectory.bytesOf(machine.tables(), database, names);
   }
 
   @Override
@@ -72,38 +107,8 @@ final class TableReader implements StoreReader {
     return keys;
   }
 
-  @Override
-  public Reply readBriefly(List<Bytes> arguments, CallLimits limits, long time) {
-    Arguments request = new Arguments(arguments);
-    Keyspace.Reading reading = reading(time);
-    Tables tables = machine.tables();
-    try {
-      return tables.readBriefly(state -> Calls.read(request, keyspace(state, limits, reading)));
-    } catch (TooLongForLock tooLong) {
-      return isScript(request) ? read(request, limits, time) : slow(request, limits, tables, time);
-    }
-  }
-
-  /** A script is never slow: it has its limit of steps, and its compiled form is for one thread. */
-  static boolean isScript(Arguments request) {
-    return RedisCommands.find(request).orElseThrow().usage().has(Trait.RUNS_SCRIPT);
-  }
-
-  @Override
-  public Optional<MeasuredRead> measure(List<Bytes> arguments, CallLimits limits, long steps) {
-    Keyspace.Reading reading = reading(0);
-    Arguments request = new Arguments(arguments);
-    return machine
-        .tables()
-        .readAtomically(
-            state -> MeasuredRead.of(request, keyspace(state, limits, reading), state, steps));
-  }
-
-  /** The same between two commands of a slot, on the thread that applies it. */
-  Optional<MeasuredRead> readWithin(
-      Keyspace slot, List<Bytes> arguments, CallLimits limits, long steps) {
-    Keyspace keys = viewOf(slot, limits);
-    return MeasuredRead.of(new Arguments(arguments), keys, keys.tables(), steps);
+  long begun() {
+    return machine.begun();
   }
 
   Keyspace viewOf(Keyspace slot, CallLimits limits) {
@@ -115,15 +120,6 @@ final class TableReader implements StoreReader {
     Tables tables = machine.tables();
     long unshared = tables.unshared();
     return () -> isOutdated(tables, unshared);
-  }
-
-  private Reply slow(Arguments request, CallLimits limits, Tables tables, long time) {
-    long unshared = tables.unshared();
-    Tables frozen = tables.freeze();
-    long ageNow = age.applyAsLong(StateSummary.read(frozen));
-    var reading = new Keyspace.Reading(cursors.nextSeed(), time, () -> ageNow, true);
-    Keyspace keys = keyspace(frozen, limits, reading);
-    return new Reply.Slow(() -> Calls.read(request, keys), () -> isOutdated(tables, unshared));
   }
 
   /** Frozen states may keep an eighth of the heap, and what the state leaves of a half. */

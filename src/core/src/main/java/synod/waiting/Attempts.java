@@ -72,7 +72,7 @@ final class Attempts {
   Reply readLocally(Waiter waiter, List<Bytes> command) {
     Permission permission = waiter.client().permission();
     return permission instanceof Granted granted
-        ? host.state().read(command, granted.limits().in(waiter.request().database()))
+        ? host.state().read(command, granted.limits().in(waiter.request().database()), 0)
         : ((Denied) permission).error();
   }
 

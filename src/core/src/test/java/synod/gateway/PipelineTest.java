@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.store.KvStateMachine;
+import synod.store.StoreReader;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandCodec;
@@ -103,7 +105,7 @@ class PipelineTest {
   @Test
   void aReadRidesOnTheNextWriteIfTheFirstIsRefused() {
     Started read = read("get k");
-    assertTrue(pipeline.admitsWrite(machine, 0));
+    assertTrue(pipeline.admitsWrite(machine));
     write("incr k");
 
     choose(submitted());
@@ -175,22 +177,82 @@ class PipelineTest {
     choose(submitted());
     Started large = read("get k");
 
-    assertFalse(pipeline.admitsWrite(machine, 0));
+    assertFalse(pipeline.admitsWrite(machine));
     large.read().end();
-    assertTrue(pipeline.admitsWrite(machine, 0));
+    assertTrue(pipeline.admitsWrite(machine));
   }
 
   @Test
-  void aWriteWaitsForManyReadsThatAnEarlierWriteMayEnlarge() {
-    for (int i = 0; i < 100; i++) {
-      read("get k");
+  void aRidingReadRunsOnce() {
+    StoreReader neverRead =
+        (StoreReader)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {StoreReader.class},
+                (self, method, arguments) -> {
+                  assertEquals("bytesOfKeys", method.getName());
+                  return method.invoke(machine, arguments);
+                });
+    Started read = read("get k");
+
+    assertTrue(pipeline.admitsWrite(neverRead));
+    write("incr k");
+    choose(submitted());
+
+    assertEquals(Reply.text("0"), read.read().reply(neverRead));
+  }
+
+  @Test
+  void aWriteWaitsWhileTooManyOthersCarryReads() {
+    Pipeline other = new Pipeline(budget);
+    int carriers = 0;
+    for (read(other, "get k"); other.admitsWrite(machine); read(other, "get none")) {
+      assertTrue(++carriers <= 2048);
+    }
+    read("get k");
+
+    assertFalse(pipeline.admitsWrite(machine));
+    other.close();
+    assertTrue(pipeline.admitsWrite(machine));
+  }
+
+  /** Each state has all earlier values of the slot. Counted for each, they would take 60 MB. */
+  @Test
+  void frozenStatesOfOneSlotPayOnceForTheValuesThatTheyShare() {
+    write(
+        "eval for~i=1,30~do~redis.call('rpush','l',unpack({('x'):rep(1000):byte(1,-1)}))~end 0"
+            .replace('~', '\t'));
+    choose(submitted());
+    List<Started> reads = new ArrayList<>();
+    for (int i = 0; i < 80; i++) {
+      write("setrange v" + i + " 10000 x");
+      reads.add(read("lrange l 0 -1"));
+      write("rpop l");
     }
 
-    assertFalse(pipeline.admitsWrite(machine, MIB / 10));
+    choose(submitted());
+
+    for (int i = 0; i < 80; i++) {
+      Reply items = ((Reply.Slow) reply(reads.get(i))).read().get();
+      assertEquals(30_000 - i, ((Reply.Array) items).items().size());
+    }
   }
 
   @Test
-  void readsThatOutgrowTheirEstimateRunLaterOnTheStateOfTheirPlace() {
+  void aWriteWaitsUntilTheFrozenStatesOfItsConnectionHaveEnded() {
+    write("setrange large " + 3 * MIB + " x");
+    Started large = read("get large");
+    write("del large");
+    choose(submitted());
+    read("get k");
+
+    assertFalse(pipeline.admitsWrite(machine));
+    large.read().end();
+    assertTrue(pipeline.admitsWrite(machine));
+  }
+
+  @Test
+  void readsWithoutRoomForTheirRepliesRunLaterOnTheStateOfTheirPlace() {
     write("setrange large " + (2 * MIB - 1) + " x");
     List<Started> large = Stream.generate(() -> read("get large")).limit(100).toList();
     Started script = read("eval_ro return(redis.call('strlen','large')) 0");
@@ -225,7 +287,7 @@ class PipelineTest {
 
   @Test
   void aClosedConnectionReturnsItsPartOfTheBudget() {
-    write("setrange k " + MIB / 2 + " x");
+    write("setrange k " + MIB / 4 + " x");
     choose(submitted());
     for (int i = 0; i < 50; i++) {
       Pipeline closing = new Pipeline(budget);
@@ -339,7 +401,7 @@ class PipelineTest {
   }
 
   private void write(Pipeline of, String command) {
-    assertTrue(of.admitsWrite(machine, 0));
+    assertTrue(of.admitsWrite(machine));
     var call = new Command.Call(arguments(command), CallLimits.NONE);
     gateway.write(call, of.riders(), ofWrites::add);
   }

@@ -42,7 +42,7 @@ final class DueKeysTest {
   }
 
   private Reply readAt(long time, String request) {
-    return state.machine().readBriefly(argumentsOf(request), StateMachineFixture.LIMITS, time);
+    return state.machine().read(argumentsOf(request), StateMachineFixture.LIMITS, time);
   }
 
   @ParameterizedTest

@@ -68,11 +68,11 @@ class InterimStateTest {
       List<FrozenState> frozen = new ArrayList<>();
       observe(
           interim -> {
-            frozen.add(interim.freeze().orElseThrow());
-            RANDOM_READS.forEach(read -> interim.read(request(read, key), limits, 0));
+            frozen.add(interim.freeze(null).orElseThrow().state());
+            RANDOM_READS.forEach(read -> interim.read(request(read, key), limits));
             seen.add(
                 READS.stream()
-                    .map(read -> interim.read(request(read, key), limits, 0).orElseThrow().reply())
+                    .map(read -> interim.read(request(read, key), limits).orElseThrow())
                     .toList());
           });
       StateMachineFixture shorter = new StateMachineFixture();
@@ -96,7 +96,7 @@ class InterimStateTest {
 
   @Test
   void aReadThatChangesItsViewChangesNothingOfTheSlot() {
-    observe(interim -> interim.read(argumentsOf("hset h f other g other"), LIMITS, 0));
+    observe(interim -> interim.read(argumentsOf("hset h f other g other"), LIMITS));
 
     state.apply(call("hset h f 1"), call("hset h e 2"));
 
@@ -105,11 +105,11 @@ class InterimStateTest {
 
   @Test
   void theReadsOfASlotEndAfterTheirSteps() {
-    List<Optional<MeasuredRead>> reads = new ArrayList<>();
+    List<Optional<Reply>> reads = new ArrayList<>();
     var script = argumentsOf("eval_ro for~i=1,1000000~do~end 0");
     observe(
         interim ->
-            Stream.generate(() -> interim.read(script, LIMITS, 0)).limit(20).forEach(reads::add));
+            Stream.generate(() -> interim.read(script, LIMITS)).limit(20).forEach(reads::add));
 
     state.apply(call("set a 1"));
 

@@ -36,7 +36,7 @@ final class SlowReadsTest {
   }
 
   private Reply readBriefly(List<Bytes> request) {
-    return state.machine().readBriefly(request, StateMachineFixture.LIMITS, 0);
+    return state.machine().read(request, StateMachineFixture.LIMITS, 0);
   }
 
   private static List<Reply> items(Reply reply) {
@@ -79,7 +79,7 @@ final class SlowReadsTest {
     requests.add(request("hmget h", "f#"));
     List<Reply> expected =
         requests.stream()
-            .map(each -> state.machine().read(each, StateMachineFixture.LIMITS))
+            .map(each -> state.machine().inspect(0, keys -> keys.call(each, true)))
             .toList();
     List<Reply> begun = requests.stream().map(this::readBriefly).toList();
 

@@ -27,13 +27,12 @@ public final class BitCommands {
           Level.DATA_COMMANDS,
           reads("getbit", 3, Keys.FIRST, O_1, "offset: a bit of a string", BitCommands::get).fast(),
           adds(
-                  "setbit",
-                  4,
-                  Keys.FIRST,
-                  O_1,
-                  "offset 0|1: sets a bit, answers its old value",
-                  BitCommands::set)
-              .enlarges(),
+              "setbit",
+              4,
+              Keys.FIRST,
+              O_1,
+              "offset 0|1: sets a bit, answers its old value",
+              BitCommands::set),
           reads(
               "bitcount",
               -2,

@@ -36,7 +36,6 @@ public final class BitfieldCommands {
                   "[GET type offset|SET type offset n|INCRBY type offset n|OVERFLOW WRAP|SAT|FAIL ...]: reads and changes integers",
                   (arguments, database) -> run(arguments.get(1), parse(arguments), database))
               .accesses(BitfieldCommands::access)
-              .enlarges()
               .notifiesNothing(),
           reads(
                   "bitfield_ro",

@@ -41,7 +41,6 @@ public final class DatabaseCommands {
                   O_1,
                   "key index: moves a key to another database, if the name is free there",
                   DatabaseCommands::move)
-              .enlarges()
               .since(Level.DATABASES)
               .uses(NamedDatabases.AFTER_KEY)
               .fast(),
@@ -64,7 +63,6 @@ public final class DatabaseCommands {
                   "index index: exchanges the keys of two databases",
                   DatabaseCommands::swap)
               .audited()
-              .enlarges()
               .since(Level.DATABASES)
               .uses(NamedDatabases.ARGUMENTS)
               .in(Category.DANGEROUS)

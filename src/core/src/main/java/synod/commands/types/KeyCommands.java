@@ -56,7 +56,6 @@ public final class KeyCommands {
               KeyCommands::scan),
           reads("randomkey", 1, Keys.NONE, O_LOG_N, "Any key", KeyCommands::randomKey),
           adds("rename", 3, Keys.FIRST_TWO, O_1, "Renames a key", KeyCommands::rename)
-              .enlarges()
               .accesses(Access.MOVES),
           adds(
                   "renamenx",
@@ -65,7 +64,6 @@ public final class KeyCommands {
                   O_1,
                   "Renames a key if the new name is free",
                   KeyCommands::renameIfFree)
-              .enlarges()
               .fast()
               .accesses(Access.MOVES),
           removes("flushdb", -1, Keys.NONE, O_1, "Empties this database", KeyCommands::clear)

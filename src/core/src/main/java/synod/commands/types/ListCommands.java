@@ -75,7 +75,6 @@ public final class ListCommands {
                   "from to LEFT|RIGHT LEFT|RIGHT: moves an item",
                   (arguments, database) ->
                       move(arguments, end(arguments, 3), end(arguments, 4), database))
-              .enlarges()
               .accesses(Access.MOVES),
           removes(
                   "rpoplpush",
@@ -84,7 +83,6 @@ public final class ListCommands {
                   O_1,
                   "Moves the last item to the front of another list",
                   (arguments, database) -> move(arguments, End.LAST, End.FIRST, database))
-              .enlarges()
               .accesses(Access.MOVES));
 
   /** Before {@link Level#RANKS}, more would have held up all other commands. */

@@ -87,7 +87,6 @@ public final class SetCommands {
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong(),
           adds("smove", 4, Keys.FIRST_TWO, O_1, "Moves a member", SetCommands::move)
-              .enlarges()
               .fast()
               .accesses(Access.MOVES),
           removes("srem", -3, Keys.FIRST, O_M, "Removes members", SetCommands::remove)

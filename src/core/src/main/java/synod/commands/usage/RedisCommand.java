@@ -90,11 +90,6 @@ public record RedisCommand(
     return with(usage.with(Trait.MAY_TAKE_LONG));
   }
 
-  /** {@link Trait#ENLARGES}. */
-  public RedisCommand enlarges() {
-    return with(usage.with(Trait.ENLARGES));
-  }
-
   /** {@link Trait#AUDITED}. */
   public RedisCommand audited() {
     return with(usage.with(Trait.AUDITED));

@@ -7,8 +7,6 @@ package synod.commands.usage;
 public enum Trait {
   /** A write that can do much with a few arguments. */
   MAY_TAKE_LONG,
-  /** A quick write that can give a key a much larger value than its arguments hold. */
-  ENLARGES,
 
   /** An argument holds many values, and the command checks the length of each. */
   TAKES_PAYLOAD,

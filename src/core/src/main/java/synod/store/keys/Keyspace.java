@@ -137,6 +137,11 @@ public final class Keyspace implements Database {
     return frozen;
   }
 
+  /** Of two frozen states: the bytes of the staged keys whose records only this one has. */
+  public long bytesNotIn(Keyspace earlier) {
+    return databases.bytesNotIn(earlier.databases);
+  }
+
   private Keyspace view(Tables stored, Helpers ofReads) {
     Batch none = new Batch(batch.level(), time.now(), time.ofDay(), Bytes.EMPTY);
     Keyspace view = new Keyspace(stored, ofReads, before.withLastTime(time.last()), none, () -> 0);

@@ -86,6 +86,20 @@ public final class SpaceDirectory {
     return sizes;
   }
 
+  /** The length of the records of these keys. It copies none of them. */
+  public static long bytesOf(Tables tables, int database, List<Bytes> names) {
+    Space space = new SpaceDirectory(tables, new Undo(), false).spaceOf(database);
+    long bytes = 0;
+    for (Bytes name : names) {
+      bytes +=
+          tables
+              .part(space.table(), space.stored(name), 0, 0)
+              .map(Tables.Part::wholeLength)
+              .orElse(0);
+    }
+    return bytes;
+  }
+
   private static List<Space> usedSpaces(Tables tables) {
     List<Space> used = new ArrayList<>();
     if (tables.size(Table.DATA) > 0) {

@@ -94,6 +94,13 @@ final class StagedDatabases implements Databases {
     return base.tables();
   }
 
+  /** See {@link Keyspace#bytesNotIn}. */
+  long bytesNotIn(StagedDatabases earlier) {
+    return content.spaces.values().stream()
+        .mapToLong(staged -> staged.bytesNotIn(earlier.content.spaces.get(staged.space())))
+        .sum();
+  }
+
   @Override
   public int count() {
     return slot.rights().limits().databases();

@@ -63,6 +63,19 @@ final class StagedSpace {
     return view;
   }
 
+  /** See {@link Keyspace#bytesNotIn}. */
+  @SuppressWarnings("ReferenceEquality") // an equal record is a second copy
+  long bytesNotIn(@Nullable StagedSpace earlier) {
+    long bytes = 0;
+    for (StagedKey key : keys.values()) {
+      StagedKey before = earlier == null ? null : earlier.keys.get(key.name());
+      boolean isShared =
+          before != null && before.record().orElse(null) == key.record().orElse(null);
+      bytes += isShared ? 0 : StagedTable.sizeOf(key.record());
+    }
+    return bytes;
+  }
+
   Keyspace slot() {
     return slot;
   }

@@ -28,6 +28,7 @@ public final class SlotBudget {
   private long growth;
   private long beforeCommand;
   private long mostNeeded;
+  private long records;
 
   SlotBudget(Prices prices) {
     this.prices = prices;
@@ -72,6 +73,11 @@ public final class SlotBudget {
     return loaded + held;
   }
 
+  /** The slot has at most so many keys and changes of elements. This decides nothing. */
+  public long records() {
+    return records;
+  }
+
   /** Tells the watcher that the slot takes long. */
   public void report() {
     watcher.takesLong();
@@ -93,6 +99,7 @@ public final class SlotBudget {
   public long load(Bytes key, Optional<Bytes> record) {
     long bytes = (long) prices.heap().record() + key.size() + StagedTable.sizeOf(record);
     loaded += bytes;
+    records++;
     return bytes;
   }
 
@@ -107,6 +114,7 @@ public final class SlotBudget {
 
   /** A table has one more written element or range of changes, which begins with this key. */
   void stage(Bytes key) {
+    records++;
     held += prices.heap().record() + key.size();
   }
 

@@ -23,9 +23,6 @@ public final class Tables {
 
   private static final long UNLIMITED = Long.MAX_VALUE;
 
-  /** A brief read takes a few ms. */
-  private static final long BRIEF = 150_000;
-
   private static final List<Table> ALL = List.of(Table.values());
 
   /** In the order of {@link Table}. */
@@ -45,7 +42,7 @@ public final class Tables {
   /** The part of {@link #unshared} in trees that were replaced. */
   private long cleared;
 
-  /** What the present {@linkplain #readBriefly brief read} may still do, in steps of a script. */
+  /** What the present {@linkplain #readWithin read} may still do, in steps of a script. */
   private long allowance = UNLIMITED;
 
   /** Visits records in the order of their keys. */
@@ -153,15 +150,10 @@ public final class Tables {
   }
 
   /**
-   * The same for reads that hold up the next commit for a few ms at most.
+   * The same for reads that hold up the next commit for so many steps of a script at most.
    *
    * @throws TooLongForLock if they go on after that
    */
-  public <T> T readBriefly(Function<Tables, T> reads) {
-    return readWithin(BRIEF, reads);
-  }
-
-  /** The same for so many steps of a script. */
   public synchronized <T> T readWithin(long steps, Function<Tables, T> reads) {
     allowance = steps;
     try {

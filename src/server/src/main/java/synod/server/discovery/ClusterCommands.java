@@ -274,7 +274,7 @@ public final class ClusterCommands {
           }
         };
     data.read(
-        time -> data.state().readBriefly(COUNT, limits, time) instanceof Reply.NeedsSlot,
+        time -> data.state().read(COUNT, limits, time) instanceof Reply.NeedsSlot,
         outcome -> {
           if (outcome instanceof Outcome.Done) {
             call.answerAsync(search);

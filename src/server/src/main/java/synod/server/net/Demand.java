@@ -16,9 +16,8 @@ import synod.server.call.Transaction;
  * @param bytes of the request, or of the transaction that it runs
  * @param arguments the same for the number of arguments
  * @param kind for {@link LongCommands}
- * @param enlarges whether it may make a large value from a few arguments, other than by a script
  */
-record Demand(Order order, long bytes, long arguments, Effort effort, int kind, boolean enlarges) {
+record Demand(Order order, long bytes, long arguments, Effort effort, int kind) {
   /** How a request is kept in order with the others. */
   enum Order {
     /** It concerns only the connection or the server. */
@@ -40,9 +39,7 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind, 
     /** Its commands are plain, but their replies may be large. */
     TRANSACTION,
     /** See {@link Trait#MAY_TAKE_LONG}. */
-    LONG,
-    /** The same, with a script. */
-    SCRIPT
+    LONG
   }
 
   static Demand of(Call call) {
@@ -53,10 +50,9 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind, 
     boolean isQueued = open.isOpen() && !call.has(Trait.NOT_QUEUED);
     Order order = isQueued || call.has(Trait.PREPARES_TRANSACTION) ? Order.LOCAL : orderOf(call);
     boolean mayTakeLong = order == Order.WRITE && call.has(Trait.MAY_TAKE_LONG);
-    Effort effort = mayTakeLong ? effortOfLong(call.has(Trait.RUNS_SCRIPT)) : Effort.PLAIN;
+    Effort effort = mayTakeLong ? Effort.LONG : Effort.PLAIN;
     int kind = mayTakeLong ? kindOfLong(call.arguments()) : 0;
-    boolean enlarges = effort == Effort.LONG || call.has(Trait.ENLARGES);
-    return new Demand(order, call.request().bytes(), call.size(), effort, kind, enlarges);
+    return new Demand(order, call.request().bytes(), call.size(), effort, kind);
   }
 
   private static Order orderOf(Call call) {
@@ -72,20 +68,14 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind, 
   private static Demand of(Transaction queued) {
     Effort effort = Effort.TRANSACTION;
     int kind = 0;
-    boolean enlarges = false;
     for (List<Bytes> call : queued.calls()) {
       RedisCommand command = RedisCommands.find(new Arguments(call)).orElseThrow();
       boolean isScript = command.usage().has(Trait.RUNS_SCRIPT);
       boolean mayTakeLong = isScript || command.usage().has(Trait.MAY_TAKE_LONG);
       kind = 31 * kind + (mayTakeLong ? kindOfLong(call) : call.get(0).hashCode());
-      effort = mayTakeLong && effort != Effort.SCRIPT ? effortOfLong(isScript) : effort;
-      enlarges |= (mayTakeLong && !isScript) || command.usage().has(Trait.ENLARGES);
+      effort = mayTakeLong ? Effort.LONG : effort;
     }
-    return new Demand(Order.WRITE, queued.bytes(), queued.arguments() + 1, effort, kind, enlarges);
-  }
-
-  private static Effort effortOfLong(boolean isScript) {
-    return isScript ? Effort.SCRIPT : Effort.LONG;
+    return new Demand(Order.WRITE, queued.bytes(), queued.arguments() + 1, effort, kind);
   }
 
   /** The first argument is the script, the function or the key. */

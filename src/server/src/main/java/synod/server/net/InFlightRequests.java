@@ -14,12 +14,6 @@ final class InFlightRequests {
   /** Each argument may return a value of the maximum size. */
   private static final int MAX_ARGUMENTS = 1024;
 
-  /**
-   * The growth of a write whose arguments do not bound it. Two reads may ride after it, and there
-   * is room for their frozen states. A write after more reads waits until the size is known.
-   */
-  private static final long UNKNOWN_GROWTH = 512 << 10;
-
   private final ServerSettings.Limits limits;
   private final PipelineLimits shared;
   private final Pipeline pipeline;
@@ -32,25 +26,11 @@ final class InFlightRequests {
   private long bytes;
   private long arguments;
 
-  /**
-   * The writes that no later one equals in growth, so the first has the greatest. A write that has
-   * ended no longer counts: the estimate of a read finds its value in the state.
-   */
-  private final Deque<Started> growing = new ArrayDeque<>(2);
-
   /** That of the next request. A transaction is not examined again while it waits for its turn. */
   private @Nullable Demand next;
 
   /** {@code expected}: the cost for {@link LongCommands}, or 0. */
-  private record Started(Demand demand, long expected) {
-    /** The most that this write may add to a value. A short script is taken to add little. */
-    long growth() {
-      boolean isUnknown =
-          demand.enlarges()
-              || (demand.effort() == Effort.SCRIPT && LongCommands.mayBeLong(expected));
-      return Math.max(demand.bytes(), isUnknown ? UNKNOWN_GROWTH : 0);
-    }
-  }
+  private record Started(Demand demand, long expected) {}
 
   InFlightRequests(ServerSettings.Limits limits, PipelineLimits shared) {
     this.limits = limits;
@@ -113,9 +93,8 @@ final class InFlightRequests {
 
   /** A client with a cache relies on the order of replies and invalidations: see the tracker. */
   private boolean mayPassReads(Call write) {
-    long growth = growing.isEmpty() ? 0 : growing.element().growth();
     return count(Order.RIDING_READ) == 0
-        || (write.client().tracker().isEmpty() && pipeline.admitsWrite(shared.state(), growth));
+        || (write.client().tracker().isEmpty() && pipeline.admitsWrite(shared.state()));
   }
 
   @SuppressWarnings("EnumOrdinal") // the order is not stored
@@ -127,27 +106,16 @@ final class InFlightRequests {
     Demand demand = demandOf(call);
     next = null;
     long expected = expectedCost(demand);
-    Started begun = new Started(demand, expected);
-    started.add(begun);
+    started.add(new Started(demand, expected));
     longCommands.begin(expected);
     count(demand, 1);
-    if (demand.order() == Order.WRITE) {
-      while (!growing.isEmpty() && growing.getLast().growth() <= begun.growth()) {
-        growing.removeLast();
-      }
-      growing.add(begun);
-    }
   }
 
   /** Requests end in the order in which they have started. */
-  @SuppressWarnings("ReferenceEquality") // two requests may be equal
   void remove(Call call) {
     Started ended = started.remove();
     Demand demand = ended.demand();
     count(demand, -1);
-    if (growing.peek() == ended) {
-      growing.remove();
-    }
     if (demand.effort() != Effort.PLAIN) {
       longCommands.end(demand.kind(), ended.expected(), call.cost(), call.failure().isPresent());
     }

@@ -46,11 +46,6 @@ final class LongCommands {
     return Math.max(Math.max(cost, recent), least);
   }
 
-  /** Whether this expected cost is that of a long command, or of one that nobody knows yet. */
-  static boolean mayBeLong(long expected) {
-    return expected >= USUAL;
-  }
-
   boolean hasRoom(long expected) {
     return inProgress + expected <= MOST;
   }

@@ -33,6 +33,17 @@ final class WaitingForStreamsTest extends WaitingFixture {
     assertEquals(before + 2, slots());
   }
 
+  /** The reply is too large for one turn of the event loop, so it comes from a frozen state. */
+  @Test
+  void aReaderGetsVeryManyNewEntriesAtOnce() throws Exception {
+    try (RawClient reader = waiting("XREAD", "BLOCK", "0", "STREAMS", "s", "$")) {
+      ask("EVAL", "for i = 1, 3000 do redis.call('xadd', 's', i, 'f', ('x'):rep(3000)) end", "0");
+
+      assertEquals(ask("XREAD", "STREAMS", "s", "0"), reader.reply());
+      assertEquals(":3000", ask("XLEN", "s"));
+    }
+  }
+
   @Test
   void aPlusIsTheNewestEntryAndWaitsOnlyForAnEmptyStream() throws Exception {
     try (RawClient reader = waiting("XREAD", "BLOCK", "0", "STREAMS", "s", "+")) {

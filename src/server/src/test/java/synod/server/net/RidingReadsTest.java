@@ -80,15 +80,19 @@ final class RidingReadsTest extends ServerFixture {
   }
 
   @Test
-  void aWriteWaitsForReadsOfAValueThatIsBeingMade() throws Exception {
+  void readsOfAValueThatIsBeingMadeRideToo() throws Exception {
     try (RawClient client = new RawClient(server)) {
       replica.hold();
       client.send("SETRANGE k 500000 x\r\n" + "GET k\r\n".repeat(30) + "DEL k\r\n");
-      assertHeld(31);
+      assertHeld(32);
+      replica.releaseAll();
+
+      assertEquals(":500001", client.reply());
+      assertTrue(replies(client, 30).stream().allMatch(value -> value.length() == 500_001));
+      assertEquals(":1", client.reply());
     }
   }
 
-  /** Each of these reads would keep a state of its own, until one is refused for lack of room. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -96,49 +100,15 @@ final class RidingReadsTest extends ServerFixture {
       textBlock =
           """
           RENAME a b
-          RENAMENX a b
-          COPY a b
-          MOVE b 1
-          SWAPDB 0 1
-          LMOVE a b LEFT LEFT
-          RPOPLPUSH a b
-          SMOVE a b m
-          SETBIT b 8000000 1
-          BITFIELD b SET u8 8000000 1
           SETRANGE b 1000000 x
           EVAL "redis.call('set','b',('x'):rep(1000000))" 0
           MULTI; RENAME a b; EXEC
           MULTI; EVAL "redis.call('rename','a','b')" 0; EXEC
           """)
-  void onlyTwoReadsRideAfterAWriteOfUnknownSize(String write) throws Exception {
+  void allReadsRideAfterAWriteOfUnknownSize(String write) throws Exception {
     try (RawClient client = new RawClient(server)) {
       replica.hold();
       client.send(write.replace("; ", "\r\n") + "\r\n" + "GET b\r\nAPPEND b y\r\n".repeat(20));
-
-      assertHeld(1 + 2 * 2 + 1);
-    }
-  }
-
-  @Test
-  void allReadsRideAfterAScriptThatIsKnownToBeShort() throws Exception {
-    try (RawClient client = new RawClient(server)) {
-      client.call("EVAL", "return(1)", "0").reply();
-      replica.hold();
-      client.send("EVAL return(1) 0\r\nGET b\r\n".repeat(20));
-
-      assertHeld(40);
-    }
-  }
-
-  @Test
-  void allReadsRideAgainOnceTheWriteOfUnknownSizeHasEnded() throws Exception {
-    try (RawClient client = new RawClient(server)) {
-      replica.hold();
-      client.send("SETRANGE b 0 x\r\nINCR n\r\n");
-      assertHeld(2);
-      replica.releaseOldest();
-      client.reply();
-      client.send("GET b\r\nAPPEND b y\r\n".repeat(20));
 
       assertHeld(1 + 40);
     }

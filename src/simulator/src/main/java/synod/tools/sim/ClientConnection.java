@@ -15,12 +15,9 @@ import synod.store.log.Outcome.Cause;
 /**
  * The replica's end of a connection. It uses a {@link Pipeline} as the server does: requests start
  * in their order without waiting for each other, and replies are written in that order. Its steps
- * are those of another thread, so slots may be applied between an outcome and its reply.
+ * are tasks of their own, so slots may be applied between an outcome and its reply.
  */
 final class ClientConnection {
-  /** By so many bytes the writes in flight may enlarge a reply. */
-  private static final int GROWTH = 100;
-
   /** The errors of a read that has missed its place in the log. */
   private static final List<Cause> MISSED = List.of(Cause.READ_SKIPPED, Cause.READ_OUTGROWN);
 
@@ -79,8 +76,7 @@ final class ClientConnection {
   }
 
   private boolean mayStart(Call call) {
-    return call.request.command().isEmpty()
-        || pipeline.admitsWrite(replica.state().reader(), GROWTH);
+    return call.request.command().isEmpty() || pipeline.admitsWrite(replica.state().reader());
   }
 
   private Pipeline.Read begin(Call call, Consumer<Outcome> then) {

@@ -34,7 +34,7 @@ final class SimulatedProcess {
   private static final long RETRY = 20_000;
 
   /** So little that a write sometimes has to wait for the reads before it. */
-  private static final long RIDING_BYTES = 100;
+  private static final long RIDING_BYTES = 2000;
 
   /** The order in which the roles start and tick. */
   private static final List<RoleName> ROLES =

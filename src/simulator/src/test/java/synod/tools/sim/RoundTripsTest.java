@@ -193,7 +193,7 @@ class RoundTripsTest {
       if (READS.contains(request.split(" ", 2)[0])) {
         at.read(pipeline.read(call.arguments(), call.limits(), this::answered));
       } else {
-        assertTrue(pipeline.admitsWrite(at.state().reader(), 0), "a write waits for a read");
+        assertTrue(pipeline.admitsWrite(at.state().reader()), "a write waits for a read");
         at.process().orElseThrow().write(call, pipeline.riders(), this::answered);
       }
     }
