@@ -219,10 +219,7 @@ class PipelineTest {
   /** Each state has all earlier values of the slot. Counted for each, they would take 60 MB. */
   @Test
   void frozenStatesOfOneSlotPayOnceForTheValuesThatTheyShare() {
-    write(
-        "eval for~i=1,30~do~redis.call('rpush','l',unpack({('x'):rep(1000):byte(1,-1)}))~end 0"
-            .replace('~', '\t'));
-    choose(submitted());
+    fillList();
     List<Started> reads = new ArrayList<>();
     for (int i = 0; i < 80; i++) {
       write("setrange v" + i + " 10000 x");
@@ -240,9 +237,9 @@ class PipelineTest {
 
   @Test
   void aWriteWaitsUntilTheFrozenStatesOfItsConnectionHaveEnded() {
-    write("setrange large " + 3 * MIB + " x");
-    Started large = read("get large");
-    write("del large");
+    fillList();
+    Started large = read("lrange l 0 -1");
+    write("del l");
     choose(submitted());
     read("get k");
 
@@ -361,6 +358,14 @@ class PipelineTest {
     gateway.readingUnder(() -> true, () -> time + 4);
 
     assertEquals(new Reply.Int(6), read("pttl k").read().reply(machine));
+  }
+
+  /** Gives the key l so many items that no read of all is brief. */
+  private void fillList() {
+    for (int i = 0; i < 3; i++) {
+      write("rpush l" + " x".repeat(10_000));
+      choose(submitted());
+    }
   }
 
   /** The leader has confirmed them, and they wait for a slot. */

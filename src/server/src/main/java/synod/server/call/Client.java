@@ -37,7 +37,8 @@ public final class Client {
   private boolean monitoring;
   private boolean waiting;
   private boolean mayOnlyAskReadiness;
-  private Identity identity = new Identity(Optional.empty(), false);
+  private Optional<User> user = Optional.empty();
+  private boolean isUnlimited;
   private Replies replies = Replies.ALL;
   private String name = "";
   private String libraryName = "";
@@ -147,10 +148,6 @@ public final class Client {
     invalidations = Optional.of(queue);
   }
 
-  boolean isMonitoring() {
-    return monitoring;
-  }
-
   public void setMonitoring(boolean on) {
     monitoring = on;
   }
@@ -226,12 +223,9 @@ public final class Client {
     libraryVersion = version;
   }
 
-  /** The user, and whether it may do everything, so that no request has to be checked. */
-  private record Identity(Optional<User> user, boolean isUnlimited) {}
-
   /** Empty if the client has to log in. */
   public Optional<User> user() {
-    return identity.user();
+    return user;
   }
 
   /** The name of the user for a log or a list. */
@@ -239,16 +233,17 @@ public final class Client {
     return user().map(User::name).map(UserText::show).orElse("(none)");
   }
 
-  public void setUser(Optional<User> user) {
-    identity = new Identity(user, user.filter(one -> one.rights().areUnlimited()).isPresent());
+  public void setUser(Optional<User> next) {
+    user = next;
+    isUnlimited = next.filter(one -> one.rights().areUnlimited()).isPresent();
   }
 
   public boolean mayDoEverything() {
-    return identity.isUnlimited() && !mayOnlyAskReadiness;
+    return isUnlimited && !mayOnlyAskReadiness;
   }
 
   public boolean has(Predicate<Rights> right) {
-    return identity.isUnlimited() || identity.user().map(User::rights).filter(right).isPresent();
+    return isUnlimited || user.map(User::rights).filter(right).isPresent();
   }
 
   public static CommandError notLoggedIn() {
@@ -257,9 +252,9 @@ public final class Client {
 
   /** The name of the user if its rights are limited, else nothing. */
   public Bytes limitedUser() {
-    return identity.isUnlimited()
+    return isUnlimited
         ? Bytes.EMPTY
-        : Bytes.utf8(identity.user().map(User::name).orElseThrow(Client::notLoggedIn));
+        : Bytes.utf8(user.map(User::name).orElseThrow(Client::notLoggedIn));
   }
 
   /** Which requests get a reply. */

@@ -127,18 +127,15 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
 
   @Override
   public Subscriptions subscriptions() {
-    Subscriptions made = subscriptions;
-    if (made == null) {
-      made = new Subscriptions(shared.pubSub(), memory.budget(), this);
-      subscriptions = made;
+    if (subscriptions == null) {
+      subscriptions = new Subscriptions(shared.pubSub(), memory.budget(), this);
     }
-    return made;
+    return subscriptions;
   }
 
   @Override
   public boolean isSubscriber() {
-    Subscriptions made = subscriptions;
-    return made != null && made.count() > 0;
+    return subscriptions != null && subscriptions.count() > 0;
   }
 
   @Override
@@ -148,13 +145,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
 
   @Override
   public Map<String, Object> fields() {
-    Subscriptions made = subscriptions;
-    int patterns = made == null ? 0 : made.count(Topic.Kind.PATTERN);
-    int shards = made == null ? 0 : made.count(Topic.Kind.SHARD);
+    int patterns = subscriptions == null ? 0 : subscriptions.count(Topic.Kind.PATTERN);
+    int shards = subscriptions == null ? 0 : subscriptions.count(Topic.Kind.SHARD);
     return client.fields(
         new Client.Traffic(
             timeouts.idleSeconds(),
-            made == null ? 0 : made.count() - patterns - shards,
+            subscriptions == null ? 0 : subscriptions.count() - patterns - shards,
             patterns,
             shards,
             reader.unfinishedBytes(),

@@ -37,10 +37,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   private final Deque<Reply> messages = new ArrayDeque<>();
   private boolean isClosed;
 
-  /** All subscriptions. */
-  private int count;
-
-  /** Those of each kind of topic. */
+  /** The subscriptions to each kind of topic. */
   private final int[] counts = new int[Topic.Kind.values().length];
 
   /** The calls whose confirmations are not written yet. Messages wait for them. */
@@ -126,16 +123,12 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   // ---------------------------------------------------------------- subscriptions
 
   public int count() {
-    return count;
+    return topics.size() + watches.count();
   }
 
   @Override
   public int count(Topic.Kind kind) {
     return counts[kind.code()];
-  }
-
-  private void updateCount() {
-    count = topics.size() + watches.count();
   }
 
   @Override
@@ -148,7 +141,6 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     if (topics.add(topic)) {
       counts[topic.kind().code()]++;
       pubSub.subscribe(topic, this);
-      updateCount();
     }
   }
 
@@ -157,7 +149,6 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     if (topics.remove(topic)) {
       counts[topic.kind().code()]--;
       pubSub.unsubscribe(topic, this);
-      updateCount();
     }
   }
 
@@ -192,15 +183,12 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
 
   @Override
   public boolean watch(DatabaseKey key, boolean isPrefix, long from) {
-    boolean begins = pubSub.watch(watches, key, isPrefix, from);
-    updateCount();
-    return begins;
+    return pubSub.watch(watches, key, isPrefix, from);
   }
 
   @Override
   public void unwatch(Bytes key, boolean isPrefix) {
     pubSub.unwatch(watches, key, isPrefix);
-    updateCount();
   }
 
   @Override
