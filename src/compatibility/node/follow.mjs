@@ -1,19 +1,36 @@
 // A program that finds the leader with ioredis: see FollowTheLeaderIT.
 // Usage: follow.mjs sentinel|cluster PORT... It adds numbers to a set until the key "stop" exists, and prints how
-// many of them were acknowledged.
+// many of them were acknowledged. Meanwhile a worker moves jobs from a queue to a set.
 import Redis, { Cluster } from 'ioredis'
 
 const [mode, ...ports] = process.argv.slice(2)
 const members = ports.map((port) => ({ host: '127.0.0.1', port: Number(port) }))
 const name = `ioredis-${mode}`
 
-const client =
-  mode === 'sentinel'
-    ? new Redis({ sentinels: members, name: 'synod', failoverDetector: true, connectionName: name })
-    : new Cluster(members, { redisOptions: { connectionName: name } })
-client.on('error', (error) => console.error(error.message))
-
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
+
+function connect() {
+  const client =
+    mode === 'sentinel'
+      ? new Redis({ sentinels: members, name: 'synod', failoverDetector: true, connectionName: name })
+      : new Cluster(members, { redisOptions: { connectionName: name } })
+  return client.on('error', (error) => console.error(error.message))
+}
+
+async function work(worker) {
+  for (;;) {
+    try {
+      const [, job] = await worker.brpop(`${name}-jobs`, 0)
+      await worker.sadd(`${name}-worker`, job)
+    } catch (error) {
+      console.error(error.message)
+      await pause(100)
+    }
+  }
+}
+
+work(connect())
+const client = connect()
 let done = 0
 for (;;) {
   try {
@@ -24,7 +41,6 @@ for (;;) {
     console.error(error.message)
     await pause(100)
   }
-  await pause(10)
+  await pause(50)
 }
-console.log(done)
-client.disconnect()
+process.stdout.write(`${done}\n`, () => process.exit())

@@ -1,9 +1,10 @@
 """A program that finds the leader with redis-py: see FollowTheLeaderIT.
 
 Usage: follow.py sentinel|cluster PORT... It adds numbers to a set until the key "stop" exists, and
-prints how many of them were acknowledged.
+prints how many of them were acknowledged. Meanwhile a worker moves jobs from a queue to a set.
 """
 import sys
+import threading
 import time
 
 from redis import RedisError
@@ -12,6 +13,7 @@ from redis.exceptions import RedisClusterException
 from redis.sentinel import Sentinel
 
 MODE, PORTS = sys.argv[1], [int(port) for port in sys.argv[2:]]
+NAME = "redis-py-" + MODE
 
 
 def connect():
@@ -21,22 +23,38 @@ def connect():
     return RedisCluster(startup_nodes=[ClusterNode("127.0.0.1", port) for port in PORTS], client_name="redis-py-cluster")
 
 
-def main():
-    redis = connect()
-    done = 0
+class Program:
+    def __init__(self):
+        self.redis = connect()
+
+    def call(self, command, *arguments):
+        """Tries until the command has an answer."""
+        while True:
+            try:
+                return getattr(self.redis, command)(*arguments)
+            except RedisError as error:
+                print(time.strftime("%X"), repr(error), file=sys.stderr)
+                time.sleep(0.1)
+            except RedisClusterException:
+                # Before version 4.4, a client whose master is gone cannot ask for the new one.
+                self.redis = connect()
+
+
+def work():
+    worker = Program()
     while True:
-        try:
-            if redis.exists("stop"):
-                break
-            redis.sadd("redis-py-" + MODE, done)
-            done += 1
-        except RedisError as error:
-            print(time.strftime("%X"), repr(error), file=sys.stderr)
-            time.sleep(0.1)
-        except RedisClusterException:
-            # Before version 4.4, a client whose master is gone cannot ask for the new one.
-            redis = connect()
-        time.sleep(0.01)
+        _, job = worker.call("brpop", NAME + "-jobs", 0)
+        worker.call("sadd", NAME + "-worker", job)
+
+
+def main():
+    threading.Thread(target=work, daemon=True).start()
+    writer = Program()
+    done = 0
+    while not writer.call("exists", "stop"):
+        writer.call("sadd", NAME, done)
+        done += 1
+        time.sleep(0.05)
     print(done)
 
 

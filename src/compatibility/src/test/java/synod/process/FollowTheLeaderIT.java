@@ -16,16 +16,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -37,14 +41,18 @@ import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.RedisSentinelClient;
+import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.commands.ProtocolCommand;
 import synod.fixtures.Tools;
 
 /**
  * Programs that find the leader by Sentinel and by Cluster, as docs/use/clients.md describes it.
- * All write at the same time while the leader is killed. Each goes on, and no acknowledged write is
- * lost.
+ * With each library, one program writes and one waits for jobs in {@code BRPOP}. Meanwhile the
+ * leader is cut off, then a follower, and then a leader is killed. Each program soon goes on, and
+ * no acknowledged write is lost.
  */
 @Tag("full")
 final class FollowTheLeaderIT {
@@ -54,21 +62,36 @@ final class FollowTheLeaderIT {
   private static final Path REDIS_PY = Path.of("/usr/lib/python3/dist-packages/redis");
 
   private static final String STOP = "stop";
-  private static final int WRITES = 10;
+  private static final String WORKER = "-worker";
+  private static final String JOBS = "-jobs";
+  private static final ProtocolCommand SYNOD = () -> "SYNOD".getBytes(StandardCharsets.UTF_8);
+  private static final int WRITES = 3;
+
+  /** The libraries ask this replica first. */
+  private static final int FIRST = 1;
+
+  /** This one is never troubled. */
+  private static final int WITNESS = 2;
+
+  /** Twice what the manual says of the slowest library, since other tests run meanwhile. */
+  private static final Duration LONGEST_STALL = Duration.ofSeconds(12);
 
   private final Processes processes = new Processes();
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final List<AutoCloseable> open = new ArrayList<>();
+  private final List<AutoCloseable> open = new CopyOnWriteArrayList<>();
 
   /** What a program needs of its library. */
   private interface Store {
     boolean exists(String key);
 
     void add(String set, String member);
+
+    /** Waits for ever. */
+    String take(String queue);
   }
 
   @Test
-  void programsGoOnWhenTheLeaderIsKilled(@TempDir Path directory) throws Exception {
+  void programsGoOnWhenAReplicaIsCutOffOrKilled(@TempDir Path directory) throws Exception {
     Tools.need("npm", "npm");
     assumeTrue(
         Files.isDirectory(REDIS_PY), "redis-py is not installed (Debian: package python3-redis)");
@@ -80,46 +103,122 @@ final class FollowTheLeaderIT {
     try {
       processes.startIn(Files.createDirectory(directory.resolve("replicas")));
       Map<String, CompletableFuture<Integer>> programs = start(node);
-      int leader = processes.awaitLeader(Processes.ALL);
-      int other = Processes.ALL.stream().filter(id -> id != leader).findFirst().orElseThrow();
-      awaitWrites(other, programs, Map.of());
-      processes.process(leader).kill();
-      awaitWrites(other, programs, counts(other, programs.keySet()));
-      processes.set(other, STOP, "1");
+      awaitWrites(programs, () -> true);
+
+      gatherAtTheFirst(programs);
+      cutOffTheFirst("the leader is cut off", programs);
+      cutOffTheFirst("a follower is cut off", programs);
+      gatherAtTheFirst(programs);
+      processes.process(FIRST).kill();
+      assertShort("the leader is killed", awaitWrites(programs, () -> true));
+      processes.set(WITNESS, STOP, "1");
+      programs.keySet().forEach(name -> processes.call(WITNESS, "RPUSH", name + JOBS, STOP));
 
       for (String name : programs.keySet()) {
         int acknowledged = programs.get(name).get(1, TimeUnit.MINUTES);
-        try (Jedis jedis = processes.connect(other)) {
+        try (Jedis jedis = processes.connect(WITNESS)) {
           List<String> expected =
               IntStream.range(0, acknowledged).mapToObj(String::valueOf).toList();
           assertTrue(jedis.smembers(name).containsAll(expected), name);
         }
       }
     } finally {
+      threads.shutdownNow();
       for (AutoCloseable each : open) {
         each.close();
       }
-      threads.shutdownNow();
       processes.close();
     }
   }
 
-  /** Each has written {@link #WRITES} more than before. */
-  private void awaitWrites(
-      int at, Map<String, CompletableFuture<Integer>> programs, Map<String, Long> before) {
-    Await.until(
-        "all programs write",
-        () ->
-            counts(at, programs.keySet()).entrySet().stream()
-                .allMatch(now -> now.getValue() >= before.getOrDefault(now.getKey(), 0L) + WRITES),
-        () -> before + " became " + counts(at, programs.keySet()) + "\n" + programs);
+  /** Some libraries stay at a replica for as long as their connection lasts. */
+  private void gatherAtTheFirst(Map<String, CompletableFuture<Integer>> programs) {
+    do {
+      processes.lead(FIRST);
+      processes.awaitLeader(Processes.ALL);
+      Away.others(FIRST).forEach(id -> processes.call(id, "CLIENT", "KILL", "TYPE", "normal"));
+      awaitWrites(programs, () -> true);
+    } while (processes.awaitLeader(Processes.ALL) != FIRST);
   }
 
-  private Map<String, Long> counts(int at, Set<String> names) {
-    Map<String, Long> counts = new LinkedHashMap<>();
-    try (Jedis jedis = processes.connect(at)) {
-      names.forEach(name -> counts.put(name, jedis.scard(name)));
+  private void cutOffTheFirst(String what, Map<String, CompletableFuture<Integer>> programs) {
+    int cuts = processes.told(FIRST, "is cut off").size();
+    try (Jedis jedis = processes.connect(FIRST);
+        Pipeline atOnce = jedis.pipelined()) {
+      Away.others(FIRST).forEach(peer -> atOnce.sendCommand(SYNOD, "CUT", peer.toString()));
     }
+    assertShort(
+        what, awaitWrites(programs, () -> processes.told(FIRST, "is cut off").size() > cuts));
+    processes.synod(FIRST, "HEAL");
+    processes.awaitLeader(Processes.ALL);
+    processes.awaitVoting(FIRST);
+  }
+
+  private static void assertShort(String what, Map<String, Long> stalls) {
+    System.out.println(what + ", and the longest stalls in ms are " + stalls);
+    assertTrue(Collections.max(stalls.values()) < LONGEST_STALL.toMillis(), what + ": " + stalls);
+  }
+
+  /**
+   * Waits until each program and worker has made {@link #WRITES} writes since the condition came
+   * true. Returns the longest time without a write of each, in ms.
+   */
+  private Map<String, Long> awaitWrites(
+      Map<String, CompletableFuture<Integer>> programs, BooleanSupplier condition) {
+    Map<String, Progress> all = new TreeMap<>();
+    for (String name : programs.keySet()) {
+      all.put(name, new Progress());
+      all.put(name + WORKER, new Progress());
+    }
+    try (Jedis jedis = processes.connect(WITNESS)) {
+      Await.until(
+          "all programs write",
+          () -> {
+            boolean counts = condition.getAsBoolean();
+            counts(jedis, programs.keySet()).forEach((name, n) -> all.get(name).see(n, counts));
+            return all.values().stream().allMatch(each -> each.writes >= WRITES);
+          },
+          () -> all + "\n" + programs);
+    }
+    Map<String, Long> stalls = new TreeMap<>();
+    all.forEach((name, each) -> stalls.put(name, TimeUnit.NANOSECONDS.toMillis(each.longestStall)));
+    return stalls;
+  }
+
+  /** The size of a set that a program fills. The first look may wait, and shows no progress. */
+  private static final class Progress {
+    private long size = Long.MAX_VALUE;
+    private long grewAt = System.nanoTime();
+    private long longestStall;
+    private int writes;
+
+    void see(long newSize, boolean counts) {
+      if (newSize > size) {
+        longestStall = Math.max(longestStall, System.nanoTime() - grewAt);
+        grewAt = System.nanoTime();
+        writes += counts ? 1 : 0;
+      }
+      size = newSize;
+    }
+
+    @Override
+    public String toString() {
+      return writes + " writes";
+    }
+  }
+
+  /** Also gives each worker a job. */
+  private static Map<String, Long> counts(Jedis jedis, Set<String> programs) {
+    Map<String, Response<Long>> sizes = new TreeMap<>();
+    try (Pipeline pipeline = jedis.pipelined()) {
+      for (String name : programs) {
+        pipeline.lpush(name + JOBS, String.valueOf(System.nanoTime()));
+        sizes.put(name, pipeline.scard(name));
+        sizes.put(name + WORKER, pipeline.scard(name + WORKER));
+      }
+    }
+    Map<String, Long> counts = new TreeMap<>();
+    sizes.forEach((name, size) -> counts.put(name, size.get()));
     return counts;
   }
 
@@ -146,6 +245,21 @@ final class FollowTheLeaderIT {
   private void java(
       String name, Supplier<Store> connect, Map<String, CompletableFuture<Integer>> programs) {
     programs.put(name, CompletableFuture.supplyAsync(() -> write(name, connect.get()), threads));
+    threads.execute(() -> work(name, connect.get()));
+  }
+
+  private void work(String name, Store store) {
+    while (!threads.isShutdown()) {
+      try {
+        String job = store.take(name + JOBS);
+        if (job.equals(STOP)) {
+          return;
+        }
+        store.add(name + WORKER, job);
+      } catch (RuntimeException unavailable) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+      }
+    }
   }
 
   private static int write(String name, Store store) {
@@ -160,7 +274,7 @@ final class FollowTheLeaderIT {
       } catch (RuntimeException unavailable) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
       }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }
   }
 
@@ -222,6 +336,11 @@ final class FollowTheLeaderIT {
       public void add(String set, String member) {
         client.sadd(set, member);
       }
+
+      @Override
+      public String take(String queue) {
+        return client.brpop(0, queue).get(1);
+      }
     };
   }
 
@@ -258,6 +377,11 @@ final class FollowTheLeaderIT {
       public void add(String set, String member) {
         commands.sadd(set, member);
       }
+
+      @Override
+      public String take(String queue) {
+        return commands.brpop(0, queue).getValue();
+      }
     };
   }
 
@@ -290,6 +414,11 @@ final class FollowTheLeaderIT {
       @Override
       public void add(String set, String member) {
         client.getSet(set).add(member);
+      }
+
+      @Override
+      public String take(String queue) {
+        return client.<String>getBlockingDeque(queue).takeLastAsync().toCompletableFuture().join();
       }
     };
   }

@@ -298,6 +298,12 @@ public final class Gateway implements Role<Message.ToGateway> {
     return due.isPresent();
   }
 
+  /** Ends every pending command and read as its timeout would. None of them is sent again. */
+  public void giveUpAll() {
+    commands.giveUp(now + settings.timing().timeoutMs(), false);
+    reads.giveUp(now + settings.timing().timeoutMs());
+  }
+
   /** Gives every pending command and read the outcome that is known now. */
   public void stop() {
     members.stop();

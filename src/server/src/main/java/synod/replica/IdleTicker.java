@@ -101,6 +101,11 @@ final class IdleTicker {
     }
   }
 
+  /** Runs the task on the thread that ticks: at once if the caller is that thread. */
+  void run(Runnable task) {
+    timer.run(task);
+  }
+
   private void tickNow() {
     if (idle && !stopped) {
       cancel.run();

@@ -308,6 +308,12 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
     return refused;
   }
 
+  /** See {@link TcpNetwork#hasEnded}. */
+  boolean hasEnded(ReplicaId peer) {
+    TcpNetwork network = peers;
+    return network != null && network.hasEnded(peer);
+  }
+
   /** Replicas that are no members and ask this one for the log. */
   Map<ReplicaId, Epoch.Address> newcomers() {
     TcpNetwork network = peers;

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.config.Settings;
 import synod.diagnostics.BackupState;
+import synod.diagnostics.Contact;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Events;
 import synod.diagnostics.Fact;
@@ -66,6 +67,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final ReplicaHealth health;
   private final StoreReader reader;
   private final Auditor auditor;
+  private final CutOffWatch cuts;
   private final long startedAt = System.nanoTime();
 
   ReplicaService(
@@ -90,7 +92,12 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.resources = health.guard();
     this.reader = machine.reader(this::age);
     this.auditor = new Auditor(machine, parts.fatal());
+    this.cuts = new CutOffWatch(parts, board, router, roles);
     machine.follow(new ScriptLog());
+  }
+
+  CutOffWatch cuts() {
+    return cuts;
   }
 
   /**
@@ -224,6 +231,16 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public Subscription followLeader(Runnable follower) {
     return events.followLeader(follower);
+  }
+
+  @Override
+  public Contact contact() {
+    return cuts.contact();
+  }
+
+  @Override
+  public Subscription followCuts(Runnable follower) {
+    return cuts.follow(follower);
   }
 
   @Override
@@ -422,11 +439,13 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public void heal(ReplicaId peer) {
     router.heal(peer);
+    ticker.run(cuts::healed);
   }
 
   @Override
   public void healAll() {
     router.healAll();
+    ticker.run(cuts::healed);
   }
 
   @Override

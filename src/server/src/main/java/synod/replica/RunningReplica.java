@@ -261,6 +261,7 @@ public final class RunningReplica implements AutoCloseable {
     long now = millis();
     roles.tick();
     health.checkPauses();
+    service.cuts().check(now);
     health.checkLeader(
         !parts.checks().isDiverged()
             && board.leader().isEmpty()

@@ -13,11 +13,13 @@ import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
+import synod.server.call.Holds;
 import synod.server.call.MemoryBudget;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.server.call.StoreEvents;
+import synod.server.discovery.CutOffHold;
 import synod.server.discovery.SentinelCommands;
 import synod.server.general.SentinelPortCommands;
 import synod.server.net.ConnectionHandler;
@@ -38,7 +40,8 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
   private final MemoryBudget memory;
   private final CommandTable commands;
   private final ConnectionHandler.Shared shared;
-  private final Subscription announcements;
+  private final Holds holds = new Holds();
+  private final List<Subscription> followers;
 
   /** {@code settings} are those of this port. */
   SentinelPort(ServerSettings settings, Replica replica, StoreEvents events) {
@@ -63,7 +66,8 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
             () -> limits,
             Runnable::run,
             new PipelineLimits(replica));
-    this.announcements = sentinel.announceLeaders(events);
+    this.followers =
+        List.of(sentinel.announceLeaders(events), CutOffHold.follow(replica, connections, holds));
   }
 
   @Override
@@ -79,6 +83,11 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
   @Override
   public Optional<CommandSpec> find(Bytes name) {
     return commands.find(name);
+  }
+
+  @Override
+  public boolean admits(Call call) {
+    return holds.admits(call);
   }
 
   @Override
@@ -109,7 +118,7 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
 
   @Override
   public void close() {
-    announcements.close();
+    followers.forEach(Subscription::close);
     shared.connections().all().forEach(Connection::close);
   }
 }

@@ -36,6 +36,7 @@ import synod.server.data.SessionCommands;
 import synod.server.data.StoreAccess;
 import synod.server.data.TransactionCommands;
 import synod.server.discovery.ClusterCommands;
+import synod.server.discovery.CutOffHold;
 import synod.server.discovery.ReplicationRole;
 import synod.server.discovery.SentinelCommands;
 import synod.server.general.ClientCommands;
@@ -158,6 +159,7 @@ final class ServerParts implements Port, AutoCloseable {
   void start(Replica replica) {
     replica.measureWith(costs);
     followers.addAll(List.of(replica.followStore(events), sentinel.announceLeaders(events)));
+    followers.add(CutOffHold.follow(replica, connections, holds));
     access.users().skipped();
     startupHold.tryAgain();
   }

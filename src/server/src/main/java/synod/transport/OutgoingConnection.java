@@ -77,6 +77,7 @@ final class OutgoingConnection {
   private boolean flushing;
   private boolean closed;
   private long lastSignOfLife;
+  private boolean hasEnded;
 
   /** The attempts since the last sign of life, at most {@link #QUICK_ATTEMPTS}. */
   private int attempts = QUICK_ATTEMPTS;
@@ -138,6 +139,11 @@ final class OutgoingConnection {
   /** Whether there is a connection, and the peer has accepted it. */
   boolean isUp() {
     return channel != null && accepted;
+  }
+
+  /** Whether the peer has closed the connection and refused the next, and was not heard since. */
+  boolean hasEnded() {
+    return hasEnded;
   }
 
   /** Connects now, unless there is a connection. */
@@ -207,6 +213,8 @@ final class OutgoingConnection {
     if (!attempt.isSuccess()) {
       if (!asGuest && isConnectionRefused(attempt.cause()) && attempts < QUICK_ATTEMPTS) {
         attempts = QUICK_ATTEMPTS;
+        // A firewall can refuse too, but the link falls silent first.
+        hasEnded = System.nanoTime() - lastSignOfLife < PEER_TIMEOUT_NANOS;
         listener.stopped(peer.id());
       }
       reconnect();
@@ -298,6 +306,7 @@ final class OutgoingConnection {
         context.close();
       } else {
         attempts = 0;
+        hasEnded = false;
         accepted();
       }
     }

@@ -370,6 +370,11 @@ public final class TcpNetwork implements Network, AutoCloseable {
     return compatibility;
   }
 
+  /** Whether the process of a peer is known to have ended. Only the event loop may call it. */
+  public boolean hasEnded(ReplicaId peer) {
+    return peers.to(peer).filter(OutgoingConnection::hasEnded).isPresent();
+  }
+
   /** The refused replicas with the reason. Any thread may call it. */
   public Map<ReplicaId, String> refusals() {
     return compatibility.refusals();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
@@ -241,9 +242,13 @@ class FiveReplicasTest {
       for (int other : others) {
         cluster.replica(leader).cut(new ReplicaId(other));
       }
+      CompletableFuture<Outcome> stray = new CompletableFuture<>();
+      cluster.replica(leader).write(Command.Call.of("set", "a", "stray"), stray::complete);
       int next = cluster.awaitLeader(others);
       cluster.put(next, "a", "2");
 
+      // Its client has gone elsewhere, long before the timeout of the command.
+      assertFalse(stray.orTimeout(6, TimeUnit.SECONDS).join() instanceof Outcome.Done);
       assertEquals(4, cluster.replica(leader).status().cut().size());
       assertEquals(
           new Reply.Bulk(Bytes.utf8("1")), TestCluster.stale(cluster.replica(leader), "a"));
@@ -252,6 +257,9 @@ class FiveReplicasTest {
       cluster.awaitLeader();
       cluster.awaitEqualStores();
       assertEquals(List.of(), cluster.replica(leader).status().cut());
+      cluster.put(leader, "b", "after all that its gateway had");
+      assertEquals(
+          new Reply.Bulk(Bytes.utf8("2")), TestCluster.stale(cluster.replica(leader), "a"));
     }
   }
 }

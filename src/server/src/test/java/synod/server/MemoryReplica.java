@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import synod.base.Level;
 import synod.diagnostics.BackupState;
+import synod.diagnostics.Contact;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 import synod.diagnostics.FlightRecorder;
@@ -76,6 +77,8 @@ public final class MemoryReplica implements Replica {
   private final List<Consumer<Fact.Happened>> listeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<Entry>> tracers = new CopyOnWriteArrayList<>();
   private final List<ReplicaId> cut = new CopyOnWriteArrayList<>();
+  private volatile Contact contact = Contact.IN_TOUCH;
+  private final List<Runnable> cutFollowers = new CopyOnWriteArrayList<>();
   private final List<Runnable> leaderFollowers = new CopyOnWriteArrayList<>();
   private final List<KvStateMachine.Follower> followers = new CopyOnWriteArrayList<>();
   private Optional<Function<Command, Outcome>> nextWrite = Optional.empty();
@@ -386,6 +389,25 @@ public final class MemoryReplica implements Replica {
   public synchronized void lead(Optional<ReplicaId> next) {
     leader = next;
     leaderFollowers.forEach(Runnable::run);
+  }
+
+  public void setContact(Contact next) {
+    inTurn(
+        () -> {
+          contact = next;
+          cutFollowers.forEach(Runnable::run);
+        });
+  }
+
+  @Override
+  public Contact contact() {
+    return contact;
+  }
+
+  @Override
+  public Subscription followCuts(Runnable follower) {
+    cutFollowers.add(follower);
+    return () -> cutFollowers.remove(follower);
   }
 
   @Override

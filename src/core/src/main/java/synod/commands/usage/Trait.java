@@ -36,6 +36,8 @@ public enum Trait {
   PASSES_PAUSE,
   /** It needs no other replica, and so starts before this one has caught up. */
   PASSES_CATCH_UP,
+  /** A cut-off replica does not answer it: Lettuce keeps to the first sentinel that does. */
+  GREETS,
   /** It may change the user of its connection. */
   LOGS_IN,
   /** An act of an operator, which the log records. The category {@code OPERATOR} implies it. */

@@ -48,6 +48,9 @@ public sealed interface ControlMessage<M extends Message> extends Input<M> {
     Consumer<Outcome> then();
   }
 
+  /** The replica is cut off, and has sent its clients away. */
+  record GiveUp() implements ControlMessage<Message.ToGateway> {}
+
   /** Requests have gathered. */
   record Requests(GatheredRequests gathered) implements ControlMessage<Message.ToGateway> {}
 

@@ -73,6 +73,8 @@ public final class GatewayActor {
       flushSoon();
     } else if (input instanceof ControlMessage.ChangeMembers change) {
       gateway.change(change.wanted(), change.needed(), change.then(), outbox);
+    } else if (input instanceof ControlMessage.GiveUp) {
+      gateway.giveUpAll();
     } else if (input instanceof ControlMessage.Flush) {
       flushing = false;
       gateway.flush(outbox);

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.diagnostics.BackupState;
+import synod.diagnostics.Contact;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 import synod.diagnostics.FlightRecorder;
@@ -46,6 +47,16 @@ public interface Diagnostics {
 
   /** Runs the follower after each change of {@link #leader}. It must be fast. */
   Subscription followLeader(Runnable follower);
+
+  /** Only the event loop may ask. */
+  default Contact contact() {
+    return Contact.IN_TOUCH;
+  }
+
+  /** The event loop runs the follower when {@link Contact#CUT_OFF} has begun or ended. */
+  default Subscription followCuts(Runnable follower) {
+    return () -> {};
+  }
 
   Status status();
 

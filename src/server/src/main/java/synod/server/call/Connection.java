@@ -3,6 +3,7 @@ package synod.server.call;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import synod.gateway.Pipeline;
 import synod.transport.EventLoopThread;
 
@@ -37,6 +38,9 @@ public interface Connection {
 
   /** Whether no further requests come: the client has closed its side, or the server ends. */
   boolean hasEnded();
+
+  /** The requests that have no reply yet, started or not. */
+  Stream<Call> unanswered();
 
   /** Whether the last reply has been written, and only the socket is left. */
   boolean isClosing();

@@ -16,6 +16,7 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
+import synod.diagnostics.Contact;
 import synod.replica.api.Diagnostics;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
@@ -114,9 +115,17 @@ public final class ClusterCommands {
 
   // ---------------------------------------------------------------- the members
 
+  /** A cut-off replica would name the wrong master. After this error, libraries ask the next. */
+  private Topology topology() {
+    if (replica.contact() != Contact.IN_TOUCH) {
+      throw new CommandError("MASTERDOWN this replica is cut off from the others: ask another one");
+    }
+    return Topology.of(replica);
+  }
+
   /** As in Redis, without the replicas that are down. */
   private void slots(Call call) {
-    Topology topology = Topology.of(replica);
+    Topology topology = topology();
     List<Reply> range = new ArrayList<>(List.of(new Reply.Int(0), new Reply.Int(LAST_SLOT)));
     Stream.concat(Stream.of(topology.master()), topology.replicas().stream().filter(Node::isUp))
         .forEach(
@@ -132,7 +141,7 @@ public final class ClusterCommands {
   }
 
   private void shards(Call call) {
-    Topology topology = Topology.of(replica);
+    Topology topology = topology();
     Reply nodes =
         new Reply.Array(
             topology.nodes().stream()
@@ -158,7 +167,7 @@ public final class ClusterCommands {
   }
 
   private void nodes(Call call) {
-    Topology topology = Topology.of(replica);
+    Topology topology = topology();
     call.answer(
         new Reply.Verbatim(
             topology.nodes().stream()
@@ -174,7 +183,8 @@ public final class ClusterCommands {
     }
     flags.add(isMaster ? "master" : "slave");
     if (!node.isUp()) {
-      flags.add("fail");
+      // Lettuce holds the commands for a failed node until it is back, unless it has no address.
+      flags.addAll(List.of("fail", "noaddr"));
     }
     if (!node.votes()) {
       flags.add("nofailover");
@@ -195,9 +205,10 @@ public final class ClusterCommands {
 
   private void info(Call call) {
     Topology topology = Topology.of(replica);
-    int served = topology.hasLeader() ? HashSlot.COUNT : 0;
+    boolean serves = topology.hasLeader() && replica.contact() == Contact.IN_TOUCH;
+    int served = serves ? HashSlot.COUNT : 0;
     Map<String, Object> lines = new LinkedHashMap<>();
-    lines.put("cluster_state", topology.hasLeader() ? "ok" : "fail");
+    lines.put("cluster_state", serves ? "ok" : "fail");
     lines.put("cluster_slots_assigned", HashSlot.COUNT);
     lines.put("cluster_slots_ok", served);
     lines.put("cluster_slots_pfail", 0);
@@ -224,7 +235,7 @@ public final class ClusterCommands {
   }
 
   private void replicas(Call call) {
-    Topology topology = Topology.of(replica);
+    Topology topology = topology();
     if (!topology.master().name().equals(call.text(2))) {
       throw CommandError.of(
           topology.nodes().stream().anyMatch(node -> node.name().equals(call.text(2)))

@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
+import synod.diagnostics.Contact;
+import synod.diagnostics.Status;
 import synod.diagnostics.Subscription;
 import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
@@ -111,11 +113,15 @@ public final class SentinelCommands {
   }
 
   private boolean isUsable(Topology topology) {
-    return topology.hasLeader() || votersUp(topology) >= replica.members().quorums().phase1();
+    return replica.contact() == Contact.IN_TOUCH
+        && (topology.hasLeader() || votersUp(topology) >= replica.members().quorums().phase1());
   }
 
-  private static long votersUp(Topology topology) {
-    return topology.nodes().stream().filter(node -> node.votes() && node.isUp()).count();
+  private long votersUp(Topology topology) {
+    Status status = replica.status();
+    return topology.nodes().stream()
+        .filter(node -> node.votes() && status.reaches(node.id()))
+        .count();
   }
 
   private void masters(Call call) {

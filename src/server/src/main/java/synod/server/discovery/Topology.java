@@ -3,6 +3,8 @@ package synod.server.discovery;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import synod.diagnostics.Contact;
 import synod.diagnostics.Status;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
@@ -15,6 +17,9 @@ import synod.replica.api.Diagnostics;
  * each replica names itself: it takes every command, and holds it until there is a leader. So a
  * client whose master is gone can go on at once.
  *
+ * <p>A replica that is not {@linkplain Contact#IN_TOUCH in touch} calls itself down, and not the
+ * others. Redisson would forget those, and never ask them again.
+ *
  * @param nodes in the order of the ring
  * @param hasLeader whether the master leads
  * @param round the number of the last election that this replica knows of
@@ -25,7 +30,7 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
    * A member.
    *
    * @param announced where clients find it
-   * @param isUp whether the replica that is asked reaches it
+   * @param isUp whether clients should try it
    * @param votes whether it may become the leader
    */
   record Node(
@@ -51,6 +56,10 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
   static Topology of(Diagnostics replica) {
     Status status = replica.status();
     Optional<ReplicaId> leader = status.leader();
+    Predicate<ReplicaId> isUp =
+        replica.contact() == Contact.IN_TOUCH
+            ? id -> status.reaches(id) || leader.equals(Optional.of(id))
+            : id -> !id.equals(replica.self());
     List<Node> nodes =
         replica.members().members().stream()
             .map(
@@ -59,7 +68,7 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
                         member.id(),
                         member.address(),
                         replica.announced(member),
-                        status.reaches(member.id()) || leader.equals(Optional.of(member.id())),
+                        isUp.test(member.id()),
                         member.votes()))
             .toList();
     Optional<Node> known = leader.flatMap(id -> find(id, nodes));

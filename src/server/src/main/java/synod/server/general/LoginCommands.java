@@ -65,6 +65,7 @@ public final class LoginCommands {
                 "[version [AUTH user password] [SETNAME name]]: chooses RESP2 or RESP3, and logs in",
                 this::hello)
             .with(OF_LOGIN)
+            .with(Trait.GREETS)
             .in(Category.FAST, Category.CONNECTION));
   }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
+import synod.commands.usage.Trait;
 import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
@@ -44,10 +45,11 @@ public final class SentinelPortCommands {
         List.of(
             CommandSpec.local("auth", -2, "Accepts every password", SentinelPortCommands::auth),
             CommandSpec.exclusive(
-                "hello",
-                -1,
-                "Chooses RESP2 or RESP3",
-                call -> LoginCommands.ofSentinel(call, replica)),
+                    "hello",
+                    -1,
+                    "Chooses RESP2 or RESP3",
+                    call -> LoginCommands.ofSentinel(call, replica))
+                .with(Trait.GREETS),
             CommandSpec.local("info", -1, "The state of the sentinel", info::answer),
             CommandSpec.local("role", 1, "sentinel, and the name of the master", this::role),
             new Subcommands("client", Category.CONNECTION, ClientCommands.ownSpecs())

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -399,6 +400,11 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     if (subscriptions != null) {
       subscriptions.close();
     }
+  }
+
+  @Override
+  public Stream<Call> unanswered() {
+    return requests.all().filter(call -> !call.answered());
   }
 
   @Override

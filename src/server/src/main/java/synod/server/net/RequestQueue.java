@@ -2,6 +2,7 @@ package synod.server.net;
 
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.stream.Stream;
 import synod.gateway.Pipeline;
 import synod.server.call.Call;
 import synod.server.call.MemoryBudget;
@@ -77,6 +78,10 @@ final class RequestQueue {
   /** Whether nothing runs. */
   boolean isIdle() {
     return started.isEmpty();
+  }
+
+  Stream<Call> all() {
+    return Stream.concat(started.stream(), waiting.stream());
   }
 
   Optional<Call> lastStarted() {

@@ -128,7 +128,7 @@ final class FindTheLeaderTest extends ServerFixture {
             "\n",
             id(1) + " 10.0.0.1:7001@2561 master - 0 0 7 connected 0-16383",
             id(2) + " 10.0.0.2:7001@2561 myself,slave " + id(1) + " 0 0 7 connected",
-            id(3) + " 10.0.0.3:7001@2561 slave,fail " + id(1) + " 0 0 7 disconnected",
+            id(3) + " 10.0.0.3:7001@2561 slave,fail,noaddr " + id(1) + " 0 0 7 disconnected",
             ""),
         say("CLUSTER NODES"));
     assertTrue(say("CLUSTER SHARDS").endsWith("health, failed]]]]"));

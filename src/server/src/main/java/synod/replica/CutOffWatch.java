@@ -1,0 +1,90 @@
+package synod.replica;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.diagnostics.Contact;
+import synod.diagnostics.StatusBoard;
+import synod.diagnostics.Subscription;
+import synod.paxos.Members;
+import synod.paxos.ReplicaId;
+import synod.replica.actors.ControlMessage;
+import synod.replica.actors.Roles;
+
+/**
+ * Acts when this replica is {@linkplain Isolation cut off}. The server sends its clients away, and
+ * the gateway gives their commands up. Otherwise it would send those again after the cut, when the
+ * clients have long repeated them elsewhere, and written newer values.
+ */
+final class CutOffWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(CutOffWatch.class);
+
+  private final Isolation isolation;
+  private final Roles roles;
+  private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+  private boolean wasCutOff;
+
+  private record Peers(ReplicaParts parts, StatusBoard board, MessageRouter router)
+      implements Isolation.View {
+    @Override
+    public Members voters() {
+      return parts.membership().epoch().voters();
+    }
+
+    @Override
+    public Optional<ReplicaId> leader() {
+      return board.leader();
+    }
+
+    @Override
+    public boolean reaches(ReplicaId replica) {
+      return board.reaches(replica) || router.busyReplicas().excuse(replica);
+    }
+
+    /** A replica that is no member, or is diverged, hears nobody, and tells its clients why. */
+    @Override
+    public boolean hasEnded(ReplicaId replica) {
+      return router.hasEnded(replica)
+          || !parts.membership().isMember()
+          || parts.checks().isDiverged();
+    }
+  }
+
+  CutOffWatch(ReplicaParts parts, StatusBoard board, MessageRouter router, Roles roles) {
+    var peers = new Peers(parts, board, router);
+    this.isolation = new Isolation(parts.self(), peers, parts.settings().liveness().suspect());
+    this.roles = roles;
+  }
+
+  Contact contact() {
+    return isolation.contact();
+  }
+
+  void healed() {
+    isolation.restart();
+  }
+
+  Subscription follow(Runnable follower) {
+    followers.add(follower);
+    return () -> followers.remove(follower);
+  }
+
+  /** Runs with each tick. {@code now}: in ms. */
+  void check(long now) {
+    isolation.check(now);
+    boolean isCutOff = contact() == Contact.CUT_OFF;
+    if (isCutOff == wasCutOff) {
+      return;
+    }
+    wasCutOff = isCutOff;
+    followers.forEach(Runnable::run);
+    if (isCutOff) {
+      LOG.warn("is cut off, and closes the connections of clients so that they use other replicas");
+      roles.gateway().tell(new ControlMessage.GiveUp());
+    } else {
+      LOG.info("keeps its clients again");
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package synod.server.discovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.diagnostics.Contact;
+import synod.server.RawClient;
+import synod.server.WaitingFixture;
+
+/** What the clients of a cut-off replica see. {@code FollowTheLeaderIT} has real libraries. */
+final class CutOffTest extends WaitingFixture {
+  @Test
+  void thoseWhoWaitForTheOtherReplicasLeaveAndAnIdleClientStays() throws Exception {
+    try (RawClient worker = waiting("BRPOP", "jobs", "0");
+        RawClient subscriber = connect();
+        RawClient writer = connect();
+        RawClient idle = connect()) {
+      subscriber.call("SUBSCRIBE", "news").reply();
+      replica.hold();
+      writer.call("SET", "a", "1");
+      await("the write has begun", () -> ask("CLIENT", "LIST").contains("cmd=set"));
+
+      replica.setContact(Contact.CUT_OFF);
+
+      assertTrue(worker.isClosedByServer());
+      assertTrue(subscriber.isClosedByServer());
+      assertTrue(writer.isClosedByServer(), "an error would deny a write that may be done");
+      assertEquals("+PONG", idle.call("PING").reply());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET a", "SET a 1", "MULTI", "SUBSCRIBE a", "HELLO 3", "BRPOP a 0.01"})
+  void aRequestOfAProgramClosesItsConnectionUntilTheCutEnds(String request) throws IOException {
+    replica.setContact(Contact.CUT_OFF);
+    try (RawClient client = connect()) {
+      assertTrue(client.call(request.split(" ", -1)).isClosedByServer());
+    }
+
+    replica.setContact(Contact.IN_TOUCH);
+
+    assertEquals(":0", ask("DBSIZE"));
+    assertFalse(ask(request.split(" ", -1)).startsWith("-"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"INFO", "SYNOD STATUS", "SYNOD HEAL", "SYNOD STALE GET a", "CONFIG SET timeout 0"})
+  void anOperatorIsServed(String request) throws IOException {
+    replica.setContact(Contact.CUT_OFF);
+
+    assertFalse(ask(request.split(" ", -1)).startsWith("-"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"IN_DOUBT", "CUT_OFF"})
+  void itNamesNoMasterAndCallsNoOtherSentinelDown(Contact contact) throws IOException {
+    replica.setContact(contact);
+
+    assertEquals("nil array", ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "synod"));
+    assertTrue(ask("SENTINEL", "MASTERS").contains("o_down"));
+    assertFalse(ask("SENTINEL", "SENTINELS", "synod").contains("s_down"));
+    assertTrue(ask("CLUSTER", "SLOTS").startsWith("-MASTERDOWN "));
+    assertTrue(ask("CLUSTER", "NODES").startsWith("-MASTERDOWN "));
+    assertTrue(ask("CLUSTER", "INFO").startsWith("cluster_state:fail"));
+  }
+}
