@@ -39,7 +39,7 @@ final class Clients implements Observer {
   private int outcomes;
   private int notDone;
   private long operations;
-  private boolean resting;
+  private boolean isDispersed;
 
   Clients(World world, SlotOrderCheck slotOrder, SplittableRandom random) {
     this.world = world;
@@ -66,9 +66,13 @@ final class Clients implements Observer {
     for (int i = 0; i < settings.get(Knob.CROWD) && !world.alive().isEmpty(); i++) {
       world.alive().get(0).write(new SessionRequest.Open(settings.sessions()), outcome -> {});
     }
-    if (settings.is(Knob.CROWD) && !resting) {
+    if (settings.is(Knob.CROWD) && !isDispersed) {
       world.timeline().in(1_500 * settings.get(Knob.SESSION_TIME), this::openCrowd);
     }
+  }
+
+  void disperseCrowd() {
+    isDispersed = true;
   }
 
   @Override
@@ -149,7 +153,7 @@ final class Clients implements Observer {
   }
 
   void rest() {
-    resting = true;
+    disperseCrowd();
     clients.forEach(SimulatedClient::rest);
     pipelining.forEach(PipeliningClient::rest);
   }

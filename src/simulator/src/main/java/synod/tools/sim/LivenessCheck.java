@@ -37,9 +37,6 @@ final class LivenessCheck {
   /** The longest back-off, a suspect timeout, a lost lap, a failed takeover, and some retries. */
   private static final long SERVED_WITHIN = 15_000_000;
 
-  /** A gateway first settles each unknown outcome, and a small slot takes only a few of them. */
-  private static final long BACKLOG_SETTLED = 30_000_000;
-
   /** Chance may send a lone client to the replica that cannot serve a dozen times in a row. */
   private static final long WRONG_REPLICA = 30_000_000;
 
@@ -69,6 +66,9 @@ final class LivenessCheck {
   /** A replica keeps up if it has applied all that any other had applied so long ago. */
   private static final long MOST_LAG = 200_000;
 
+  /** With such disks, a crowd may bring more commands than the replicas can ever take. */
+  private static final long SLOW_SYNC = 30_000;
+
   private static final long RETRY = 20_000;
 
   private final World world;
@@ -96,6 +96,9 @@ final class LivenessCheck {
     clients.countServed();
     NavigableMap<Long, Long> highest = new TreeMap<>();
     await(SERVED_WITHIN, () -> isServed(highest), () -> "no service");
+    if (world.settings().get(Knob.SYNC) >= SLOW_SYNC) {
+      clients.disperseCrowd();
+    }
     world.alive().forEach(this::serves);
     clients.rest();
     await(SERVED_WITHIN, clients::allIdle, () -> "some client has no outcome");
@@ -196,7 +199,7 @@ final class LivenessCheck {
   private void serves(SimulatedReplica replica) {
     List<Outcome> outcomes = new ArrayList<>();
     await(
-        BACKLOG_SETTLED + SERVED_WITHIN,
+        SERVED_WITHIN,
         () -> {
           replica.write(Command.Call.of("ping"), outcomes::add);
           return outcomes.stream().anyMatch(Outcome.Done.class::isInstance);
