@@ -49,6 +49,8 @@ public enum ErrorCode {
   NOTMEMBER,
   /** The state of the replica differs from that of the others. */
   DIVERGED,
+  /** An import holds the database, which takes no other writes until that ends. */
+  IMPORTING,
   /** {@code ERR no such key} */
   NO_SUCH_KEY,
   /** {@code ERR max number of clients reached} */

@@ -105,6 +105,9 @@ public final class Level {
   /** The log knows the digests, options and commands for streams that Redis 8 has added. */
   public static final int REDIS_8 = 9;
 
+  /** An import can hold databases, in which nothing expires and no other client writes. */
+  public static final int IMPORTS = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

@@ -199,6 +199,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.TIMES_OF_DAY;
   }
 
+  /** A transaction can be the step of an import. */
+  public boolean hasImports() {
+    return level >= Level.IMPORTS;
+  }
+
   /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
   public boolean codesRefusals() {
     return level >= Level.COUNTED_LIMITS;

@@ -30,6 +30,11 @@ public final class CommandError extends RuntimeException {
     return new CommandError("ERR " + reason);
   }
 
+  /** The error that gives this reply. */
+  public static CommandError of(Reply.Failure reply) {
+    return new CommandError(reply.text(), reply.refusal());
+  }
+
   public static CommandError wrongType() {
     return new CommandError("WRONGTYPE Operation against a key holding the wrong kind of value");
   }

@@ -60,6 +60,11 @@ public interface Database {
   /** The other databases, and which one this is. */
   Databases databases();
 
+  Imports imports();
+
+  /** Whether an import holds this database. A key or field then exists even if it is overdue. */
+  boolean isImporting();
+
   /**
    * Much work for one command, in steps of a script: it takes a replica about a tenth of a second.
    * It is the limit of {@link CommandLimits#INITIAL}.

@@ -20,6 +20,16 @@ public record Expiry(long at, long timeOfDay) {
     return at == Lifetime.NEVER;
   }
 
+  /** The remaining ms; 0 if it is overdue, as it may be during an import. */
+  public long left(long now) {
+    return Math.max(0, at - now);
+  }
+
+  /** An overdue expiry can lie before the log, where a record has no room for it. */
+  public Expiry withinLog() {
+    return at > 0 ? this : new Expiry(1, timeOfDay);
+  }
+
   public boolean hasTimeOfDay() {
     return timeOfDay > 0;
   }

@@ -77,6 +77,12 @@ public enum RefusalCode {
           + " some",
       ""),
 
+  // The state of a database.
+  IMPORTING(
+      "IMPORTING database %s takes no writes until its import ends: 'status' in the console shows"
+          + " how to finish it, and 'import --follow --abandon' ends it with the keys that it has",
+      ""),
+
   // Payloads that Synod cannot store.
   UNKNOWN_KIND("ERR Bad data format: Synod has no %s", ""),
   NEWER_STREAM("ERR Bad data format: the stream has %s: copy it in parts", ""),

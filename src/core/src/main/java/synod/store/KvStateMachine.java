@@ -66,7 +66,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   private final TableReader reads = new TableReader(this, cursors, state -> 0);
   private final Hooks hooks = new Hooks();
   private ExactlyOnce exactlyOnce;
-  private ExpiryIndex expiry;
+  private volatile ExpiryIndex expiry;
   private volatile StateSummary summary;
   private volatile Optional<Epoch> epoch;
   private volatile StoredCapacities capacities;
@@ -293,6 +293,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   public boolean hasBacklog() {
     return storage.tables().size(Table.GARBAGE) > 0
         || nextExpiry() < time()
+        || (storage.tables().size(Table.IMPORTS) > 0 && expiry.hasBacklog())
         || SpaceDirectory.hasDropped(storage.tables());
   }
 

@@ -210,7 +210,7 @@ public final class DumpCommands {
       Long time = hash.expiries().get(field.getKey());
       Lifetime lifetime = time == null ? new Lifetime.Unlimited() : new Lifetime.Until(time);
       Expiry expiry = lifetime.expiry(Expiry.NONE, database);
-      if (expiry.at() >= database.now()) {
+      if (expiry.at() >= database.now() || database.isImporting()) {
         fields.put(field.getKey(), field.getValue());
         if (time != null) {
           fields.expire(field.getKey(), expiry);

@@ -29,7 +29,7 @@ final class ExpiryChange {
     lifetime.checkTimeOfDay(database.timeOfDay());
     this.lifetime = lifetime;
     this.expiry = lifetime.expiry(Expiry.NONE, database);
-    this.hasPassed = expiry.at() < database.now();
+    this.hasPassed = expiry.at() < database.now() && !database.isImporting();
   }
 
   /** Reads a lifetime for fields. It may have ended already, but may not be negative. */

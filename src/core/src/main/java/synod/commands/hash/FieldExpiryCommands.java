@@ -127,7 +127,7 @@ public final class FieldExpiryCommands {
           if (expiry.isNever()) {
             return NO_EXPIRY;
           }
-          long ms = isTimeOfDay ? expiry.timeOfDay(database) : expiry.at() - database.now();
+          long ms = isTimeOfDay ? expiry.timeOfDay(database) : expiry.left(database.now());
           return new Reply.Int(Expiry.rounded(ms, unitMs));
         });
   }

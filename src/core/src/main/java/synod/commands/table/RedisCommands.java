@@ -67,6 +67,7 @@ public final class RedisCommands {
     all.addAll(StringCommands.ALL);
     all.addAll(LockCommands.ALL);
     all.addAll(ServerCommands.ALL);
+    all.addAll(ImportCommands.ALL);
     all.addAll(MessageCommands.ALL);
     all.addAll(HashCommands.ALL);
     all.addAll(FieldExpiryCommands.ALL);

@@ -14,6 +14,7 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.table.ImportCommands;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
@@ -186,6 +187,9 @@ public final class Calls {
   }
 
   private static Reply run(RedisCommand command, Arguments arguments, Keyspace keys) {
+    if (command.usage().kind().isWrite() && keys.side().hasImports()) {
+      ImportCommands.checkWrite(command, arguments, keys);
+    }
     keys.beginCall(command);
     Reply reply = command.function().run(arguments, keys);
     keys.endCall(command);
@@ -221,6 +225,10 @@ public final class Calls {
     long mostWork = keys.work() + keys.limits().maxSteps();
     long mostBytes = keys.limits().maxReply();
     int allowed = keys.prices().steps().freePerArgument();
+    boolean isOfImport =
+        keys.rules().hasImports()
+            && !calls.isEmpty()
+            && ImportCommands.isStep(new Arguments(calls.get(0)));
     for (List<Bytes> call : calls) {
       mostWork += workOf(call, keys.prices()) + (long) allowed * call.size();
       Reply reply =
@@ -228,6 +236,12 @@ public final class Calls {
       // As in Redis. Otherwise a move of a job could remove it without having added it.
       if (keys.rules().abortsWithoutRoom() && isNoRoom(reply, keys)) {
         throw RefusalCode.NO_ROOM.error();
+      }
+      if (isOfImport && reply instanceof Reply.Failure failure) {
+        throw CommandError.of(failure);
+      }
+      if (isOfImport && replies.isEmpty() && reply.equals(Reply.NIL)) {
+        return Reply.NIL;
       }
       bytes += sizeOf(reply);
       if (bytes > mostBytes) {

@@ -22,6 +22,9 @@ final class ExpiredFields implements BiPredicate<Space, Bytes> {
   /** Returns false if the hash keeps expired fields, since the slot has removed enough. */
   @Override
   public boolean test(Space space, Bytes name) {
+    if (keys.databases().isImporting(space)) {
+      return true;
+    }
     if (budget <= 0) {
       return false;
     }

@@ -20,6 +20,9 @@ public final class ExpiredKeys implements BiPredicate<Space, Bytes> {
   /** Removes the key, or returns false if the slot has removed enough. */
   @Override
   public boolean test(Space space, Bytes name) {
+    if (keys.databases().isImporting(space)) {
+      return true;
+    }
     if (budget <= 0) {
       return false;
     }

@@ -17,6 +17,7 @@ import synod.commands.CommandLimits;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Database.Names;
+import synod.commands.Imports;
 import synod.commands.Reply;
 import synod.commands.StringParts;
 import synod.commands.Topic;
@@ -156,6 +157,7 @@ public final class Keyspace implements Database {
   void begin(CallLimits limits) {
     rights.use(limits, limit.room());
     memory.beginCommand();
+    side.beginCommand();
     databases.select(limits.database());
   }
 
@@ -320,6 +322,16 @@ public final class Keyspace implements Database {
   @Override
   public StagedDatabases databases() {
     return databases;
+  }
+
+  @Override
+  public Imports imports() {
+    return side.imports();
+  }
+
+  @Override
+  public boolean isImporting() {
+    return side.isImporting(databases.selected());
   }
 
   @Override

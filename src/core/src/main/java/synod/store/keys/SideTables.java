@@ -2,6 +2,7 @@ package synod.store.keys;
 
 import org.jspecify.annotations.Nullable;
 import synod.commands.CompiledScripts;
+import synod.store.imports.StoredImports;
 import synod.store.tables.Changes;
 import synod.store.tables.StagedTable;
 import synod.store.tables.Table;
@@ -17,6 +18,10 @@ final class SideTables {
   private @Nullable StagedTable users;
   private @Nullable StoredSubscribers subscribers;
   private @Nullable MissingKeys missingKeys;
+  private @Nullable StoredImports imports;
+
+  /** The stored tables are known to have no import. Each write asks. */
+  private boolean isWithoutImports;
 
   /** The stored tables are known to have no watched key. Each change of a key asks. */
   private boolean isUnwatched;
@@ -31,6 +36,8 @@ final class SideTables {
     scripts = slot.scripts == null ? null : new StoredScripts(keys, slot.scripts);
     users = slot.users == null ? null : slot.users.view(keys.tables(), keys.undo());
     subscribers = slot.subscribers == null ? null : slot.subscribers.view(keys);
+    imports =
+        slot.imports == null ? null : slot.imports.view(keys.tables(), keys.undo(), keys::addWork);
   }
 
   StoredScripts scripts() {
@@ -66,10 +73,34 @@ final class SideTables {
     return missingKeys != null || !isUnwatched;
   }
 
+  StoredImports imports() {
+    if (imports == null) {
+      imports = new StoredImports(keys.tables(), keys.undo(), keys::addWork);
+    }
+    return imports;
+  }
+
+  /** False if there is certainly none. */
+  boolean hasImports() {
+    isWithoutImports = isWithoutImports || keys.tables().size(Table.IMPORTS) == 0;
+    return imports != null || !isWithoutImports;
+  }
+
+  boolean isImporting(int database) {
+    return hasImports() && imports().holderOf(database).isPresent();
+  }
+
+  void beginCommand() {
+    if (imports != null) {
+      imports.beginCommand();
+    }
+  }
+
   /** Adds the changes to those of the slot, and returns their difference to the digest. */
   long stage(Changes changes) {
     long digest = scripts == null ? 0 : scripts.stage(changes);
     digest += missingKeys == null ? 0 : missingKeys.stage(changes);
+    digest += imports == null ? 0 : imports.stage(changes);
     digest += users == null ? 0 : users.stage(changes);
     return digest + (subscribers == null ? 0 : subscribers.stage(changes));
   }

@@ -38,6 +38,9 @@ final class StagedDatabases implements Databases {
   private Content content;
   private int selected;
 
+  /** A space has left the database of an import, so its overdue keys may end. */
+  private boolean hasMovedImport;
+
   /** The space of the selected database, once it was asked for. */
   private @Nullable StagedSpace current;
 
@@ -138,6 +141,12 @@ final class StagedDatabases implements Databases {
     return staged;
   }
 
+  /** Whether an import holds the database of a space. It leaves no trace in the slot. */
+  boolean isImporting(Space space) {
+    return slot.side().hasImports()
+        && slot.side().isImporting(content.directory.ownerOf(space).database());
+  }
+
   /** The next space with a greater id that was dropped before this slot, and still has keys. */
   Optional<StagedSpace> droppedAfter(int id) {
     return content.directory.droppedAfter(id).map(this::in);
@@ -215,6 +224,7 @@ final class StagedDatabases implements Databases {
 
   private void assign(StagedSpace space, Owner owner) {
     Owner last = space.owner();
+    hasMovedImport |= space.isImporting();
     ifUndone(() -> space.setOwner(last));
     space.setOwner(owner);
     current = null;
@@ -258,6 +268,9 @@ final class StagedDatabases implements Databases {
     long digest = content.isCleared ? 0 : base.digest();
     if (content.isCleared) {
       changes.clearKeys();
+    }
+    if (hasMovedImport) {
+      expiry.rewind();
     }
     for (StagedSpace space : content.spaces.values()) {
       digest += space.stage(expiry, content.directory, changes);

@@ -24,7 +24,8 @@ import synod.store.tables.StoredValue.ElementsInfo;
 import synod.store.tables.Tables;
 
 /**
- * One key as the commands of a slot see and change it. An expired record counts as missing.
+ * One key as the commands of a slot see and change it. An expired record counts as missing, unless
+ * an import holds its database.
  *
  * <p>The version of a key is 0, and its expiry {@link Expiry#NONE}, while it does not exist.
  */
@@ -81,12 +82,14 @@ final class StagedKey implements Database.Key {
   }
 
   boolean exists() {
-    return record.isPresent() && keys.time().isAlive(record.get());
+    return record.isPresent() && space.isAlive(record.get());
   }
 
   /** Whether the record has fields that have expired, while the key's own time has not passed. */
   boolean hasExpiredFields() {
-    return keys.time().hasPassed(firstFieldExpiry(record)) && expiresAt(record) >= keys.now();
+    return !space.isImporting()
+        && keys.time().hasPassed(firstFieldExpiry(record))
+        && expiresAt(record) >= keys.now();
   }
 
   Optional<Bytes> value() {
@@ -197,12 +200,16 @@ final class StagedKey implements Database.Key {
 
   /** Sets the value. A key whose expiry has passed already is deleted instead. */
   private void put(Bytes value, Expiry expiry) {
-    if (expiry.at() >= keys.now()) {
+    if (outlives(expiry)) {
       discardElements();
-      replace(Optional.of(StoredValue.encode(keys.nextVersion(), expiry, value)));
+      replace(Optional.of(StoredValue.encode(keys.nextVersion(), expiry.withinLog(), value)));
     } else {
       delete();
     }
+  }
+
+  private boolean outlives(Expiry expiry) {
+    return expiry.at() >= keys.now() || space.isImporting();
   }
 
   @Override
@@ -241,8 +248,9 @@ final class StagedKey implements Database.Key {
   @Override
   public void expire(Lifetime lifetime) {
     Expiry expiry = lifetime.expiry(expiry(), keys);
-    if (expiry.at() >= keys.now()) {
-      replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), expiry)));
+    if (outlives(expiry)) {
+      Expiry next = expiry.withinLog();
+      replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), next)));
     } else {
       delete();
     }
@@ -302,7 +310,7 @@ final class StagedKey implements Database.Key {
     if (!exists()) {
       return NO_KEY;
     }
-    return expiresAt(record) == Lifetime.NEVER ? NO_EXPIRY : expiresAt(record) - keys.now();
+    return expiresAt(record) == Lifetime.NEVER ? NO_EXPIRY : expiry().left(keys.now());
   }
 
   @Override
@@ -332,7 +340,7 @@ final class StagedKey implements Database.Key {
 
   @Override
   public HashFields fields() {
-    return new StoredHash(keys.elements(), owner(), elementsOf(DataType.HASH), keys.time());
+    return new StoredHash(keys.elements(), owner(), elementsOf(DataType.HASH), space);
   }
 
   @Override

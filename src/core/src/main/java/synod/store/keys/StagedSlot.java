@@ -64,6 +64,9 @@ public final class StagedSlot {
   public StateSummary stage(Changes changes) {
     long digest = keys.databases().stageWithParts(expiry, changes);
     long sessions = before.sessions() + changes.sessionDigestChange() + keys.side().stage(changes);
+    if (keys.side().hasImports() && keys.side().imports().hasEnded()) {
+      expiry.rewind();
+    }
     if (batch.endsEpoch()) {
       sessions += StoredEpoch.stage(batch, before.applied() + 1, keys.tables(), changes);
       keys.limit().enter(Epoch.decode(batch.commands()));

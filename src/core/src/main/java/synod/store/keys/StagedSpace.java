@@ -16,6 +16,7 @@ import synod.store.tables.ExpiryIndex;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.Space;
 import synod.store.tables.StagedTable;
+import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
 
@@ -83,6 +84,15 @@ final class StagedSpace {
     return owner.database() == Owner.NONE.database();
   }
 
+  boolean isImporting() {
+    return slot.side().isImporting(owner.database());
+  }
+
+  /** Whether the key of a record exists now. */
+  boolean isAlive(Bytes record) {
+    return StoredValue.isAlive(record, slot.now()) || isImporting() || slot.time().isAlive(record);
+  }
+
   // ---------------------------------------------------------------- keys
 
   StagedKey key(Bytes name) {
@@ -110,11 +120,11 @@ final class StagedSpace {
   /** Keeps no record, and copies none. */
   StringParts string(Bytes name) {
     if (isStaged(name)) {
-      return new StoredString(StoredString.of(key(name).record()), slot);
+      return new StoredString(StoredString.of(key(name).record()), this);
     }
     Bytes stored = space.stored(name);
     return new StoredString(
-        (from, to) -> slot.tables().part(space.table(), stored, from, to), slot);
+        (from, to) -> slot.tables().part(space.table(), stored, from, to), this);
   }
 
   /** Keeps no record, since a transaction may watch the whole state. */

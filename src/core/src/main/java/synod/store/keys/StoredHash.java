@@ -27,7 +27,10 @@ import synod.store.tables.StoredValue.ElementsInfo;
 final class StoredHash implements HashFields, StoredElements.Owner {
   private final StoredElements.Owner key;
   private final SlotTime time;
+
+  /** Fields with an earlier time have expired. */
   private final long now;
+
   private final int leastFieldBytes;
   private final StoredElements elements;
   private final StoredFieldTimes times;
@@ -35,10 +38,11 @@ final class StoredHash implements HashFields, StoredElements.Owner {
   /** Of each expired field in order: how many living fields precede it. Null until it is needed. */
   private long @Nullable [] gaps;
 
-  StoredHash(ElementTables tables, StoredElements.Owner key, ElementsInfo before, SlotTime time) {
+  StoredHash(
+      ElementTables tables, StoredElements.Owner key, ElementsInfo before, StagedSpace space) {
     this.key = key;
-    this.time = time;
-    this.now = time.now();
+    this.time = space.slot().time();
+    this.now = space.isImporting() ? Long.MIN_VALUE : time.now();
     this.leastFieldBytes = tables.prices().quotas().expiredFieldBytes();
     this.elements = new StoredElements(tables, this, before);
     this.times = new StoredFieldTimes(tables.order(), elements, before.times());
@@ -192,7 +196,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
     if (expiry.at() < now) {
       remove(field);
     } else {
-      times.set(field, expiry);
+      times.set(field, expiry.withinLog());
       changed(new ElementsInfo(DataType.HASH, elements.id(), elements.size()));
     }
   }

@@ -21,11 +21,10 @@ final class StoredString implements StringParts {
     Optional<Part> read(int from, int to);
   }
 
-  StoredString(Source source, Keyspace slot) {
-    Optional<Part> header =
-        header(source).filter(part -> slot.time().isAlive(Bytes.of(part.bytes())));
+  StoredString(Source source, StagedSpace space) {
+    Optional<Part> header = header(source).filter(part -> space.isAlive(Bytes.of(part.bytes())));
     this.source = source;
-    this.slot = slot;
+    this.slot = space.slot();
     this.exists = header.isPresent();
     this.start = exists ? StoredValue.startOfString(Bytes.of(header.get().bytes())) : 0;
     this.length = exists ? header.get().wholeLength() - start : 0;

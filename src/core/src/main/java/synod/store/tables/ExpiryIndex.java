@@ -14,6 +14,9 @@ import synod.commands.Lifetime;
  *   key     time in the log in ms (8 bytes), key as its space stores it
  *   value   empty
  * </pre>
+ *
+ * <p>The overdue keys of an import stay in the index. Slots pass them once, and return to them
+ * after {@link #rewind}.
  */
 public final class ExpiryIndex {
   private final Tables tables;
@@ -21,11 +24,13 @@ public final class ExpiryIndex {
   private final Part others = new Part(Table.OTHER_EXPIRY);
   private final Part fields = new Part(Table.FIELD_EXPIRY);
 
+  private volatile boolean hasBacklog;
+
   private static final class Part {
     private final Table table;
 
     /**
-     * No key expires before this time. Most slots need no look at the table at all, and the others
+     * No key ends before this time. Most slots need no look at the table at all, and the others
      * start after the entries that were deleted before. The field saves work and decides nothing.
      */
     private long earliest;
@@ -39,17 +44,36 @@ public final class ExpiryIndex {
     this.tables = tables;
   }
 
-  /** When the next key or field expires, or {@link Lifetime#NEVER}. Any thread may ask. */
+  /**
+   * When the next key or field expires, or {@link Lifetime#NEVER}. During an import, those before
+   * the last slot do not count: see {@link #hasBacklog}. Any thread may ask.
+   */
   public static long next(Tables tables) {
-    long ofKeys = Math.min(next(Table.EXPIRY, tables), next(Table.OTHER_EXPIRY, tables));
-    return Math.min(ofKeys, next(Table.FIELD_EXPIRY, tables));
+    boolean imports = tables.size(Table.IMPORTS) > 0;
+    Bytes from = imports ? entry(StateSummary.read(tables).time(), Bytes.EMPTY) : Bytes.EMPTY;
+    long ofKeys =
+        Math.min(next(Table.EXPIRY, from, tables), next(Table.OTHER_EXPIRY, from, tables));
+    return Math.min(ofKeys, next(Table.FIELD_EXPIRY, from, tables));
   }
 
-  private static long next(Table table, Tables tables) {
+  /** Whether the last slot may have left keys or fields that have ended. Any thread may ask. */
+  public boolean hasBacklog() {
+    return hasBacklog;
+  }
+
+  /** Keys that earlier slots have passed may be removed now. */
+  public void rewind() {
+    first.earliest = 0;
+    others.earliest = 0;
+    fields.earliest = 0;
+    hasBacklog = true;
+  }
+
+  private static long next(Table table, Bytes from, Tables tables) {
     long[] next = {Lifetime.NEVER};
     tables.scan(
         table,
-        Bytes.EMPTY,
+        from,
         (entry, empty) -> {
           next[0] = ByteReader.of(entry).readLong();
           return false;
@@ -60,7 +84,7 @@ public final class ExpiryIndex {
   /**
    * Passes the expired keys of each table to {@code remove}, the earliest first.
    *
-   * @param remove removes the key with this name, or returns false to stop here
+   * @param remove removes or passes the key with this name, or returns false to stop here
    */
   public void removeExpired(long now, BiPredicate<Space, Bytes> remove) {
     removeExpired(first, now, remove);
@@ -74,6 +98,7 @@ public final class ExpiryIndex {
    */
   public void removeExpiredFields(long now, BiPredicate<Space, Bytes> remove) {
     removeExpired(fields, now, remove);
+    hasBacklog = Math.min(Math.min(first.earliest, others.earliest), fields.earliest) < now;
   }
 
   private void removeExpired(Part part, long now, BiPredicate<Space, Bytes> remove) {
@@ -87,10 +112,12 @@ public final class ExpiryIndex {
         from,
         (entry, empty) -> {
           ByteReader reader = ByteReader.of(entry);
-          part.earliest = reader.readLong();
+          long time = reader.readLong();
           Space space =
               part.table == Table.EXPIRY ? Space.FIRST : new Space((int) reader.readVarint());
-          return part.earliest < now && remove.test(space, reader.readRest());
+          boolean goesOn = time < now && remove.test(space, reader.readRest());
+          part.earliest = goesOn ? Lifetime.NEVER : time;
+          return goesOn;
         });
   }
 

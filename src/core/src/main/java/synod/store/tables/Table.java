@@ -32,6 +32,8 @@ public enum Table {
   USERS(11),
   /** By kind, replica and name: {@code StoredSubscribers}. */
   SUBSCRIBERS(20),
+  /** By database and by name: {@code StoredImports}. */
+  IMPORTS(31),
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),
   /** {@link #DATA} and {@link #EXPIRY} for each {@link Space} but the first. */

@@ -89,7 +89,9 @@ final class StringPartsTest {
     assertTrue(shown(slot.call("getbit hash 1")).startsWith("WRONGTYPE"));
     slot.commit();
 
-    assertFalse(new StoredString(StoredString.of(Optional.of(record)), slot.keys()).exists());
+    assertFalse(
+        new StoredString(StoredString.of(Optional.of(record)), slot.keys().databases().current())
+            .exists());
   }
 
   @ParameterizedTest
