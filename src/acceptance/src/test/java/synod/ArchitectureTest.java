@@ -213,6 +213,7 @@ class ArchitectureTest {
         "explain",
         "cluster",
         "follow",
+        "spool",
         "transfer",
         "keys",
         "remote",

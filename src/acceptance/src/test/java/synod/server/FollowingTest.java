@@ -3,6 +3,7 @@ package synod.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -11,7 +12,9 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -22,10 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientType;
+import redis.clients.jedis.exceptions.JedisDataException;
 import synod.fixtures.RedisServer;
 import synod.fixtures.Relay;
 import synod.server.call.ServerSettings;
 import synod.testing.TestStore;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.transfer.ImportSource;
 
 /** {@code import --follow} with real servers as sources. */
 @Tag("full")
@@ -36,6 +43,7 @@ final class FollowingTest {
       INCR counter; INCRBYFLOAT float 0.1; APPEND text more; SETRANGE text 2 x; SETBIT bits 70 1
       SETEX a 9000 1; SET b 1 PX 9000000; SET b 2 KEEPTTL; SET c EX; EXPIRE c 9000; SET d 1 EX 9000
       PERSIST d; GETEX text EX 9000; RENAME a renamed; COPY b copied DB 4; MOVE c 5; DEL old
+      SET near 1 EXAT 7000000000; EXPIRE near 9000 LT; SETEX up 9000 1; EXPIREAT up 7000000000 GT
       SET far 1 EXAT 253402300799; HSET hash a 1 b 2; HINCRBYFLOAT hash a 0.5; PEXPIRE hash 9000000
       SADD set a b c d; SPOP set 2; ZADD sorted 0.1 a 2 b; BZPOPMAX sorted 1; RPUSH list 3 1 2
       BLMOVE list other LEFT LEFT 1; SORT list STORE ordered; PFADD visitors a b; PFCOUNT visitors
@@ -93,6 +101,50 @@ final class FollowingTest {
     assertEquals(contents(redis), contents(store));
   }
 
+  @Test
+  void takesTheWritesOfRedis8AsTheyAre() throws Exception {
+    startSource(RedisServer.REDIS_8, "");
+    RunningImport running = follow("").await("caught up");
+
+    run(
+        redis,
+        """
+        SET a old; SET a new IFDNE 0000000000000000; MSET x abc y abd; BITOP DIFF b x y
+        HSETEX c FIELDS 1 f v EX 9000; ZADD z 5 m; ZUNIONSTORE u 2 z z AGGREGATE COUNT
+        XADD s 1 a 1; XADD s 2 a 1; XADD s 3 a 1; XADD s 4 a 1; XGROUP CREATE s g 0
+        XREADGROUP GROUP g ann STREAMS s >; XACKDEL s g ACKED IDS 1 4; XDELEX s DELREF IDS 1 3
+        XTRIM s MAXLEN 1 DELREF; XADD once IDMP producer 1 * a 1; XCFGSET once IDMP-DURATION 50
+        """);
+    RunningImport finish = follow("--finish");
+
+    finish.succeeds();
+    String output = running.output() + finish.output();
+    assertTrue(output.contains("copied again: 0") && !output.contains("not applied"), output);
+    assertEquals(contents(redis), contents(store));
+  }
+
+  @Test
+  void raisesNoAlarmForKeysThatTheSourceEvictsWhileTheyAreCompared() throws Exception {
+    startSource("redis-server", "--maxmemory 1gb --maxmemory-policy allkeys-random");
+    run(redis, "CONFIG SET maxmemory-eviction-tenacity 100; DEBUG POPULATE 600 key 5000");
+    AtomicInteger reads = new AtomicInteger();
+    link.beforeEachRequest(
+        bytes -> {
+          if (bytes.contains("DUMP\r\n$")
+              && bytes.contains("key:")
+              && reads.incrementAndGet() == 1) {
+            run(redis, "CONFIG SET maxmemory 3mb; CONFIG SET maxmemory 1gb");
+          }
+        });
+
+    RunningImport finish = follow("--finish").await("evicts keys when it is full");
+
+    finish.succeeds();
+    assertTrue(finish.output().contains("copied again: 0"), finish::output);
+    assertTrue(store.dbSize() > 0 && store.dbSize() < 600, finish::output);
+    assertEquals(redis.keys("*"), store.keys("*"));
+  }
+
   /** Times of expiry count only by their size: the test may run at any second. */
   private static String contents(Jedis server) {
     return MovingTest.allContents(server).toString().replaceAll("(until \\d{2})\\d+", "$1");
@@ -131,20 +183,19 @@ final class FollowingTest {
     Relay toStore = keep(new Relay(cluster.port(1)));
     RunningImport running =
         keep(new RunningImport(toStore.port(), line -> {}, command(""))).await("caught up");
-    AtomicInteger lost = new AtomicInteger();
-    toStore.loseRepliesTo(bytes -> bytes.contains("RPUSH") && lost.incrementAndGet() > 0);
+    AtomicInteger sent = new AtomicInteger();
+    toStore.loseRepliesTo(bytes -> bytes.contains("RPUSH") && sent.incrementAndGet() % 2 == 1);
 
     run(redis, "SELECT 2; RPUSH list a");
     store.select(2);
-    running.await(() -> store.exists("list"));
+    running.await(() -> store.exists("list") && sent.get() == 2);
     link.cut();
     run(redis, "RPUSH list b");
     link.heal();
-    running.await(() -> store.llen("list") > 1);
+    running.await(() -> store.llen("list") > 1 && sent.get() == 4);
     follow("--finish").succeeds();
 
     assertEquals(List.of("a", "b"), store.lrange("list", 0, -1));
-    assertEquals(2, lost.get());
     assertTrue(running.output().contains("continuing at offset"), running::output);
   }
 
@@ -152,6 +203,7 @@ final class FollowingTest {
   void copiesAgainWhenTheBacklogHasRunOutUnlessTheSourceIsEmpty() throws Exception {
     startSource("redis-server", "--repl-backlog-size 16384");
     run(redis, "SET gone 1; SET stays 1 EX 9000");
+    run(store, "SELECT 5; SET own 1; SELECT 0");
     RunningImport running = follow("").await("caught up");
     link.cut();
     redis.del("gone");
@@ -166,11 +218,60 @@ final class FollowingTest {
     overflowBacklog(running);
     redis.flushAll();
     link.heal();
-    running.failsWith("copying again", "a full copy would delete the 2 keys");
+    running.failsWith("copying again", "lost most of its keys", "and delete 2 of them");
     link.cut();
     follow("--abandon").succeeds();
     assertEquals(Set.of("large", "stays"), store.keys("*"));
     assertTrue(store.ttl("stays") <= 9000);
+    assertEquals("1", run(store, "SELECT 5; EXISTS own").toString());
+  }
+
+  @Test
+  void aSourceThatHasLostItsDataReplacesTheOnlyCopyOnlyWithANewConsent() throws Exception {
+    startSource("redis-server", "");
+    run(redis, "MSET a 1 b 1");
+    RunningImport running = follow("--delete --yes").await("caught up");
+    link.cut();
+    run(redis, "DEBUG CHANGE-REPL-ID; FLUSHALL; MSET a 0 b 0 heartbeat 1");
+    link.heal();
+
+    running.failsWith("has lost its history", "Nothing was replaced");
+    follow("--finish").failsWith("has lost its history", "--abandon");
+    assertEquals(List.of("1", "1"), store.mget("a", "b"));
+    JedisDataException refused = assertThrows(JedisDataException.class, () -> store.incr("a"));
+    assertTrue(refused.getMessage().matches("IMPORTING .*--abandon.*"), refused::getMessage);
+
+    follow("--finish --delete --yes").succeeds();
+    assertEquals(1, store.incr("a"));
+    follow("--finish").failsWith("the store has 3 keys");
+  }
+
+  @Test
+  void keepsWhatArrivesOnDiskWhileTheStoreIsSlow() throws Exception {
+    startSource("redis-server", "--repl-backlog-size 16384");
+    redis.configSet("client-output-buffer-limit", "replica 1mb 0 0");
+    Consumer<String> stall =
+        line -> {
+          for (int i = 0; i < 100 && line.contains("copying 127"); i++) {
+            redis.set("large", i + "x".repeat(200_000));
+            awaitSent();
+          }
+        };
+
+    String command = "import 127.0.0.1:" + sourcePort + " --follow --finish";
+    RunningImport running = keep(new RunningImport(cluster.port(1), stall, command));
+
+    running.succeeds();
+    assertTrue(redis.info("stats").contains("sync_full:1\r"), running::output);
+    assertTrue(store.get("large").startsWith("99x"));
+  }
+
+  /** Until the source keeps less than 100,000 bytes for its replica. */
+  private void awaitSent() {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    while (redis.clientList(ClientType.REPLICA).matches("(?s).* omem=\\d{6}.*")) {
+      assertTrue(System.nanoTime() < end, "the import does not read");
+    }
   }
 
   private void overflowBacklog(RunningImport running) {
@@ -208,9 +309,8 @@ final class FollowingTest {
   }
 
   @Test
-  void listsWhatTheStoreRefusesAndGoesOn() throws Exception {
+  void givesNoGoAheadWhileAKeyCannotBeCopied() throws Exception {
     startSource("redis-server", "--databases 20");
-    // Only the import that meets a refusal lists it.
     follow("").await("caught up").close();
     link.cut();
     run(redis, "MULTI; INCR n; SET " + "k".repeat(5000) + " 1; INCR n; EXEC");
@@ -218,36 +318,170 @@ final class FollowingTest {
     run(redis, "SELECT 17; INCR n; SELECT 0; INCR n");
     link.heal();
 
-    follow("--finish").failsWith("missing in Synod 2", "could not be copied");
+    RunningImport finish = follow("--finish");
+    finish.failsWith(
+        "different: 3",
+        "names longer than clients.max-key 1",
+        "values longer than clients.max-value 1 huge",
+        "databases beyond clients.databases 1 n (db17)");
+    assertFalse(finish.output().contains("start the programs"), finish::output);
     assertEquals("3", store.get("n"));
     assertEquals(Set.of("n"), store.keys("*"));
+
+    run(redis, "DEL huge " + "k".repeat(5000) + "; SELECT 17; DEL n");
+    follow("--finish").succeeds();
   }
 
   @Test
-  void reportsDifferencesButNotWhatProgramsWriteAfterTheSwitch() throws Exception {
+  void copiesAKeyAgainWhoseChangeTheStoreRefuses() throws Exception {
     startSource("redis-server", "");
-    run(redis, "MSET lost 1 wrong 1 timed 1 changed 1 deleted 1; HSET hash a 1");
-    for (int i = 0; i < 600; i++) {
-      run(redis, "ZADD same 0." + i + " m" + i + "; RPUSH long " + i);
+    run(redis, "EVAL for~i=1,3000~do~redis.call('ZADD','day',i,i)~end 0");
+    RunningImport running = follow("").await("caught up");
+
+    run(redis, "ZUNIONSTORE week 900" + " day".repeat(900) + "; RENAME week renamed");
+    running.await("not applied, so its keys are copied again: ZUNIONSTORE week").close();
+    follow("--finish").succeeds();
+
+    assertEquals(3000, store.zcard("renamed"));
+    assertEquals(Set.of("day", "renamed"), store.keys("*"));
+  }
+
+  @Test
+  void findsEachKindOfDifferenceAndCopiesItsKeyAgain() throws Exception {
+    startSource(RedisServer.REDIS_8, "");
+    List<String> plants =
+        List.of(
+            "INCR counter",
+            "DEL missing",
+            "SET extra 1",
+            "PERSIST timed",
+            "EXPIRE later 99000",
+            "LSET long 599 x",
+            "ZINCRBY scores 1e-9 a",
+            "HPERSIST lasting FIELDS 1 a",
+            "HEXPIRE times 99000 FIELDS 1 a",
+            "XACK pending g 1-1",
+            "XGROUP SETID position g 2-1",
+            "XSETID last 9-9",
+            "XSETID added 2-1 ENTRIESADDED 7",
+            "XCLAIM deliveries g w 0 1-1 RETRYCOUNT 9");
+    run(redis, "MSET counter 1 missing 1; SETEX timed 9000 1; SETEX later 9000 1; ZADD scores 1 a");
+    run(redis, "HSETEX lasting EX 9000 FIELDS 1 a 1; HSETEX times EX 9000 FIELDS 1 a 1");
+    run(redis, "EVAL for~i=1,600~do~redis.call('RPUSH','long',i)~end 0; SET same 1");
+    run(redis, "XADD last 1-1 a 1; XADD last 2-1 a 1; XGROUP CREATE last g 0");
+    run(redis, "XREADGROUP GROUP g w COUNT 1 STREAMS last >");
+    for (String stream : List.of("pending", "position", "added", "deliveries", "idle")) {
+      run(redis, "COPY last " + stream);
     }
-    follow("").await("caught up");
-    run(store, "DEL lost; SET wrong 2; EXPIRE timed 9000; SET extra 1; LSET long 599 x");
+    String library = "#!lua name=lib\nredis.register_function('f', function() return 7 end)";
+    redis.functionLoad(library);
+    follow("").await("caught up").close();
+    run(redis, "XAUTOCLAIM idle g other 9000000 0"); // Redis tells no replica of this consumer
+    store.functionDelete("lib");
+    run(store, "MULTI; SYNOD IMPORT STEP all * planted; " + String.join("; ", plants) + "; EXEC");
+
+    RunningImport finish = follow("--finish");
+
+    finish.succeeds();
+    assertTrue(finish.output().contains("copied again: " + (plants.size() + 1)), finish::output);
+    assertEquals(7L, store.fcall("f", List.of(), List.of()));
+    assertEquals(contents(redis), contents(store));
+  }
+
+  @Test
+  void theEndReadsOnlyASampleAndNoticesAProgramThatStays() throws Exception {
+    startSource("redis-server", "");
+    run(redis, "EVAL for~i=1,6000~do~redis.call('SETEX',i,9000,i)~end 0");
+    follow("").await("caught up").close();
+    redis.configResetStat();
     Consumer<String> programs =
         line -> {
           if (line.contains("start the programs")) {
-            run(store, "INCR changed; DEL deleted; SET new 1; HSET hash b 2");
-            run(redis, "SET changed 7");
+            run(store, "INCR 1");
+            run(redis, "SET late 7");
           }
         };
 
     keep(new RunningImport(cluster.port(1), programs, command("--finish")))
-        .failsWith(
-            "changed in Synod since the switch: 4",
-            "missing in Synod 1 lost",
-            "only in Synod 1 extra",
-            "another value 2",
-            "another time of expiry 1 timed",
-            "A program still writes to the source: SET changed");
+        .failsWith("compared: 6000", "different: 0", "still writes to the source: SET late");
+
+    String dumps = redis.info("commandstats").replaceAll("(?s).*cmdstat_dump:calls=(\\d+).*", "$1");
+    assertTrue(Integer.parseInt(dumps) < 2000, dumps);
+  }
+
+  @Test
+  void replacesWhatProgramsHaveWrittenDuringAnImportOfTheVersionBeforeOnlyWithConsent()
+      throws Exception {
+    startSource("redis-server", "");
+    run(redis, "SET balance 100; SET session 1 EX 9000");
+    follow("--finish").succeeds();
+    leaveBookmarkOfTheVersionBefore();
+    run(store, "INCR balance; PERSIST session; SET order 1");
+
+    follow("--finish").failsWith("Programs may have written to Synod", "--abandon");
+    assertEquals(List.of("101", "1"), store.mget("balance", "order"));
+    assertEquals(-1, store.ttl("session"));
+
+    follow("--finish --delete --yes").succeeds();
+    assertEquals(contents(redis), contents(store));
+  }
+
+  private void leaveBookmarkOfTheVersionBefore() {
+    Map<String, String> info =
+        ImportSource.fieldsOfInfo(new RespReply.Text(redis.info("replication")));
+    run(
+        store,
+        "HSET synod:import:follow scope all database 0 source x:1"
+            + (" replication-id " + info.get("master_replid"))
+            + (" offset " + info.get("master_repl_offset")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--finish, true", "--finish, false", "--abandon, false"})
+  void endsAnImportOfTheVersionBefore(String option, boolean continues) throws Exception {
+    startSource("valkey-server", "");
+    follow("--finish").succeeds(); // so the source has a backlog
+    long time = System.currentTimeMillis() + 9_000_000;
+    String keys = "SET k 1 PXAT T; HSETEX h PXAT T FIELDS 1 f 1; SELECT 2; SET n 1; SELECT 0";
+    run(redis, keys.replace(" T", " " + time));
+    long downtime = 5000;
+    run(store, keys.replace(" T", " " + (time + downtime + (1L << 45))));
+    run(store, "SADD synod:import:expiring kk fh");
+    leaveBookmarkOfTheVersionBefore();
+    run(redis, continues ? "INCR k" : "DEBUG CHANGE-REPL-ID");
+    run(store, continues ? "PING" : "INCR k");
+    awaitStatus("status", "If programs use Synod already, end it with 'import --follow --abandon'");
+
+    if (option.equals("--finish") && !continues) {
+      follow(option).failsWith("programs may have written to Synod since");
+      assertEquals(3, store.incr("k"));
+      return;
+    }
+    follow(option).succeeds();
+
+    assertEquals(Set.of("k", "h"), store.keys("*"));
+    assertEquals(3, store.incr("k"));
+    assertEquals(9000, store.ttl("k"), SOME_SECONDS);
+    assertEquals(9000, secondsLeft(store, "h FIELDS 1 f"), SOME_SECONDS);
+  }
+
+  @Test
+  void checksTheRightsFirstAndListsAKeyThatItMayNotRead() throws Exception {
+    startSource("redis-server", "");
+    run(redis, "MSET open 1 secret 1; EVAL for~i=1,600~do~redis.call('SADD','os',i)~end 0");
+    String once = "import 127.0.0.1:" + link.port();
+
+    redis.aclSetUser("default", "-sscan", "-xrange");
+    follow("").failsWith("lacks rights (NOPERM): +sscan +xrange");
+    keep(new RunningImport(cluster.port(1), line -> {}, once)).failsWith("(NOPERM): +sscan.");
+    redis.aclSetUser("default", "+sscan", "resetkeys", "~o*");
+    store.aclSetUser("default", "-restore");
+    keep(new RunningImport(cluster.port(1), line -> {}, once)).failsWith("of Synod", "+restore");
+    assertEquals(0, store.dbSize());
+
+    store.aclSetUser("default", "+restore");
+    keep(new RunningImport(cluster.port(1), line -> {}, once)).failsWith("NOPERM", "1 secret");
+    assertEquals(Set.of("open", "os"), store.keys("*"));
   }
 
   @Test
@@ -271,7 +505,8 @@ final class FollowingTest {
     startSource("redis-server", "");
     String source = "127.0.0.1:" + link.port();
     follow("").await("caught up");
-    awaitStatus("status", "until 'import " + source + " --follow --finish' or 'import --follow");
+    awaitStatus("status", "database 0 takes no writes, and nothing expires there, until 'import");
+    awaitStatus("status", source + " --follow --finish' or 'import --follow --abandon'");
     follow("--finish").succeeds();
     assertFalse(console("status").contains("unfinished"));
 
@@ -283,7 +518,7 @@ final class FollowingTest {
         "status --json",
         "\"unfinished_imports\": [{\"source\": \"" + source + "/3\", \"database\": 2}]");
 
-    run(store, "ACL SETUSER default resetkeys ~own:*");
+    store.aclSetUser("default", "-synod|imports", "resetkeys", "~own:*");
     String withoutRight = console("status");
     assertFalse(withoutRight.contains("import") || withoutRight.contains("NOPERM"), withoutRight);
   }
@@ -327,11 +562,12 @@ final class FollowingTest {
     return keep(new RunningImport(cluster.port(1), line -> {}, command(options)));
   }
 
-  /** Returns the reply to the last command. */
-  private static Object run(Jedis server, String commands) {
+  /** Returns the reply to the last command. A tilde within a word is a blank. */
+  static Object run(Jedis server, String commands) {
     Object reply = "";
     for (String command : commands.strip().split("; |\n", -1)) {
       String[] words = command.split(" ", -1);
+      Arrays.setAll(words, i -> words[i].length() > 1 ? words[i].replace('~', ' ') : words[i]);
       reply =
           server.sendCommand(
               () -> words[0].getBytes(UTF_8), Arrays.copyOfRange(words, 1, words.length));

@@ -12,6 +12,7 @@
  *   top, load, trace, explain   one command each, in this order
  *   cluster                     status, faults, members, upgrade, repair
  *   follow                      import --follow
+ *   spool                       bytes that wait on disk
  *   transfer                    import, export, backup
  *   keys                        many keys of a server, large values in pieces
  *   remote                      connections to the replicas, the launcher

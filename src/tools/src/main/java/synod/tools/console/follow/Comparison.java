@@ -1,135 +1,155 @@
 package synod.tools.console.follow;
 
-import java.io.IOException;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import synod.tools.console.keys.ExpiryTimes;
-import synod.tools.console.keys.KeyComparer;
-import synod.tools.console.keys.KeyComparer.Difference;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import synod.tools.console.follow.Scope.SourceKey;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
-import synod.tools.console.remote.Address;
-import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
-import synod.tools.console.shell.RawText;
-import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.transfer.KeyCopier;
 
 /**
- * Compares all keys of an idle source with those of the store, while the programs use the store
- * already. State: the keys that they have changed, and the differences.
+ * Works off the {@link Doubts}, a few keys at a time, while the programs still use the source.
+ * State: the pass over all keys that is under way.
  */
-final class Comparison implements AutoCloseable {
-  private static final int NAMED = 5;
-  private static final String OF_IMPORTS = "synod:import:";
+final class Comparison {
+  private static final int KEYS_AT_ONCE = 200;
 
-  private final Pipeline source;
-  private final Pipeline store;
-  private final Scope scope;
-  private final Report report;
-  private final Map<Integer, LaterWrites> laterWrites = new TreeMap<>();
-  private final Map<Difference, Long> counts = new TreeMap<>();
-  private final Map<Difference, List<String>> examples = new TreeMap<>();
-  private long keys;
-  private long changedSince;
+  /** A large key that keeps changing must not keep both sides busy. */
+  private static final int REST_PER_WORK = 4;
 
-  Comparison(Pipeline source, Pipeline store, Scope scope, Report report) {
+  private static final long LEAST_REST_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final Source source;
+  private final Target target;
+  private final Doubts doubts;
+  private final Repair repair;
+  private Optional<Pass> pass = Optional.empty();
+  private List<SourceKey> page = List.of();
+  private List<String> otherLibraries = List.of();
+  private boolean hasPassed;
+  private boolean wantsSample;
+  private long restsUntil = System.nanoTime();
+
+  Comparison(Source source, Target target, Changes changes, Doubts doubts) {
     this.source = source;
-    this.store = store;
-    this.scope = scope;
-    this.report = report;
+    this.target = target;
+    this.doubts = doubts;
+    this.repair = new Repair(source, target, changes, doubts);
+    this.hasPassed = doubts.hasComparedAll();
   }
 
-  /** Begins to note what changes in the store. The programs may start after this. */
-  void watch(Address replica) throws Command.Failed {
-    TreeSet<Integer> databases = new TreeSet<>(scope.used(store));
-    if (scope.isWhole()) {
-      databases.addAll(source.databases());
+  /** A link is new, or slots have moved: the cursor of a pass means nothing any more. */
+  void restart() {
+    if (pass.isPresent() && !pass.get().isSample()) {
+      doubts.doubtAll();
     }
-    for (int database : databases.headSet(scope.databases())) {
-      try {
-        laterWrites.put(database, new LaterWrites(replica, database));
-      } catch (IOException e) {
-        throw new Command.Failed(replica + " gave no answer: " + e.getMessage());
-      }
-    }
+    wantsSample |= pass.filter(Pass::isSample).isPresent();
+    pass = Optional.empty();
+    page = List.of();
+    doubts.retryFailed();
   }
 
-  void run(ExpiryTimes times) throws Command.Failed {
-    KeyComparer comparer = new KeyComparer(source, store, times);
-    for (Map.Entry<Integer, LaterWrites> each : laterWrites.entrySet()) {
-      int database = each.getKey();
-      store.select(database);
-      if (source.callOne("SELECT", "" + scope.source(database)) instanceof RespReply.Failure) {
-        continue; // only programs can have written there
-      }
-      new KeyReader(source)
+  /**
+   * Looks once more at a sample, and at what has failed. A server does not send all changes, such
+   * as a consumer that has found no work.
+   */
+  void prepareTheEnd() throws Command.Failed {
+    wantsSample = doubts.hasComparedAll();
+    doubts.retryFailed();
+    for (int database : target.state().databases()) {
+      int there = target.scope().source(database);
+      new KeyReader(target.in(database))
           .scan(
-              "",
-              names -> {
-                keys += names.size();
-                note(database, each.getValue(), comparer.compare(withoutOurs(names)));
-              });
-      new KeyReader(store)
-          .scan("", names -> note(database, each.getValue(), comparer.extra(withoutOurs(names))));
+              KeyCopier.UNFINISHED,
+              parts -> parts.forEach(name -> doubts.doubt(new SourceKey(there, name))));
     }
   }
 
-  private static List<String> withoutOurs(List<String> names) {
-    return names.stream().filter(name -> !name.startsWith(OF_IMPORTS)).toList();
+  /** Whether all keys were compared once, though some may have stayed in doubt. */
+  boolean hasPassed() {
+    return hasPassed;
   }
 
-  private void note(int database, LaterWrites later, Map<String, Difference> found)
-      throws Command.Failed {
-    if (Thread.interrupted()) {
-      throw new Command.Failed("the comparison was interrupted; the import itself is complete");
-    }
-    report.progress(() -> "comparing: " + KeyReader.counted(keys));
-    if (!found.keySet().stream().allMatch(later::has)) {
-      later.catchUp(store);
-    }
-    found.forEach(
-        (name, difference) -> {
-          if (later.has(name)) {
-            changedSince++;
-            return;
-          }
-          counts.merge(difference, 1L, Long::sum);
-          List<String> names = examples.computeIfAbsent(difference, none -> new ArrayList<>());
-          if (names.size() < NAMED) {
-            names.add(RawText.display(name) + (database == 0 ? "" : " (db" + database + ")"));
-          }
-        });
+  /** Whether more work would change nothing, as long as the source does not. */
+  boolean isSettled() {
+    return pass.isEmpty()
+        && !doubts.hasNext()
+        && !doubts.needsLibraries()
+        && (!doubts.failed().isEmpty() || (!doubts.needsPass() && !wantsSample));
   }
 
-  /** Prints the result, and returns how many keys differ. */
-  long print(Screen screen) {
-    long different = counts.values().stream().mapToLong(Long::longValue).sum();
-    screen.print("compared", keys, "compared: " + keys);
-    screen.print("changed", changedSince, "changed in Synod since the switch: " + changedSince);
-    screen.print("different", different, "different: " + different);
-    if (different > 0) {
-      Table table = new Table("difference", "keys", "such as");
-      counts.forEach(
-          (difference, count) ->
-              table.add(
-                  List.of(
-                      difference.description(),
-                      String.valueOf(count),
-                      String.join("  ", examples.getOrDefault(difference, List.of())))));
-      screen.print(table);
-      if (!laterWrites.values().stream().allMatch(LaterWrites::isComplete)) {
-        screen.print("The watch of the store broke, so programs may have changed these keys.");
+  /** How many keys the present pass has compared. */
+  Optional<Long> progress() {
+    return pass.map(Pass::keys);
+  }
+
+  long copiedAgain() {
+    return repair.copied();
+  }
+
+  /** A line for each library that could not be made equal. */
+  List<String> otherLibraries() {
+    return otherLibraries;
+  }
+
+  /**
+   * Does a little of the work. Returns false if there is none, or if it has to wait.
+   *
+   * @param isUrgent whether the programs wait
+   */
+  boolean step(boolean isUrgent) throws Command.Failed {
+    long began = System.nanoTime();
+    boolean mayWork = isUrgent || doubts.areMany() || began - restsUntil >= 0;
+    boolean hasPass = pass.isPresent() || doubts.needsPass() || wantsSample;
+    try {
+      if (doubts.needsLibraries() && mayWork) {
+        otherLibraries = new Libraries(source, target).makeEqual();
+        doubts.comparedLibraries();
+      } else if (doubts.hasNext() && mayWork && (isUrgent || !hasPass || !hasPassed)) {
+        return rest(began, repair.settle(doubts.next(KEYS_AT_ONCE)));
+      } else if (hasPass && !hasPassed) {
+        return continuePass();
+      } else if (hasPass && mayWork) {
+        return rest(began, continuePass() && repair.settle(doubts.next(KEYS_AT_ONCE)));
+      } else {
+        return false;
+      }
+      return true;
+    } catch (UncheckedIOException unreachable) {
+      restart();
+      return false;
+    } finally {
+      target.fence().saveNotes();
+    }
+  }
+
+  private boolean rest(long began, boolean result) {
+    long now = System.nanoTime();
+    restsUntil = now + Math.max(LEAST_REST_NS, REST_PER_WORK * (now - began));
+    return result;
+  }
+
+  private boolean continuePass() throws Command.Failed {
+    if (pass.isEmpty()) {
+      pass = Optional.of(new Pass(source, target, !doubts.needsPass()));
+      doubts.beginPass();
+      wantsSample = false;
+    }
+    Pass present = pass.get();
+    page = page.isEmpty() && !present.isOver() ? present.next() : page;
+    if (!repair.settle(page)) {
+      return false;
+    }
+    page = List.of();
+    if (present.isOver()) {
+      pass = Optional.empty();
+      if (!present.isSample()) {
+        doubts.endPass(present.keys());
+        hasPassed = true;
       }
     }
-    return different;
-  }
-
-  @Override
-  public void close() {
-    laterWrites.values().forEach(LaterWrites::close);
+    return true;
   }
 }

@@ -3,25 +3,31 @@ package synod.tools.console.follow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
 /**
- * The store as the loader of an RDB sees it. Each {@code RESTORE} goes through the fence: else one
- * with an unknown outcome, or one of an import that was replaced, could undo later changes. Large
- * values are written in a session, which has no late copies. State: the selected database.
+ * The store as the classes that copy keys see it. Their writes become steps of the import, and
+ * answer {@code OK} unless they are refused. State: the selected database.
  */
 final class FencedCopy implements Pipeline {
+  private static final RespReply OK = new RespReply.Text("OK");
+  private static final List<String> WRITES =
+      List.of("RESTORE", "DEL", "PEXPIRE", "PEXPIREAT", "PERSIST", "EVAL");
+
+  /** {@code SYNOD DO session number ACKED number}. A step takes effect once without them. */
+  private static final int NUMBERING = 6;
+
   private final FencedStore fence;
   private final Pipeline store;
   private int database;
 
-  FencedCopy(FencedStore fence, Pipeline store) throws Command.Failed {
+  /** {@code store}: a connection for reads. The first call must be {@link #select}. */
+  FencedCopy(FencedStore fence, Pipeline store) {
     this.fence = fence;
     this.store = store;
-    this.database = fence.home();
-    store.select(database);
   }
 
   @Override
@@ -32,33 +38,28 @@ final class FencedCopy implements Pipeline {
 
   @Override
   public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
-    String first = commands.isEmpty() ? "" : commands.get(0).get(0);
-    if (first.equals("MULTI")) {
-      List<RespReply> replies =
-          new ArrayList<>(Collections.nCopies(commands.size() - 1, new RespReply.Text("OK")));
-      replies.add(transaction(commands.subList(1, commands.size() - 1)));
+    List<String> first = commands.isEmpty() ? List.of("") : commands.get(0);
+    if (first.get(0).equals("MULTI")) {
+      List<RespReply> replies = new ArrayList<>(Collections.nCopies(commands.size() - 1, OK));
+      replies.add(new RespReply.Items(write(commands.subList(1, commands.size() - 1))));
       return replies;
     }
-    if (first.equals("RESTORE")) {
-      List<RespReply> replies = new ArrayList<>();
-      for (List<String> command : commands) {
-        RespReply reply = transaction(List.of(command));
-        replies.add(reply instanceof RespReply.Items one ? one.items().get(0) : reply);
-      }
-      return replies;
+    if (first.get(0).equals("SYNOD") && first.get(1).equals("DO")) {
+      return write(commands.stream().map(each -> each.subList(NUMBERING, each.size())).toList());
     }
-    if (first.equals("SYNOD") && commands.get(0).contains("RENAME")) {
-      fence.commitSure(List.of(), fence.bookmark());
-    }
-    return store.call(commands);
+    return WRITES.contains(first.get(0)) ? write(commands) : store.call(commands);
   }
 
-  /** Returns the replies as an array, or the refusal. */
-  private RespReply transaction(List<List<String>> commands) throws Command.Failed {
+  /** A step is refused whole, so its halves are tried until the refused commands are alone. */
+  private List<RespReply> write(List<List<String>> commands) throws Command.Failed {
     List<Write> writes = commands.stream().map(command -> new Write(database, command)).toList();
-    FencedStore.Outcome outcome = fence.commitRepeatable(writes, fence.bookmark());
-    return outcome instanceof FencedStore.Done done
-        ? new RespReply.Items(done.replies())
-        : ((FencedStore.Refused) outcome).failure();
+    RespReply reply = fence.commit(writes, Map.of()).map(RespReply.class::cast).orElse(OK);
+    if (reply.equals(OK) || commands.size() <= 1) {
+      return Collections.nCopies(commands.size(), reply);
+    }
+    int half = commands.size() / 2;
+    List<RespReply> replies = new ArrayList<>(write(commands.subList(0, half)));
+    replies.addAll(write(commands.subList(half, commands.size())));
+    return replies;
   }
 }

@@ -2,187 +2,173 @@ package synod.tools.console.follow;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import synod.client.ErrorCode;
+import synod.commands.RefusalCode;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
 /**
- * Writes to the store exactly once, and only while this import owns the {@link Bookmark}. State:
- * the bookmark as it was last written.
- *
- * <pre>
- *   WATCH bookmark, HGETALL bookmark, MULTI      the old one: go on. The new one: done already
- *   the writes, HSET bookmark, EXEC
- * </pre>
- *
- * After an unknown outcome both rounds are repeated. The first copy may still be on its way, but
- * both watch the same version of the bookmark, so at most one takes effect.
+ * Writes to the store exactly once, and only while this run owns the import. Each transaction is a
+ * step ({@link synod.commands.table.ImportCommands}), so it can be sent again after an unknown
+ * outcome. State: the import as the store has it, with the notes that the next step will save.
  */
 final class FencedStore {
-  /** No smaller transaction would succeed after one of these. */
-  private static final List<ErrorCode> FATAL =
-      List.of(ErrorCode.OOM, ErrorCode.MISCONF, ErrorCode.NOPERM, ErrorCode.NOAUTH);
-
   private final StoreWriter store;
   private final int home;
-  private Bookmark bookmark;
+  private final ImportState state;
+  private final String run = UUID.randomUUID().toString();
+  private final Map<String, String> unsaved = new LinkedHashMap<>();
+  private String step;
   private long steps;
 
-  /** What became of a transaction. */
-  sealed interface Outcome {}
-
-  /** It took effect. There is a reply for each write, which may be an error. */
-  record Done(List<RespReply> replies) implements Outcome {}
-
-  /** It took effect, but a connection broke before the replies. */
-  record RepliesLost() implements Outcome {}
-
-  /** Nothing has changed. {@code write}: the first that was refused; -1 if all were together. */
-  record Refused(int write, RespReply.Failure failure) implements Outcome {}
-
-  private FencedStore(StoreWriter store, int home, Bookmark bookmark) {
+  private FencedStore(StoreWriter store, int home, ImportState state) {
     this.store = store;
     this.home = home;
-    this.bookmark = bookmark;
-    this.steps = bookmark.step();
+    this.state = state;
+    this.step = state.step();
   }
 
   /**
-   * Becomes the owner of the bookmark in a database, which ends the import that had it. Nobody else
-   * may use {@code store} afterwards.
+   * Begins an import, or takes it from the run that has it. Nothing else may use {@code store}
+   * afterwards.
    */
-  static FencedStore takeOver(StoreWriter store, int home) throws Command.Failed {
-    String owner = UUID.randomUUID().toString();
-    store.select(home);
-    store.callSure("HSET", Bookmark.KEY, "owner", owner);
-    Optional<Bookmark> found = Bookmark.of(store.callSure("HGETALL", Bookmark.KEY));
+  static FencedStore takeOver(StoreWriter store, Scope scope) throws Command.Failed {
+    String name = scope.importName();
+    store.select(scope.home());
+    // Each attempt has a step of its own: a late copy can end this run, but repeats none of it.
+    String step =
+        store.repeat(
+            connection -> {
+              String next = UUID.randomUUID().toString();
+              if (connection.call(List.of("SYNOD", "IMPORT", "STEP", name, "*", next))
+                  instanceof RespReply.Failure failure) {
+                check(failure);
+                throw refusal(failure);
+              }
+              return next;
+            });
+    Optional<ImportState> found = ImportState.find(store, name);
     return new FencedStore(
-        store, home, found.filter(one -> one.owner().equals(owner)).orElseThrow(() -> lost(found)));
+        store,
+        scope.home(),
+        found.filter(it -> it.step().equals(step)).orElseThrow(() -> lost(found)));
   }
 
-  Bookmark bookmark() {
-    return bookmark;
+  ImportState state() {
+    return state;
   }
 
-  int home() {
-    return home;
-  }
-
-  /** Applies the writes and stores the bookmark, or does neither. */
-  Outcome commit(List<Write> writes, Bookmark wanted) throws Command.Failed {
-    Bookmark next = wanted.atStep(++steps);
-    Outcome outcome = store.repeat(connection -> attempt(connection, writes, next));
-    if (!(outcome instanceof Refused)) {
-      bookmark = next;
+  /** The next step saves this note. An empty value deletes it. */
+  void note(String name, String value) {
+    if (!state.note(name).equals(value)) {
+      unsaved.put(name, value);
+      remember(name, value);
     }
-    return outcome;
   }
 
-  /** The same for writes that may be applied twice and must not fail. Returns their replies. */
-  List<RespReply> commitSure(List<Write> writes, Bookmark wanted) throws Command.Failed {
-    Outcome outcome = commitRepeatable(writes, wanted);
-    List<RespReply> replies =
-        outcome instanceof Done done ? done.replies() : List.of(((Refused) outcome).failure());
-    for (RespReply reply : replies) {
-      if (reply instanceof RespReply.Failure failure) {
-        throw refusal(failure);
+  private void remember(String name, String value) {
+    if (value.isEmpty()) {
+      state.notes().remove(name);
+    } else {
+      state.notes().put(name, value);
+    }
+  }
+
+  void saveNotes() throws Command.Failed {
+    if (!unsaved.isEmpty()) {
+      commitSure(List.of());
+    }
+  }
+
+  /** Holds a database that has at most so many keys. */
+  void hold(int database, long mostKeys, boolean empties) throws Command.Failed {
+    Write hold = Write.of(database, "SYNOD", "IMPORT", "HOLD", String.valueOf(mostKeys));
+    commitSure(empties ? List.of(hold, Write.of(database, "FLUSHDB")) : List.of(hold));
+    state.databases().add(database);
+  }
+
+  /** Applies the writes and saves the notes, or returns why it has done neither. */
+  Optional<RespReply.Failure> commit(List<Write> writes, Map<String, String> notes)
+      throws Command.Failed {
+    String next = run + ":" + ++steps;
+    List<List<String>> commands = transaction(next, writes, notes);
+    RespReply reply = store.repeat(connection -> attempt(connection, commands));
+    if (reply instanceof RespReply.Failure failure) {
+      return Optional.of(failure);
+    }
+    if (reply instanceof RespReply.Nil) {
+      Optional<ImportState> found = ImportState.find(store, state.name());
+      if (found.filter(it -> it.step().equals(next)).isEmpty()) {
+        throw lost(found);
       }
     }
-    return replies;
+    step = next;
+    unsaved.clear();
+    notes.forEach(this::remember);
+    return Optional.empty();
   }
 
-  /** For writes that may be applied twice: the outcome is never {@link RepliesLost}. */
-  Outcome commitRepeatable(List<Write> writes, Bookmark wanted) throws Command.Failed {
-    Outcome outcome = commit(writes, wanted);
-    while (outcome instanceof RepliesLost) {
-      outcome = commit(writes, wanted);
+  void commitSure(List<Write> writes) throws Command.Failed {
+    Optional<RespReply.Failure> refused = commit(writes, Map.of());
+    if (refused.isPresent()) {
+      throw refusal(refused.get());
     }
-    return outcome;
   }
 
-  /** Deletes the bookmark, unless another import owns it. */
-  void remove() throws Command.Failed {
-    store.repeat(
-        connection -> {
-          Optional<Bookmark> found = begin(connection);
-          if (found.isPresent() && !found.get().owner().equals(bookmark.owner())) {
-            connection.call(List.of("DISCARD"));
-            throw lost(found);
-          }
-          RespReply reply =
-              connection.callAll(List.of(List.of("DEL", Bookmark.KEY), List.of("EXEC"))).get(1);
-          if (!(reply instanceof RespReply.Items)) {
-            throw new IOException(reply.display());
-          }
-          return reply;
-        });
-  }
-
-  private Outcome attempt(RespConnection connection, List<Write> writes, Bookmark next)
-      throws IOException, Command.Failed {
-    Optional<Bookmark> found = begin(connection);
-    if (!found.equals(Optional.of(bookmark))) {
-      connection.call(List.of("DISCARD"));
-      if (found.equals(Optional.of(next))) {
-        return new RepliesLost();
+  /** Ends the import, unless another run owns it. */
+  void end() throws Command.Failed {
+    List<List<String>> commands =
+        List.of(
+            List.of("MULTI"),
+            List.of("SYNOD", "IMPORT", "STEP", state.name(), step, step),
+            List.of("SYNOD", "IMPORT", "END", state.name()),
+            List.of("EXEC"));
+    int[] attempts = {0};
+    RespReply reply =
+        store.repeat(
+            connection -> {
+              attempts[0]++;
+              return attempt(connection, commands);
+            });
+    if (reply instanceof RespReply.Failure failure) {
+      throw refusal(failure);
+    }
+    if (reply instanceof RespReply.Nil) {
+      Optional<ImportState> found = ImportState.find(store, state.name());
+      if (found.isPresent() || attempts[0] == 1) {
+        throw lost(found);
       }
-      throw lost(found);
     }
+  }
+
+  private List<List<String>> transaction(
+      String next, List<Write> writes, Map<String, String> notes) {
     List<List<String>> commands = new ArrayList<>();
-    List<Integer> places = queue(writes, next, commands);
-    List<RespReply> replies = connection.callAll(commands);
-    if (replies.get(replies.size() - 1) instanceof RespReply.Items done) {
-      return new Done(places.stream().map(done.items()::get).toList());
-    }
-    for (int i = 0; i < replies.size(); i++) {
-      if (replies.get(i) instanceof RespReply.Failure failure) {
-        check(failure);
-        return new Refused(places.indexOf(i), failure);
-      }
-    }
-    throw new IOException("the key " + Bookmark.KEY + " changes");
-  }
-
-  /** {@code MULTI} is in this round: if it failed in the next, the writes would run unguarded. */
-  private static Optional<Bookmark> begin(RespConnection connection)
-      throws IOException, Command.Failed {
-    List<RespReply> replies =
-        connection.callAll(
-            List.of(
-                List.of("WATCH", Bookmark.KEY),
-                List.of("HGETALL", Bookmark.KEY),
-                List.of("MULTI")));
-    for (RespReply reply : replies) {
-      if (reply instanceof RespReply.Failure failure) {
-        check(failure);
-        throw refusal(failure);
-      }
-    }
-    return Bookmark.of(replies.get(1));
-  }
-
-  /** Adds the commands after {@code MULTI}, and returns the place of each write among them. */
-  private List<Integer> queue(List<Write> writes, Bookmark next, List<List<String>> commands) {
-    List<Integer> places = new ArrayList<>();
-    if (writes.stream().anyMatch(write -> write.name().equals("SWAPDB"))) {
-      commands.add(List.of("DEL", Bookmark.KEY)); // else a copy would go to the other database
-    }
+    commands.add(List.of("MULTI"));
+    commands.add(List.of("SYNOD", "IMPORT", "STEP", state.name(), step, next));
     int selected = home;
     for (Write write : writes) {
       select(selected, write.database(), commands);
       selected = write.database();
-      places.add(commands.size());
       commands.add(write.arguments());
     }
     select(selected, home, commands);
-    commands.add(next.command());
+    List<String> note = new ArrayList<>(List.of("SYNOD", "IMPORT", "NOTE"));
+    // Deletions come first, so that the notes never exceed their limit in between.
+    unsaved.forEach((name, value) -> note.addAll(value.isEmpty() ? List.of(name, "") : List.of()));
+    unsaved.forEach(
+        (name, value) -> note.addAll(value.isEmpty() ? List.of() : List.of(name, value)));
+    notes.forEach((name, value) -> note.addAll(List.of(name, value)));
+    commands.add(note);
     commands.add(List.of("EXEC"));
-    return places;
+    return commands;
   }
 
   private static void select(int from, int to, List<List<String>> commands) {
@@ -191,23 +177,39 @@ final class FencedStore {
     }
   }
 
+  /** Returns the first error, or else the reply to {@code EXEC}. */
+  private static RespReply attempt(RespConnection connection, List<List<String>> commands)
+      throws IOException, Command.Failed {
+    List<RespReply> replies = connection.callAll(commands);
+    for (RespReply reply : replies) {
+      if (reply instanceof RespReply.Failure failure) {
+        check(failure);
+        return failure;
+      }
+    }
+    return replies.get(replies.size() - 1);
+  }
+
+  /** Throws unless a smaller transaction, or another one, may succeed. */
   private static void check(RespReply.Failure failure) throws IOException, Command.Failed {
     if (StoreWriter.mayPass(failure) || failure.is(ErrorCode.ANSWERLOST)) {
       throw new IOException(failure.message());
     }
-    if (FATAL.contains(failure.code())) {
+    if (failure.is(ErrorCode.MISCONF)
+        || failure.is(ErrorCode.NOAUTH)
+        || failure.message().startsWith(RefusalCode.NO_ROOM.beginning())) {
       throw refusal(failure);
     }
   }
 
-  private static Command.Failed refusal(RespReply.Failure failure) {
-    return new Command.Failed("the store refuses the data: " + failure.display(), failure.code());
+  static Command.Failed refusal(RespReply.Failure failure) {
+    return new Command.Failed("the store refuses the data: " + failure.display());
   }
 
-  private static Command.Failed lost(Optional<Bookmark> found) {
+  private static Command.Failed lost(Optional<ImportState> found) {
     return new Command.Failed(
         found.isPresent()
             ? "another import has taken over; this one ends"
-            : "another import has finished, or the key " + Bookmark.KEY + " was deleted");
+            : "another import has finished, or this one was abandoned");
   }
 }

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
@@ -15,6 +18,7 @@ import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.transfer.ImportFile;
 import synod.tools.console.transfer.ImportSource;
+import synod.tools.console.transfer.Preflight;
 
 /**
  * {@code import SOURCE --follow}: copies a Redis, and applies its changes until the programs switch
@@ -80,137 +84,168 @@ public final class FollowCommand {
       if (ImportFile.of(others.get(0)).isPresent()) {
         throw new Command.Failed("a file has no changes to follow: import it without " + FOLLOW);
       }
-      try (Source source = new Source(RawText.decode(others.get(0)), environment)) {
-        follow(source, arguments);
+      try (Report report = new Report(screen);
+          Source source = new Source(RawText.decode(others.get(0)), environment, report)) {
+        follow(source, report, arguments);
       }
     } else {
       throw new Command.Failed("usage: import HOST:PORT[/DB] --follow [--finish|--abandon]");
     }
   }
 
-  private void follow(Source source, List<String> options) throws Command.Failed {
-    checkCanBeFollowed(source);
-    Report report = new Report(screen);
+  private void follow(Source source, Report report, List<String> options) throws Command.Failed {
     try (StoreWriter reader = new StoreWriter(client);
         StoreWriter writer = new StoreWriter(client)) {
+      if (!ImportState.areKnown(reader)) {
+        throw new Command.Failed(
+            "--follow needs level 9 of the log: type 'upgrade finish' once all replicas run this"
+                + " version. An unfinished import continues after that");
+      }
+      Preflight.checkFollowing(reader);
       Scope scope = Scope.of(source.onlyDatabase(), client.database(), reader);
-      checkStore(scope, reader, options);
-      Target target = new Target(scope, FencedStore.takeOver(writer, scope.home()), reader);
-      Follower follower = new Follower(source, target, report, wishes(options));
-      try (ReplicationLink link = follower.run()) {
-        new Switchover(source, target, screen).run(follower.tally(), link, client);
+      Optional<OldImport> old = OldImport.covering(reader, scope.home());
+      SortedSet<Integer> wanted = wanted(source, scope);
+      // A mistaken command must end no other run, so all checks come before this one takes over.
+      Set<Integer> own = ownDatabases(scope, wanted, old, reader);
+      Consent consent = new Consent(options.contains(DELETE), options.contains(Question.YES));
+      report.pause();
+      consent.ask(reader, wanted, own, question);
+      report.progress("connecting");
+      old = old.isPresent() ? Optional.of(old.get().takeOver(reader)) : old;
+      Target target = new Target(scope, FencedStore.takeOver(writer, scope), reader, consent);
+      try {
+        begin(target, source, old.isPresent() ? Set.of() : wanted);
+        new Follower(source, target, report, old).run(finish(options), screen);
       } catch (Command.Failed e) {
-        removeIfUnused(target.fence());
+        endIfUnused(target.fence());
         throw e;
       }
-    } finally {
-      report.clear();
     }
   }
 
-  /** An import that was refused before its first copy leaves nothing in the store. */
-  private static void removeIfUnused(FencedStore fence) {
+  /** The databases of the store for which the source has keys; at least one. */
+  private static SortedSet<Integer> wanted(Source source, Scope scope) throws Command.Failed {
+    SortedSet<Integer> wanted = new TreeSet<>();
+    source.inspect().forEach(database -> wanted.add(scope.target(database)));
+    wanted.remove(Scope.NONE);
+    return wanted.isEmpty() ? new TreeSet<>(List.of(scope.home())) : wanted;
+  }
+
+  /** The databases that earlier runs of this import have filled. Fails if another is in the way. */
+  private static Set<Integer> ownDatabases(
+      Scope scope, Set<Integer> wanted, Optional<OldImport> old, Pipeline store)
+      throws Command.Failed {
+    Set<Integer> own = new TreeSet<>();
+    for (ImportState other : ImportState.all(store, ImportState.SCOPE)) {
+      String its = other.note(ImportState.SCOPE);
+      boolean hasSameName = other.name().equals(scope.importName());
+      if (hasSameName && (its.isEmpty() || its.equals(scope.name()))) {
+        own.addAll(other.databases());
+      } else if (hasSameName || other.databases().stream().anyMatch(wanted::contains)) {
+        throw unfinished(its, other.databases().toString());
+      }
+    }
+    if (old.isPresent() && !old.get().scope().equals(scope.name())) {
+      throw unfinished(old.get().scope(), List.of(old.get().database()).toString());
+    }
+    own.addAll(old.isPresent() ? old.get().databases(store) : List.of());
+    return own;
+  }
+
+  private static Command.Failed unfinished(String scope, String into) {
+    return new Command.Failed(
+        "an import of "
+            + (scope.equals(Scope.ALL)
+                ? "all databases"
+                : "database " + RawText.display(scope) + " into " + into.replaceAll("[\\[\\]]", ""))
+            + " is not finished. Continue it, or use '--follow --abandon'");
+  }
+
+  /** A database with keys that the user has given up waits until its replacement is readable. */
+  private static void begin(Target target, Source source, Set<Integer> wanted)
+      throws Command.Failed {
+    target.fence().note(ImportState.SCOPE, target.scope().name());
+    if (target.state().note(ImportState.SOURCE).isEmpty()) {
+      target.fence().note(ImportState.SOURCE, RawText.encode(source.name()));
+    }
+    for (int database : wanted) {
+      if (!target.consent().databases().contains(database)) {
+        target.take(database);
+      }
+    }
+  }
+
+  /** An import that fails before its first copy leaves nothing in the store. */
+  private static void endIfUnused(FencedStore fence) {
     try {
-      if (fence.bookmark().source().isEmpty()) {
-        fence.remove();
+      if (fence.state().positions().isEmpty()) {
+        fence.end();
       }
     } catch (Command.Failed secondary) {
       // The first error is the one to show.
     }
   }
 
-  private static void checkCanBeFollowed(Source source) throws Command.Failed {
-    Map<String, String> info = source.info("default");
-    if (info.containsKey("synod_version")) {
-      throw new Command.Failed("the source is a Synod, which has no replication stream");
-    }
-    if ("1".equals(info.get("cluster_enabled"))) {
-      throw new Command.Failed(
-          "a Redis Cluster cannot be followed: stop the programs, and import each master");
-    }
-    try (ImportSource server = source.connect()) {
-      // Without these rights the import would fail only while the programs wait.
-      for (String command : List.of("DBSIZE", "TIME", "SCAN 0 COUNT 1", "PTTL a", "TYPE a")) {
-        server.callSure(command.split(" ", -1));
-      }
-    }
-  }
-
-  /** Comes before the import takes over, so that a mistaken command ends no other import. */
-  private void checkStore(Scope scope, Pipeline store, List<String> options) throws Command.Failed {
-    if (bookmark(store, 0).filter(one -> one.scope().equals(Bookmark.ALL)).isPresent()
-        && !scope.isWhole()) {
-      throw unfinished("all databases");
-    }
-    for (int database : scope.used(store)) {
-      Optional<String> other = bookmark(store, database).map(Bookmark::scope);
-      if (other.isPresent() && !other.get().isEmpty() && !other.get().equals(scope.name())) {
-        throw unfinished("database " + RawText.display(other.get()) + " into " + database);
-      }
-    }
-    long keys = Target.countKeys(scope, store);
-    boolean continues =
-        bookmark(store, scope.home()).filter(one -> !one.scope().isEmpty()).isPresent();
-    if (keys == 0 || (continues && !options.contains(DELETE))) {
-      return;
-    }
-    if (!options.contains(DELETE)) {
-      throw new Command.Failed(
-          "the store has "
-              + KeyReader.counted(keys)
-              + ", and --follow makes it equal to the source. Add --delete, or follow one database"
-              + " into an empty one: exec 'select 1' 'import HOST:PORT/0 --follow'");
-    }
-    if (!options.contains(Question.YES)
-        && !question.ask("replace the " + KeyReader.counted(keys) + " of the store")) {
-      throw new Command.Failed("nothing was imported");
-    }
-  }
-
-  private static Command.Failed unfinished(String what) {
-    return new Command.Failed(
-        "an import of " + what + " is not finished. Continue it, or use '--follow --abandon'");
-  }
-
-  private static Optional<Bookmark> bookmark(Pipeline store, int database) throws Command.Failed {
-    store.select(database);
-    return Bookmark.of(store.callSure("HGETALL", Bookmark.KEY));
-  }
-
-  private Follower.Wishes wishes(List<String> options) {
-    boolean mayDelete = options.contains(DELETE);
+  private Follower.Finish finish(List<String> options) {
     if (options.contains(FINISH)) {
-      return new Follower.Wishes(() -> true, "", mayDelete);
+      return new Follower.Finish(() -> true, "");
     }
-    return new Follower.Wishes(
+    return new Follower.Finish(
         enter.orElse(() -> false),
         "To switch over, stop the programs and "
-            + (enter.isPresent() ? "press Enter" : "run this command again with " + FINISH),
-        mayDelete);
+            + (enter.isPresent() ? "press Enter" : "run this command again with " + FINISH));
   }
+
+  // ---------------------------------------------------------------- --abandon
 
   /** Needs no source, which may be lost. */
   private void abandon() throws Command.Failed {
-    try (StoreWriter reader = new StoreWriter(client);
-        StoreWriter writer = new StoreWriter(client)) {
-      boolean isWhole =
-          bookmark(reader, 0).filter(one -> one.scope().equals(Bookmark.ALL)).isPresent();
-      int home = isWhole ? 0 : client.database();
-      if (bookmark(reader, home).isEmpty()) {
-        throw new Command.Failed("no import follows a source into database " + home);
+    try (StoreWriter store = new StoreWriter(client)) {
+      Optional<ImportState> state =
+          ImportState.areKnown(store) ? selected(store) : Optional.empty();
+      Optional<OldImport> old = OldImport.covering(store, client.database());
+      if (state.isEmpty() && old.isEmpty()) {
+        throw new Command.Failed("no import follows a source into database " + client.database());
       }
-      Scope scope = Scope.of(isWhole ? Optional.empty() : Optional.of(home), home, reader);
-      Target target = new Target(scope, FencedStore.takeOver(writer, home), reader);
-      Position position = target.fence().bookmark().position();
-      if (position.isNone()) {
-        target.expiry().index();
+      List<Position> positions = List.of();
+      if (state.isPresent()) {
+        store.callSure("SYNOD", "IMPORT", "END", state.get().name());
+        positions = state.get().positions();
       }
-      target.expiry().release(0);
-      target.fence().remove();
-      screen.print(
-          position.isNone()
-              ? "ok: the store keeps a part of the keys, since the copy was not complete"
-              : "ok: the store keeps the keys that the source had at offset " + position.offset());
+      if (old.isPresent()) {
+        OldImport last = old.get().takeOver(store);
+        try (Report report = new Report(screen)) {
+          last.release(store, last.databases(store), 0, report);
+        }
+        positions = positions.isEmpty() ? last.positions() : positions;
+      }
+      screen.print("ok: the store keeps " + kept(positions));
+      state.filter(any -> old.isEmpty()).ifPresent(this::warnOfDoubts);
+    }
+  }
+
+  /** The import into the database of the console, or else that of all databases. */
+  private Optional<ImportState> selected(Pipeline store) throws Command.Failed {
+    Optional<ImportState> one =
+        ImportState.find(store, new Scope(Optional.of(0), client.database(), 0).importName());
+    return one.isPresent() ? one : ImportState.find(store, Scope.ALL);
+  }
+
+  private static String kept(List<Position> positions) {
+    if (positions.isEmpty() || positions.stream().anyMatch(Position::isCopying)) {
+      return "a part of the keys, since the copy was not complete";
+    }
+    return positions.size() == 1
+        ? "the keys that the source had at offset " + positions.get(0).offset()
+        : "the keys that it has got from " + positions.size() + " masters";
+  }
+
+  private void warnOfDoubts(ImportState state) {
+    int doubted = state.notesWith(Doubts.NOTE).size();
+    if (state.note(Doubts.COMPARED).isEmpty()) {
+      screen.print("warning: not all keys were compared with the source, so some may be missing");
+    } else if (doubted > 0) {
+      screen.print("warning: " + KeyReader.counted(doubted) + " may differ from the source");
     }
   }
 }

@@ -1,296 +1,274 @@
 package synod.tools.console.follow;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import synod.tools.console.follow.ReplicationLink.Received;
-import synod.tools.console.keys.ExpiryTimes;
+import java.util.stream.Collectors;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
-import synod.tools.console.transfer.ImportSource;
-import synod.tools.console.transfer.ImportTally;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.transfer.RdbSurvey;
 
 /**
- * Keeps the store equal to a source, over one link after the other, until the user finishes and the
- * source is idle. Each link begins at the bookmark, so nothing that was only read matters.
+ * Keeps the store equal to a source, over one link after the other, until the user finishes, the
+ * source is idle, and the comparison is settled. Each link begins at the position that the store
+ * has, so nothing that was only received matters.
  */
 final class Follower {
-  private static final int POLL_MS = 100;
   private static final long SAMPLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
-  private static final long RECONNECT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(2);
 
   /** For so long no program may have written before the import finishes. */
   private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long REMINDER_NS = TimeUnit.SECONDS.toNanos(5);
 
-  /** So many copies in a row may be in vain, because the store never catches up. */
+  /** So many copies of a master in a row may be in vain, because the store never catches up. */
   private static final int MOST_COPIES = 4;
 
   private final Source source;
   private final Target target;
   private final Report report;
-  private final Wishes wishes;
+  private final Doubts doubts;
+  private final Changes changes;
+  private final Comparison comparison;
 
-  private ImportTally tally = new ImportTally();
-  private long clockShift;
-  private long changes;
+  private Optional<OldImport> old;
   private int copies;
-  private String problem = "";
+  private boolean hasCaughtUp;
   private boolean isFinishing;
-
-  /** When the user asked to finish, or a program's write arrived. */
-  private long busyAt;
-
+  private long askedAt;
   private long remindedAt;
+  private long sampledAt = System.nanoTime() - SAMPLE_NS;
+  private long refreshedAt = System.nanoTime();
 
   /**
-   * What the user has said.
+   * How the user ends the import.
    *
-   * @param finishes tells, without waiting, whether the user wants to finish
-   * @param howToFinish a sentence
-   * @param mayDelete whether keys that did not come from this source may be deleted
+   * @param isWanted tells, without waiting, whether the user wants to finish
+   * @param howTo a sentence
    */
-  record Wishes(BooleanSupplier finishes, String howToFinish, boolean mayDelete) {}
+  record Finish(BooleanSupplier isWanted, String howTo) {}
 
-  Follower(Source source, Target target, Report report, Wishes wishes) {
+  /** {@code old}: what version 0.2.0 has left of this import. */
+  Follower(Source source, Target target, Report report, Optional<OldImport> old) {
     this.source = source;
     this.target = target;
     this.report = report;
-    this.wishes = wishes;
+    this.old = old;
+    this.doubts = new Doubts(target.fence());
+    this.changes = new Changes(source, target, doubts, report);
+    this.comparison = new Comparison(source, target, changes, doubts);
   }
 
-  /** The keys of the last full copy, and what was refused since. */
-  ImportTally tally() {
-    return tally;
-  }
-
-  /** Returns the link once the store has everything. The caller closes it. */
-  ReplicationLink run() throws Command.Failed {
-    while (true) {
-      Optional<ReplicationLink> link = Optional.empty();
-      try {
-        Connected connected = connect();
-        link = Optional.of(connected.link);
-        if (connected.follow()) {
-          link = Optional.empty();
-          return connected.link;
-        }
-      } catch (IOException e) {
-        waitAfter(String.valueOf(e.getMessage()));
-      } finally {
-        link.ifPresent(ReplicationLink::close);
+  /** Follows, and then switches over. Fails unless the store has all that the source has. */
+  void run(Finish finish, Screen screen) throws Command.Failed {
+    while (!isDone()) {
+      Interruption.check();
+      boolean hasWork = takeWhatHasArrived();
+      measure(finish);
+      if (isClose()) {
+        hasWork |= comparison.step(isFinishing && isQuiet());
+        announce(finish);
+      }
+      report.progress(describe());
+      if (!hasWork) {
+        LockSupport.parkNanos(Changes.POLL_NS);
       }
     }
+    announce(finish);
+    new Switchover(source, target, report, screen).run(comparison, doubts, changes);
   }
 
-  private Connected connect() throws IOException {
-    Optional<ImportSource> opened = Optional.empty();
-    try {
-      ImportSource server = source.connect();
-      opened = Optional.of(server);
-      server.callSure("DBSIZE"); // fails while the source loads its data
-      clockShift = ExpiryTimes.between(server, target.reader()).clockShift();
-      long clock = Math.round(ExpiryTimes.timeOfDay(server)) - nowMs();
-      return new Connected(
-          new ReplicationLink(server.connection()),
-          new Translator(target.scope(), clockShift, () -> nowMs() + clock));
-    } catch (Command.Failed e) {
-      opened.ifPresent(ImportSource::close);
-      throw new IOException(e.getMessage(), e);
+  private boolean takeWhatHasArrived() throws Command.Failed {
+    List<Position> known = target.state().positions();
+    source.connect(
+        target.reader(), known.isEmpty() && old.isPresent() ? old.get().positions() : known);
+    boolean hasWork = false;
+    for (Upstream server : source.links()) {
+      try {
+        Optional<Position> start = server.isStreaming() ? Optional.empty() : server.link().start();
+        if (start.isPresent()) {
+          begin(server, start.get());
+        }
+        hasWork |= server.isStreaming() && changes.applySome(server);
+      } catch (IOException e) {
+        source.drop(server, e);
+      }
     }
+    return hasWork;
   }
 
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
+  // ---------------------------------------------------------------- a new link
 
-  private void waitAfter(String reason) throws Command.Failed {
-    if (!reason.equals(problem)) {
-      report.event("no link to the source, trying again: " + reason);
-      problem = reason;
+  private void begin(Upstream server, Position start) throws IOException, Command.Failed {
+    Position at = start;
+    if (start.isCopying()) {
+      at = copy(server, start);
+    } else {
+      report.event("continuing at offset " + start.offset() + " of " + source.nameOf(server));
+      adoptOldImport(server);
     }
-    report.progress(() -> "no link to the source");
-    LockSupport.parkNanos(RECONNECT_NS);
-    Interruption.check();
+    if (target.consent().allowsCopyOf(server)) {
+      target.fence().note(ImportState.SHARED, "");
+    }
+    save(server, at);
+    server.streamFrom(at);
+    target.consent().useFor(server);
+    comparison.restart();
+    hasCaughtUp = false;
   }
 
-  /** A copy deletes what the store has. That may be all that is left of the data. */
-  private void checkMayCopy() throws IOException, Command.Failed {
-    if (++copies > MOST_COPIES) {
+  private Position copy(Upstream server, Position start) throws IOException, Command.Failed {
+    if (++copies > MOST_COPIES * source.masters().all().size()) {
       throw new Command.Failed(
           MOST_COPIES
-              + " full copies in a row broke off, or were too old to go on from. Raise"
-              + " client-output-buffer-limit for replicas and repl-backlog-size at the source, or"
-              + " import when it has fewer writes");
+              + " full copies in a row were too old to go on from. Raise repl-backlog-size at the"
+              + " source, or import when it has fewer writes");
     }
-    long keys = Target.countKeys(target.scope(), target.reader());
-    if (keys == 0 || wishes.mayDelete()) {
+    if (old.isPresent() && !target.consent().allowsCopyOf(server)) {
+      throw OldImport.cannotContinue();
+    }
+    FullCopy copy = new FullCopy(source, server, target, report);
+    RdbSurvey survey = copy.survey();
+    copy.checkAllowed(survey, start);
+    report.event(
+        server
+            .from()
+            .filter(from -> !from.isCopying())
+            .map(
+                from ->
+                    "copying again: "
+                        + source.nameOf(server)
+                        + " no longer has the changes after offset "
+                        + from.offset()
+                        + " (repl-backlog-size)")
+            .orElse("copying " + source.nameOf(server)));
+    adoptOldImport(server);
+    doubts.doubtAll();
+    save(server, start);
+    return copy.load(survey, start);
+  }
+
+  private void adoptOldImport(Upstream server) throws Command.Failed {
+    if (old.isPresent()) {
+      old.get().adopt(target, server.times().clockShift(), report);
+      old = Optional.empty();
+    }
+  }
+
+  /** The position replaces the one that this server had before. */
+  private void save(Upstream server, Position at) throws Command.Failed {
+    FencedStore fence = target.fence();
+    List<Position> replaced =
+        source.masters().isCluster() ? server.from().stream().toList() : fence.state().positions();
+    replaced.forEach(position -> fence.note(position.noteName(), ""));
+    at.note().forEach(fence::note);
+    fence.note(ImportState.SOURCE, RawText.encode(source.name()));
+    fence.saveNotes();
+  }
+
+  // ---------------------------------------------------------------- how far it is
+
+  private void measure(Finish finish) throws Command.Failed {
+    long now = System.nanoTime();
+    if (now - refreshedAt >= REFRESH_NS) {
+      refreshedAt = now;
+      checkSlots();
+    }
+    if (now - sampledAt < SAMPLE_NS) {
       return;
     }
-    boolean isOther = !target.fence().bookmark().source().equals(source.name());
-    if (isOther || isSourceEmpty()) {
-      throw new Command.Failed(
-          (isOther ? "this is another source" : "the source has lost its history and has no keys")
-              + ", so a full copy would delete the "
-              + KeyReader.counted(keys)
-              + " of the store. '--follow --delete' allows that, and '--follow --abandon' keeps"
-              + " them");
+    sampledAt = now;
+    for (Upstream server : source.links()) {
+      if (server.isStreaming()) {
+        server.measure();
+      }
+    }
+    if (!isFinishing && source.isStreaming() && finish.isWanted().getAsBoolean()) {
+      isFinishing = true;
+      askedAt = now;
+      remindedAt = now - REMINDER_NS + 2 * IDLE_NS;
+      report.event("finishing once no program has written to the source for a second");
+      comparison.prepareTheEnd();
+    }
+    if (isFinishing && changes.writtenAt() - remindedAt > REMINDER_NS) {
+      remindedAt = changes.writtenAt();
+      report.event("waiting: writes still arrive, such as " + changes.lastWrite());
     }
   }
 
-  private boolean isSourceEmpty() throws IOException {
-    try {
-      return source.isEmpty();
-    } catch (Command.Failed e) {
-      throw new IOException(e.getMessage(), e);
+  /** The changes of two masters have no order, so a key that moves between them may get lost. */
+  private void checkSlots() {
+    if (source.refresh()) {
+      report.event("the Redis Cluster has other masters or slots: comparing all keys again");
+      comparison.restart();
+      doubts.doubtAll();
     }
   }
 
-  private void refuse(String reason, List<String> command) {
-    String key = command.size() > 1 ? command.get(1) : "";
-    if (!tally.refused().containsKey(reason)) {
-      report.event("not applied: " + describe(command) + ": " + reason);
-    }
-    tally.refuse(reason, key);
+  private boolean isClose() {
+    return source.isReachedAsOf(System.nanoTime() - Lag.CLOSE_NS);
   }
 
-  /** The name and the first argument, which is mostly a key. Values stay out of logs. */
-  static String describe(List<String> command) {
-    return String.join(
-        " ",
-        command.stream()
-            .limit(2)
-            .map(
-                argument -> RawText.display(argument.substring(0, Math.min(80, argument.length()))))
-            .toList());
+  private void announce(Finish finish) {
+    copies = 0;
+    if (!hasCaughtUp && comparison.hasPassed()) {
+      hasCaughtUp = true;
+      target.consent().end();
+      int failed = doubts.failed().size();
+      report.event(
+          "caught up"
+              + (failed == 0 ? "" : ", but " + KeyReader.counted(failed) + " cannot be copied")
+              + (isFinishing ? "" : ". " + finish.howTo()));
+    }
   }
 
-  /** The life of one link. */
-  private final class Connected {
-    private final ReplicationLink link;
-    private final Translator translator;
-    private final Lag lag = new Lag();
-    private long sampledAt = System.nanoTime() - SAMPLE_NS;
-    private boolean hasCaughtUp;
+  /** Whether the programs seem to have stopped. */
+  private boolean isQuiet() {
+    return System.nanoTime() - changes.writtenAt() > SAMPLE_NS;
+  }
 
-    private Connected(ReplicationLink link, Translator translator) {
-      this.link = link;
-      this.translator = translator;
-    }
+  private boolean isDone() throws Command.Failed {
+    return isIdleAndSettled() && areSlotsSteady() && changes.catchUp() && isIdleAndSettled();
+  }
 
-    /** Returns true at the end of the import, and false if a full copy is needed. */
-    private boolean follow() throws IOException, Command.Failed {
-      begin();
-      while (!isDone()) {
-        Interruption.check();
-        if (!apply(Batch.read(link, POLL_MS))) {
-          return false;
-        }
-        measure();
-      }
-      return true;
+  private boolean areSlotsSteady() {
+    boolean areSteady = source.isSteady();
+    if (!areSteady && System.nanoTime() - remindedAt > REMINDER_NS) {
+      remindedAt = System.nanoTime();
+      report.event("waiting: the Redis Cluster moves slots");
     }
+    return areSteady;
+  }
 
-    private void begin() throws IOException, Command.Failed {
-      Position from = target.fence().bookmark().position();
-      if (link.resume(from)) {
-        report.event("continuing at offset " + from.offset() + " of " + source.name());
-      } else {
-        checkMayCopy();
-        report.event(
-            from.isNone()
-                ? "copying " + source.name()
-                : "copying again: the source no longer has the changes after offset "
-                    + from.offset()
-                    + " (repl-backlog-size), or has restarted");
-        tally = new FullCopy(target, report, clockShift).run(link, source.name());
-      }
-      problem = "";
-      lag.storeIsAt(link.position().offset());
-    }
+  private boolean isIdleAndSettled() {
+    return isFinishing
+        && source.isReachedAsOf(askedAt + IDLE_NS)
+        && source.isReachedAsOf(changes.writtenAt() + IDLE_NS)
+        && comparison.isSettled();
+  }
 
-    private boolean apply(List<Received> commands) throws IOException, Command.Failed {
-      List<ChangeWriter.Change> batch = new ArrayList<>();
-      for (Received command : commands) {
-        Translator.Effect effect = effectOf(command);
-        if (effect instanceof Translator.NeedsCopy needed) {
-          report.event("a full copy is needed: " + needed.reason());
-          target.fence().commitSure(List.of(), target.fence().bookmark().at(Position.NONE));
-          return false;
-        }
-        if (effect instanceof Translator.Unsupported unsupported) {
-          refuse(unsupported.reason(), command.arguments());
-        }
-        List<Write> writes = effect instanceof Translator.Writes all ? all.writes() : List.of();
-        changes += writes.isEmpty() ? 0 : 1;
-        batch.add(new ChangeWriter.Change(writes, command.after()));
-      }
-      if (!batch.isEmpty()) {
-        new ChangeWriter(target.fence(), Follower.this::refuse).apply(batch);
-        lag.storeIsAt(link.position().offset());
-        link.acknowledge(link.position().offset());
-      }
-      return true;
+  private String describe() {
+    if (source.links().size() < source.masters().all().size()) {
+      return "no link to the source";
     }
-
-    private Translator.Effect effectOf(Received command) {
-      Translator.Effect effect =
-          command.isComplete()
-              ? translator.translate(command.after().database(), command.arguments())
-              : new Translator.Unsupported("commands too large for the heap of the import");
-      if (Batch.isOfAProgram(command) && !effect.equals(Translator.NOTHING)) {
-        if (!target.fence().bookmark().holdsExpiry()) {
-          return new Translator.NeedsCopy(
-              "the source was written after the import began to finish");
-        }
-        busyAt = System.nanoTime();
-        if (isFinishing && busyAt - remindedAt > REMINDER_NS) {
-          remindedAt = busyAt;
-          report.event("waiting: writes still arrive, such as " + describe(command.arguments()));
-        }
-      }
-      return effect;
+    if (!source.isStreaming()) {
+      long bytes = source.links().stream().mapToLong(server -> server.link().rdb().size()).sum();
+      return "waiting for the source: " + Report.bytes(bytes) + " received";
     }
-
-    private void measure() {
-      long now = System.nanoTime();
-      if (now - sampledAt >= SAMPLE_NS) {
-        sampledAt = now;
-        source
-            .endOfStream(link.position().replicationId())
-            .ifPresent(offset -> lag.sourceIsAt(offset, now));
-        noteWishToFinish();
-      }
-      if (!hasCaughtUp && lag.isSmall(now)) {
-        hasCaughtUp = true;
-        copies = 0;
-        report.event(isFinishing ? "caught up" : "caught up. " + wishes.howToFinish());
-      }
-      report.progress(
-          () ->
-              "following: "
-                  + changes
-                  + (changes == 1 ? " change, " : " changes, ")
-                  + lag.describe(now));
-    }
-
-    private void noteWishToFinish() {
-      if (!isFinishing && wishes.finishes().getAsBoolean()) {
-        isFinishing = true;
-        busyAt = System.nanoTime();
-        remindedAt = busyAt - REMINDER_NS + 2 * IDLE_NS;
-        report.event("finishing once no program has written to the source for a second");
-      }
-    }
-
-    private boolean isDone() {
-      return isFinishing && lag.hasAllAsOf(busyAt + IDLE_NS);
-    }
+    long now = System.nanoTime();
+    return "following: "
+        + changes.count()
+        + (changes.count() == 1 ? " change, " : " changes, ")
+        + source.links().stream()
+            .map(server -> server.lag().describe(now))
+            .distinct()
+            .collect(Collectors.joining("; "))
+        + comparison.progress().map(keys -> "; comparing: " + KeyReader.counted(keys)).orElse("");
   }
 }

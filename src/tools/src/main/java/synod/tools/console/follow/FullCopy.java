@@ -1,76 +1,143 @@
 package synod.tools.console.follow;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.Pipeline;
 import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
 import synod.tools.console.transfer.ImportTally;
 import synod.tools.console.transfer.RdbLoader;
+import synod.tools.console.transfer.RdbSurvey;
 
-/** Replaces the keys of the store by those of the RDB that a source sends. */
+/**
+ * Replaces the keys that the store has of one server by those of the RDB that it has sent. The
+ * store may have all that is left of the data, so nothing changes before the RDB was read to its
+ * end, and only the keys that it lacks are deleted.
+ */
 final class FullCopy {
+  private final Source source;
+  private final Upstream server;
   private final Target target;
   private final Report report;
-  private final long clockShift;
-  private final ImportTally tally = new ImportTally();
-  private boolean hasTimes;
 
-  /** {@code clockShift}: how many ms the clock of the store is ahead of that of the source. */
-  FullCopy(Target target, Report report, long clockShift) {
+  FullCopy(Source source, Upstream server, Target target, Report report) {
+    this.source = source;
+    this.server = server;
     this.target = target;
     this.report = report;
-    this.clockShift = clockShift;
   }
 
-  /** Returns what was copied and what was refused. The bookmark is then at the end of the copy. */
-  ImportTally run(ReplicationLink link, String source) throws IOException, Command.Failed {
-    link.readRdb(rdb -> load(rdb, source));
-    if (hasTimes) {
-      target.expiry().index();
+  /** Reads the RDB, and changes nothing. */
+  RdbSurvey survey() throws IOException, Command.Failed {
+    return RdbSurvey.of(
+        server.link().rdb().open(), target.reader(), target.scope()::target, progress("checking"));
+  }
+
+  /**
+   * Without consent, a copy replaces keys only if it results from the changes that the store has
+   * missed, and if these have left most keys.
+   */
+  void checkAllowed(RdbSurvey survey, Position copy) throws Command.Failed {
+    if (target.consent().allowsCopyOf(server)) {
+      return;
     }
-    target.fence().commitSure(List.of(), target.fence().bookmark().at(link.position()));
-    link.acknowledge(link.position().offset());
-    return tally;
+    long[] lost = {0};
+    long keys = visitLeftovers(survey, (store, names) -> lost[0] += names.size());
+    boolean continues =
+        server.continuesWith(copy) && target.state().note(ImportState.SHARED).isEmpty();
+    if (keys > 0 && !(continues && 2 * lost[0] <= keys)) {
+      throw new Command.Failed(
+          reason(continues)
+              + ", so a full copy would replace the "
+              + KeyReader.counted(keys)
+              + " that the store has of it, and delete "
+              + lost[0]
+              + " of them. Nothing was replaced: '--follow --delete' allows that, and '--follow"
+              + " --abandon' keeps the keys and ends the import");
+    }
   }
 
-  private int load(InputStream rdb, String source) throws IOException, Command.Failed {
+  private String reason(boolean continues) {
+    if (continues) {
+      return "the source has lost most of its keys";
+    }
+    return target.state().note(ImportState.SOURCE).equals(RawText.encode(source.name()))
+        ? source.nameOf(server) + " has lost its history, and may have lost data"
+        : "this is another source";
+  }
+
+  /** Returns the position at the end of the copy. */
+  Position load(RdbSurvey survey, Position copy) throws IOException, Command.Failed {
     long began = System.nanoTime();
-    target.clearFor(source);
+    for (int database : target.consent().databases()) {
+      target.take(database);
+    }
+    for (int database : survey.databases()) {
+      target.take(database);
+    }
+    visitLeftovers(survey, FullCopy::delete);
     Scope scope = target.scope();
     // The loader itself lists the keys of databases that the store does not have.
     RdbLoader.Options options =
         new RdbLoader.Options(
             database -> scope.isWhole() ? database : scope.target(database),
-            this::hold,
-            clockShift);
+            server.times().clockShift(),
+            true);
+    ImportTally tally = new ImportTally();
     RdbLoader.Loaded loaded =
-        new RdbLoader(new FencedCopy(target.fence(), target.reader()), options, tally)
-            .load(
-                rdb,
-                (keys, bytes) -> {
-                  Interruption.check();
-                  report.progress(
-                      () -> "copying: " + KeyReader.counted(keys) + ", " + Report.bytes(bytes));
-                });
+        new RdbLoader(target.in(scope.home()), options, tally)
+            .load(server.link().rdb().open(), progress("copying"));
     loaded.notes().forEach(report::event);
-    report.event(
-        "copied "
-            + KeyReader.counted(tally.copied())
-            + " in "
-            + Report.seconds(System.nanoTime() - began));
+    String keys = KeyReader.counted(tally.copied() + tally.same());
+    report.event("copied " + keys + " in " + Report.seconds(System.nanoTime() - began));
     tally
         .refused()
         .forEach(
-            (reason, keys) ->
-                report.event("not copied: " + KeyReader.counted(keys.count()) + ": " + reason));
+            (why, its) ->
+                report.event("not copied: " + KeyReader.counted(its.count()) + ": " + why));
     // A source that is a replica passes on the stream of its master, without a SELECT of its own.
     String selected = loaded.aux().getOrDefault("repl-stream-db", "");
-    return selected.matches("[0-9]{1,9}") ? Integer.parseInt(selected) : 0;
+    return copy.in(selected.matches("[0-9]{1,9}") ? Integer.parseInt(selected) : 0);
   }
 
-  private long hold(long time) {
-    hasTimes = true;
-    return HeldExpiry.hold(time);
+  static void delete(Pipeline store, List<String> names) throws Command.Failed {
+    if (!names.isEmpty()) {
+      List<String> command = new ArrayList<>(List.of("DEL"));
+      command.addAll(names);
+      store.callSure(command.toArray(String[]::new));
+    }
+  }
+
+  private interface Leftovers {
+    void accept(Pipeline database, List<String> names) throws Command.Failed;
+  }
+
+  /** Returns how many keys of this server the store has. */
+  private long visitLeftovers(RdbSurvey survey, Leftovers visitor) throws Command.Failed {
+    long[] keys = {0};
+    for (int database : target.state().databases()) {
+      Pipeline store = target.in(database);
+      new KeyReader(store)
+          .scan(
+              "",
+              names -> {
+                Interruption.check();
+                List<String> own = names.stream().filter(it -> source.owns(server, it)).toList();
+                keys[0] += own.size();
+                report.progress("looking for deleted keys: " + keys[0]);
+                visitor.accept(store, survey.names().missing(database, own));
+              });
+    }
+    return keys[0];
+  }
+
+  private RdbLoader.Progress progress(String phase) {
+    long size = Math.max(1, server.link().rdb().size());
+    return (keys, bytes) -> {
+      Interruption.check();
+      report.progress(phase + ": " + KeyReader.counted(keys) + ", " + 100 * bytes / size + "%");
+    };
   }
 }

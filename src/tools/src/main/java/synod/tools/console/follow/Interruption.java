@@ -9,8 +9,8 @@ final class Interruption {
   static void check() throws Command.Failed {
     if (Thread.interrupted()) {
       throw new Command.Failed(
-          "interrupted. Do not use the store yet: no imported key expires before the import ends."
-              + " The same command continues it, and '--follow --abandon' ends it");
+          "interrupted. The imported databases take no writes until the import ends. The same"
+              + " command continues it, and '--follow --abandon' ends it");
     }
   }
 }

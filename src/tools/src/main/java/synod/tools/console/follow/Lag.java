@@ -12,7 +12,8 @@ final class Lag {
   /** An hour of samples. Then the newest one is replaced. */
   private static final int MOST_SAMPLES = 18_000;
 
-  private static final long CLOSE_NS = TimeUnit.SECONDS.toNanos(1);
+  /** A store that is less behind has caught up. */
+  static final long CLOSE_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final Deque<Sample> ahead = new ArrayDeque<>();
   private long applied;
@@ -42,7 +43,7 @@ final class Lag {
     return hasReachedAny && reachedAsOf - time >= 0;
   }
 
-  boolean isSmall(long now) {
+  private boolean isSmall(long now) {
     return hasAllAsOf(now - CLOSE_NS);
   }
 

@@ -1,16 +1,42 @@
 package synod.tools.console.follow;
 
+import java.util.Map;
+
 /**
- * A place in the replication stream of a source.
+ * A place in the replication stream of a server.
  *
- * @param replicationId names the history of the source; empty before the first copy is complete
+ * @param replicationId names the history of the server
  * @param offset the bytes of the stream up to here
- * @param database the one that the stream has selected; a source does not repeat that after a break
+ * @param database the one that the stream has selected, since a server does not repeat that after a
+ *     break; {@link #COPYING} while the copy that ends here is not complete
  */
 record Position(String replicationId, long offset, int database) {
-  static final Position NONE = new Position("", 0, 0);
+  /** How the names of the notes for positions begin. */
+  static final String NOTE = ImportState.ABOUT + "at:";
 
-  boolean isNone() {
-    return replicationId.isEmpty();
+  static final int COPYING = -1;
+
+  static Position of(Map.Entry<String, String> note) {
+    String[] numbers = note.getValue().split(" ", 2);
+    return new Position(
+        note.getKey().substring(NOTE.length()),
+        Long.parseLong(numbers[0]),
+        Integer.parseInt(numbers[1]));
+  }
+
+  String noteName() {
+    return NOTE + replicationId;
+  }
+
+  Map<String, String> note() {
+    return Map.of(noteName(), offset + " " + database);
+  }
+
+  boolean isCopying() {
+    return database == COPYING;
+  }
+
+  Position in(int other) {
+    return new Position(replicationId, offset, other);
   }
 }

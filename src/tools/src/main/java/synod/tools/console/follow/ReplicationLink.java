@@ -6,245 +6,205 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.SocketTimeoutException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import synod.tools.console.remote.Daemon;
 import synod.tools.console.remote.RespConnection;
-import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
+import synod.tools.console.spool.DiskQueue;
+import synod.tools.console.spool.TemporaryFile;
 
 /**
- * One connection to a source, as its replica. State: the position up to which it has read.
+ * One connection to a server, as its replica. A thread writes all that arrives to disk at once,
+ * because the server drops a replica for which it has to keep too much.
  *
  * <pre>
  *   REPLCONF ...                 +OK
  *   PSYNC id offset+1            +CONTINUE [new id]
  *                            or  +FULLRESYNC id offset, and $length RDB or $EOF:mark RDB mark
- *   a newline each second, until the RDB is loaded
+ *   newlines, until the RDB has arrived
  *   REPLCONF ACK offset          commands, and PING when there are none
  * </pre>
  *
- * The source sends newlines too, while it prepares the RDB.
+ * The server sends newlines too, while it prepares the RDB.
  */
 final class ReplicationLink implements AutoCloseable {
-  /** As {@code repl-timeout} of Redis. A source sends a PING every 10 s. */
-  private static final int SILENCE_MS = 60_000;
-
-  private static final int LONGEST_LINE = 4096;
-  private static final String END_MARK = "$EOF:";
   private static final Pattern FULL = Pattern.compile("\\+FULLRESYNC (\\w{40}) (\\d{1,18})");
   private static final Pattern PARTIAL = Pattern.compile("\\+CONTINUE(?: (\\w{40}))?");
+  private static final Pattern RDB = Pattern.compile("\\$(?:EOF:(.{40})|(\\d{1,18}))");
 
-  /** The source loads its data, is a replica without its master, or runs a long script. */
+  /** The server loads its data, is a replica without its master, or runs a long script. */
   private static final Pattern NOT_NOW =
       Pattern.compile("-(LOADING|NOMASTERLINK|MASTERDOWN|BUSY)\\b.*");
 
-  /** A command is in memory several times on its way to the store. */
-  private static final long LARGEST_COMMAND = Runtime.getRuntime().maxMemory() / 8;
-
-  private static final int ARGUMENT_OVERHEAD = 48;
+  /**
+   * A server ignores an acknowledgement that overtakes the end of its copying process, and gathers
+   * its commands until the next one.
+   */
+  private static final long ACKNOWLEDGE_MS = 100;
 
   private final RespConnection connection;
   private final InputStream in;
+  private final Thread reader = Thread.currentThread();
   private final CountDownLatch closed = new CountDownLatch(1);
-  private Position position = Position.NONE;
-  private long bytesRead;
-  private long heardAt = System.nanoTime();
+  private final DiskQueue commands = new DiskQueue();
+  private final TemporaryFile rdb;
+  private volatile Optional<Position> start = Optional.empty();
 
-  /** Negative until the RDB is loaded. */
+  /** Negative until the RDB has arrived, and 0 until the store has it. */
   private volatile long applied = -1;
 
-  /**
-   * A command of the stream.
-   *
-   * @param isComplete false if it was too large for this process: then later arguments are missing
-   * @param after the position after it
-   */
-  record Received(List<String> arguments, boolean isComplete, long bytes, Position after) {}
+  /** The server does not let this user be its replica. */
+  static final class Refused extends IOException {
+    private static final long serialVersionUID = 1;
 
-  /** {@code connection}: logged in. The link closes it. */
-  ReplicationLink(RespConnection connection) {
-    this.connection = connection;
-    this.in = connection.input();
-  }
-
-  /** Asks for the changes after a position. Returns false if an RDB comes first. */
-  boolean resume(Position from) throws IOException, Command.Failed {
-    // A source that refuses an option works without it. Valkey wants a version before it sends
-    // fields that expire.
-    connection.call(List.of("REPLCONF", "capa", "eof", "capa", "psync2"));
-    connection.call(List.of("REPLCONF", "version", "9.0.0"));
-    send(
-        from.isNone()
-            ? List.of("PSYNC", "?", "-1")
-            : List.of("PSYNC", from.replicationId(), String.valueOf(from.offset() + 1)));
-    String answer = nextLine();
-    Matcher partial = PARTIAL.matcher(answer);
-    Matcher full = FULL.matcher(answer);
-    if (partial.matches()) {
-      String id = Optional.ofNullable(partial.group(1)).orElse(from.replicationId());
-      position = new Position(id, from.offset(), from.database());
-      applied = from.offset();
-    } else if (full.matches()) {
-      position = new Position(full.group(1), Long.parseLong(full.group(2)), 0);
-    } else if (NOT_NOW.matcher(answer).matches()) {
-      throw new IOException(RawText.display(answer.substring(1)));
-    } else {
-      throw new Command.Failed(
+    private Refused(String answer) {
+      super(
           "the source refuses PSYNC: "
               + RawText.display(answer.replaceFirst("^-", "").strip())
               + ". Give its user +psync and +replconf. If a provider forbids them, import without"
               + " --follow, stop the programs, and import again with --delete");
     }
-    Daemon.start("import-acknowledge", this::keepAlive);
-    return applied >= 0;
   }
 
-  Position position() {
-    return position;
+  /**
+   * Asks for the changes after a position. The calling thread is unparked when something arrives.
+   *
+   * @param connection logged in, with a timeout that is longer than the time between two PINGs. The
+   *     link closes it
+   */
+  ReplicationLink(RespConnection connection, Optional<Position> from) throws IOException {
+    this.connection = connection;
+    this.in = connection.input();
+    this.rdb = new TemporaryFile();
+    Daemon.start("import-receive", () -> receive(from));
   }
 
-  // ---------------------------------------------------------------- the RDB
-
-  /** Loads an RDB, and reads no byte after it. */
-  interface RdbSink {
-    /** Returns the database that the stream has selected. */
-    int load(InputStream rdb) throws IOException, Command.Failed;
-  }
-
-  void readRdb(RdbSink sink) throws IOException, Command.Failed {
-    String header = nextLine();
-    if (!header.startsWith("$")) {
-      throw new IOException("the source sends no copy: " + RawText.display(header));
+  /**
+   * Where the commands begin; {@linkplain Position#isCopying copying} if an {@link #rdb} comes
+   * first. Empty until that has arrived.
+   */
+  Optional<Position> start() throws IOException {
+    if (start.isEmpty()) {
+      commands.checkEnd();
     }
-    int database = sink.load(in);
-    if (header.startsWith(END_MARK)) {
-      String mark = header.substring(END_MARK.length());
-      if (!RawText.fromBytes(in.readNBytes(mark.length())).equals(mark)) {
-        throw new IOException("the copy does not end with its mark");
-      }
-    }
-    position = new Position(position.replicationId(), position.offset(), database);
-    heardAt = System.nanoTime();
+    return start;
   }
 
-  // ---------------------------------------------------------------- commands
-
-  boolean hasArrived() throws IOException {
-    return in.available() > 0 || (connection.hasUnreadBytes() && awaitCommand(1));
+  TemporaryFile rdb() {
+    return rdb;
   }
 
-  /** Whether a command has begun to arrive, or does so within this time. */
-  boolean awaitCommand(int ms) throws IOException {
-    if (in.available() > 0) {
-      return true;
-    }
-    connection.setTimeout(ms);
+  DiskQueue commands() {
+    return commands;
+  }
+
+  // ---------------------------------------------------------------- the thread that receives
+
+  private void receive(Optional<Position> from) {
     try {
-      in.mark(1);
-      read();
-      in.reset();
-      return true;
-    } catch (SocketTimeoutException quiet) {
-      if (System.nanoTime() - heardAt > TimeUnit.MILLISECONDS.toNanos(SILENCE_MS)) {
-        throw new IOException("the source has been silent for " + SILENCE_MS / 1000 + " s", quiet);
+      Position first = resume(from);
+      Daemon.start("import-acknowledge", this::keepAlive);
+      if (first.isCopying()) {
+        receiveRdb();
       }
-      return false;
-    } finally {
-      connection.setTimeout(SILENCE_MS);
+      // After an RDB with a mark, the server holds its commands back until this.
+      acknowledge(first.isCopying() ? 0 : first.offset());
+      start = Optional.of(first);
+      byte[] block = new byte[TemporaryFile.Blocks.BYTES];
+      while (true) {
+        LockSupport.unpark(reader);
+        commands.add(block, read(block, block.length));
+      }
+    } catch (IOException e) {
+      commands.endWith(e);
+      connection.close();
+      LockSupport.unpark(reader);
     }
   }
 
-  Received next() throws IOException {
-    bytesRead = 0;
-    long count = length('*');
-    List<String> arguments = new ArrayList<>();
-    for (long i = 0; i < count; i++) {
-      long length = length('$');
-      if (bytesRead + length + i * ARGUMENT_OVERHEAD <= LARGEST_COMMAND && arguments.size() == i) {
-        arguments.add(RawText.fromBytes(in.readNBytes((int) Math.min(length, 1 << 30))));
-      } else {
-        in.skipNBytes(length);
-      }
-      bytesRead += length;
-      if (!line().isEmpty()) {
-        throw new IOException("an argument in the replication stream has a wrong length");
-      }
+  private Position resume(Optional<Position> from) throws IOException {
+    // A server that refuses an option works without it. Valkey wants a version before it sends
+    // fields that expire.
+    connection.call(List.of("REPLCONF", "capa", "eof", "capa", "psync2"));
+    connection.call(List.of("REPLCONF", "version", "9.0.0"));
+    send(
+        from.map(at -> List.of("PSYNC", at.replicationId(), String.valueOf(at.offset() + 1)))
+            .orElse(List.of("PSYNC", "?", "-1")));
+    String answer = nextLine();
+    Matcher partial = PARTIAL.matcher(answer);
+    Matcher full = FULL.matcher(answer);
+    if (partial.matches() && from.isPresent()) {
+      String id = Optional.ofNullable(partial.group(1)).orElse(from.get().replicationId());
+      return new Position(id, from.get().offset(), from.get().database());
     }
-    if (arguments.isEmpty()) {
-      throw new IOException("the replication stream has an empty command");
+    if (full.matches()) {
+      return new Position(full.group(1), Long.parseLong(full.group(2)), Position.COPYING);
     }
-    boolean selects = arguments.size() == 2 && arguments.get(0).equalsIgnoreCase("SELECT");
-    int database = selects ? (int) number(arguments.get(1)) : position.database();
-    position = new Position(position.replicationId(), position.offset() + bytesRead, database);
-    heardAt = System.nanoTime();
-    return new Received(arguments, arguments.size() == count, bytesRead, position);
+    throw NOT_NOW.matcher(answer).matches()
+        ? new IOException(RawText.display(answer.substring(1)))
+        : new Refused(answer);
   }
 
-  private long length(char kind) throws IOException {
-    String line = line();
-    if (line.isEmpty() || line.charAt(0) != kind) {
-      throw new IOException("not a replication stream: " + RawText.display(line));
+  private void receiveRdb() throws IOException {
+    String line = nextLine();
+    Matcher header = RDB.matcher(line);
+    if (!header.matches()) {
+      throw new IOException("the source sends no copy: " + RawText.display(line));
     }
-    return number(line.substring(1));
+    Optional<String> mark = Optional.ofNullable(header.group(1));
+    long length = mark.isPresent() ? Long.MAX_VALUE : Long.parseLong(header.group(2));
+    byte[] block = new byte[TemporaryFile.Blocks.BYTES];
+    while (rdb.size() < length && !(mark.isPresent() && endsWith(mark.get()))) {
+      rdb.append(block, read(block, (int) Math.min(block.length, length - rdb.size())));
+    }
   }
 
-  private static long number(String text) throws IOException {
-    try {
-      return Integer.toUnsignedLong(Integer.parseUnsignedInt(text));
-    } catch (NumberFormatException e) {
-      throw new IOException("not a number in the replication stream: " + RawText.display(text), e);
+  private boolean endsWith(String mark) throws IOException {
+    byte[] last = new byte[mark.length()];
+    return rdb.size() >= last.length
+        && rdb.read(rdb.size() - last.length, last, 0, last.length) == last.length
+        && RawText.fromBytes(last).equals(mark);
+  }
+
+  private int read(byte[] block, int most) throws IOException {
+    int count = in.read(block, 0, most);
+    if (count < 0) {
+      throw new EOFException("the source has closed the connection");
     }
+    return count;
   }
 
   /** The next line that is not empty. */
-  private String nextLine() throws IOException, Command.Failed {
-    for (String line = line(); ; line = line()) {
-      if (!line.isEmpty()) {
-        return line;
-      }
-      Interruption.check();
+  private String nextLine() throws IOException {
+    String line = "";
+    while (line.isEmpty()) {
+      line = CommandStream.line(in).stripTrailing();
     }
-  }
-
-  private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = read(); next != '\n'; next = read()) {
-      if (line.length() == LONGEST_LINE) {
-        throw new IOException("not a replication stream: a line has no end");
-      }
-      line.append((char) next);
-    }
-    bytesRead += line.length() + 1;
-    return line.toString().stripTrailing();
-  }
-
-  private int read() throws IOException {
-    int next = in.read();
-    if (next < 0) {
-      throw new EOFException("the source has closed the connection");
-    }
-    return next;
+    return line;
   }
 
   // ---------------------------------------------------------------- acknowledgements
 
   /** The store has all changes up to here. So {@code WAIT} at the source counts it rightly. */
-  void acknowledge(long offset) throws IOException {
+  void acknowledge(long offset) {
     applied = offset;
-    send(List.of("REPLCONF", "ACK", String.valueOf(offset)));
+    try {
+      send(List.of("REPLCONF", "ACK", String.valueOf(offset)));
+    } catch (IOException e) {
+      // The thread that receives notices it too, and what is on disk can still be applied.
+    }
   }
 
-  /** The source drops a silent replica, also while the store elects a leader. */
+  /** The server drops a silent replica, also while the store elects a leader. */
   private void keepAlive() {
     try {
-      while (!closed.await(1, TimeUnit.SECONDS)) {
+      while (!closed.await(ACKNOWLEDGE_MS, TimeUnit.MILLISECONDS)) {
         long offset = applied;
         if (offset < 0) {
           send("\n".getBytes(US_ASCII));
@@ -271,5 +231,7 @@ final class ReplicationLink implements AutoCloseable {
   public void close() {
     closed.countDown();
     connection.close();
+    commands.close();
+    rdb.close();
   }
 }

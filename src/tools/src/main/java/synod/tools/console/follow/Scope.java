@@ -10,11 +10,15 @@ import synod.tools.console.shell.Command;
  * Which database of the source goes into which one of the store.
  *
  * @param only the one that is followed; empty if each goes into the one with its number
- * @param home the database of the bookmark, into which the only one goes
+ * @param home the database into which the only one goes; else 0
  * @param databases how many the store has
  */
 record Scope(Optional<Integer> only, int home, int databases) {
   static final int NONE = -1;
+  static final String ALL = "all";
+
+  /** A key of the source, with the number that its database has there. */
+  record SourceKey(int database, String name) {}
 
   /** {@code selected}: the database of the console, and of the connection. */
   static Scope of(Optional<Integer> only, int selected, Pipeline store) throws Command.Failed {
@@ -45,17 +49,22 @@ record Scope(Optional<Integer> only, int home, int databases) {
     return only.orElse(target);
   }
 
+  /** Whether the store should have the keys of this database of the source, even if it cannot. */
+  boolean covers(int source) {
+    return isWhole() || source == only.orElseThrow();
+  }
+
   boolean isWhole() {
     return only.isEmpty();
   }
 
-  /** The covered databases of the store that have keys. The selection of the connection is lost. */
-  List<Integer> used(Pipeline store) throws Command.Failed {
-    return isWhole() ? store.databases() : List.of(home);
+  /** The databases of the source, as the notes have them. */
+  String name() {
+    return only.map(String::valueOf).orElse(ALL);
   }
 
-  /** As the bookmark has it. */
-  String name() {
-    return only.map(String::valueOf).orElse(Bookmark.ALL);
+  /** The name of the import in the store. */
+  String importName() {
+    return isWhole() ? ALL : "db" + home;
   }
 }

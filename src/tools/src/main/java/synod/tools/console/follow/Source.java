@@ -1,96 +1,185 @@
 package synod.tools.console.follow;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.TreeMap;
-import synod.tools.console.keys.KeyReader;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import synod.tools.console.keys.Pipeline;
 import synod.tools.console.shell.Command;
+import synod.tools.console.spool.TemporaryFile;
 import synod.tools.console.transfer.ImportSource;
+import synod.tools.console.transfer.Masters;
+import synod.tools.console.transfer.Masters.Master;
+import synod.tools.console.transfer.Preflight;
 
-/**
- * The Redis that is followed, as an ordinary client sees it. State: a connection, if it has one.
- */
+/** The Redis or Redis Cluster that is followed. State: its masters, and the links to them. */
 final class Source implements AutoCloseable {
-  private final String address;
-  private final Map<String, String> environment;
-  private final String name;
-  private final Optional<Integer> onlyDatabase;
-  private Optional<ImportSource> connection;
+  private static final long RECONNECT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private final ImportSource named;
+  private final Report report;
+
+  /** By the id of the master. */
+  private final Map<String, Upstream> links = new LinkedHashMap<>();
+
+  private Masters masters;
+  private String problem = "";
+  private long connectAt = System.nanoTime();
 
   /** See {@link ImportSource#open}. */
-  Source(String address, Map<String, String> environment) throws Command.Failed {
-    ImportSource first = ImportSource.open(address, environment);
-    this.address = address;
-    this.environment = environment;
-    this.name = first.name();
-    this.onlyDatabase = first.onlyDatabase();
-    this.connection = Optional.of(first);
+  Source(String address, Map<String, String> environment, Report report) throws Command.Failed {
+    this.report = report;
+    try (ImportSource first = ImportSource.open(address, environment)) {
+      if (first.info("server").containsKey("synod_version")) {
+        throw new Command.Failed("the source is a Synod, which has no replication stream");
+      }
+      this.named = first;
+      this.masters = Masters.of(first).complete();
+    }
   }
 
   /** The address without a password. */
   String name() {
-    return name;
+    return named.name();
+  }
+
+  String nameOf(Upstream server) {
+    return masters.isCluster() ? server.master().name() : name();
   }
 
   Optional<Integer> onlyDatabase() {
-    return onlyDatabase;
+    return named.onlyDatabase();
   }
 
-  /** A further connection, which the caller closes. */
-  ImportSource connect() throws Command.Failed {
-    return ImportSource.open(address, environment);
+  Masters masters() {
+    return masters;
   }
 
-  /** The fields of a section of {@code INFO}. */
-  Map<String, String> info(String section) throws Command.Failed {
-    try {
-      if (connection.isEmpty()) {
-        connection = Optional.of(connect());
+  /** Checks the rights at all masters, and returns the databases in which they have keys. */
+  SortedSet<Integer> inspect() throws Command.Failed {
+    SortedSet<Integer> used = new TreeSet<>();
+    for (Master master : masters.all()) {
+      try (ImportSource server = named.at(master)) {
+        Preflight.checkFollowed(server);
+        Preflight.eviction(server).ifPresent(report::event);
+        used.addAll(onlyDatabase().isPresent() ? List.of() : server.databases());
       }
-      Map<String, String> fields = new TreeMap<>();
-      KeyReader.raw(connection.get().callSure("INFO", section))
-          .lines()
-          .map(line -> line.split(":", 2))
-          .filter(parts -> parts.length == 2)
-          .forEach(parts -> fields.put(parts[0], parts[1]));
-      return fields;
-    } catch (Command.Failed e) {
-      close();
-      throw e;
+    }
+    return used;
+  }
+
+  /** Asks a cluster for its masters again. Returns whether they or their slots have changed. */
+  boolean refresh() {
+    for (Master asked : masters.isCluster() ? masters.all() : List.<Master>of()) {
+      try (ImportSource node = named.at(asked)) {
+        Masters now = Masters.of(node).complete();
+        boolean hasChanged = now.isCluster() && !now.equals(masters);
+        if (hasChanged) {
+          masters = now;
+          links().stream().filter(this::hasLeft).forEach(this::remove);
+        }
+        return hasChanged;
+      } catch (Command.Failed unreachable) {
+        // The next one may know which replica has taken its place.
+      }
+    }
+    return false;
+  }
+
+  /** See {@link Masters#isSteady}. */
+  boolean isSteady() {
+    for (Master master : masters.isCluster() ? masters.all() : List.<Master>of()) {
+      try (ImportSource node = named.at(master)) {
+        if (!masters.isSteady(master, node)) {
+          return false;
+        }
+      } catch (Command.Failed unreachable) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasLeft(Upstream server) {
+    Master was = server.master();
+    return masters.all().stream()
+        .noneMatch(now -> now.id().equals(was.id()) && now.name().equals(was.name()));
+  }
+
+  // ---------------------------------------------------------------- links
+
+  /** Opens the links that are missing, unless that has just failed. */
+  void connect(Pipeline store, List<Position> known) throws Command.Failed {
+    if (System.nanoTime() - connectAt < 0) {
+      return;
+    }
+    for (Master master : masters.all()) {
+      try {
+        if (!links.containsKey(master.id())) {
+          links.put(master.id(), new Upstream(named, master, store, known));
+        }
+      } catch (IOException e) {
+        failed(e);
+      }
     }
   }
 
-  /**
-   * Where the replication stream ends now. Empty if the source does not answer, has another history
-   * than this one, or is a replica that has lost its master.
-   */
-  OptionalLong endOfStream(String replicationId) {
-    try {
-      Map<String, String> info = info("replication");
-      String offset = info.getOrDefault("master_repl_offset", "");
-      return replicationId.equals(info.get("master_replid"))
-              && !"down".equals(info.get("master_link_status"))
-              && offset.matches("[0-9]{1,18}")
-          ? OptionalLong.of(Long.parseLong(offset))
-          : OptionalLong.empty();
-    } catch (Command.Failed unreachable) {
-      return OptionalLong.empty();
-    }
+  /** A link has broken. The next one begins at the position that the store has. */
+  void drop(Upstream server, IOException cause) throws Command.Failed {
+    remove(server);
+    failed(cause);
   }
 
-  /** Whether the databases that are followed have no keys. */
-  boolean isEmpty() throws Command.Failed {
-    close(); // the connection may be as old as the link that broke
-    Map<String, String> databases = info("keyspace");
-    return onlyDatabase
-        .map(only -> !databases.containsKey("db" + only))
-        .orElse(databases.isEmpty());
+  private void remove(Upstream server) {
+    links.remove(server.master().id());
+    server.close();
+  }
+
+  private void failed(IOException cause) throws Command.Failed {
+    Interruption.check();
+    String reason = String.valueOf(cause.getMessage());
+    if (cause instanceof ReplicationLink.Refused || cause instanceof TemporaryFile.Unusable) {
+      throw new Command.Failed(reason);
+    }
+    if (!reason.equals(problem)) {
+      report.event("no link to the source, trying again: " + reason);
+    }
+    problem = reason;
+    connectAt = System.nanoTime() + RECONNECT_NS;
+  }
+
+  /** A copy, so that a link can be dropped meanwhile. */
+  Collection<Upstream> links() {
+    return new ArrayList<>(links.values());
+  }
+
+  /** Whether the store gets the changes of all masters. */
+  boolean isStreaming() {
+    boolean isStreaming =
+        links.size() == masters.all().size()
+            && links.values().stream().allMatch(Upstream::isStreaming);
+    problem = isStreaming ? "" : problem;
+    return isStreaming;
+  }
+
+  /** Whether the store has all that the masters had at this time, in ns. */
+  boolean isReachedAsOf(long time) {
+    return isStreaming() && links.values().stream().allMatch(it -> it.lag().hasAllAsOf(time));
+  }
+
+  /** Whether a key is in the slots that a server has now. */
+  boolean owns(Upstream server, String key) {
+    return masters.ownerOf(key).id().equals(server.master().id());
   }
 
   @Override
   public void close() {
-    connection.ifPresent(ImportSource::close);
-    connection = Optional.empty();
+    links().forEach(this::remove);
   }
 }

@@ -1,78 +1,109 @@
 package synod.tools.console.follow;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.tools.console.keys.ExpiryTimes;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import synod.tools.console.follow.CommandStream.Received;
+import synod.tools.console.follow.Scope.SourceKey;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.transfer.ImportSource;
+import synod.tools.console.shell.Table;
 import synod.tools.console.transfer.ImportTally;
 
-/**
- * The end of an import whose store has all changes. The programs wait only until the keys have
- * their times of expiry. The comparison runs while they work.
- */
-final class Switchover {
-  private static final int POLL_MS = 100;
+/** The end of an import whose source is idle. Its databases are released only if all is equal. */
+record Switchover(Source source, Target target, Report report, Screen screen) {
+  private static final int NAMED = 5;
 
-  private final Source source;
-  private final Target target;
-  private final Screen screen;
-  private final Report report;
-
-  Switchover(Source source, Target target, Screen screen) {
-    this.source = source;
-    this.target = target;
-    this.screen = screen;
-    this.report = new Report(screen);
-  }
-
-  /** Fails unless the store has everything that the source has. */
-  void run(ImportTally tally, ReplicationLink link, ClusterClient client) throws Command.Failed {
-    try (ImportSource server = source.connect();
-        Comparison comparison = new Comparison(server, target.reader(), target.scope(), report)) {
-      ExpiryTimes times = ExpiryTimes.between(server, target.reader());
-      target.expiry().release(times.clockShift());
-      comparison.watch(client.firstReachable());
-      target.fence().remove();
-      report.event("start the programs with Synod now; comparing both sides meanwhile");
-      comparison.run(times);
-      Optional<String> late = lateWrite(link);
-      report.clear();
-      long different = comparison.print(screen);
-      late.ifPresent(screen::print);
-      tally.reportRefusals(screen);
-      if (different > 0) {
-        throw new Command.Failed("Synod differs in " + KeyReader.counted(different));
-      }
+  void run(Comparison comparison, Doubts doubts, Changes changes) throws Command.Failed {
+    report.close();
+    print(comparison, doubts);
+    if (!doubts.areNone() || !comparison.otherLibraries().isEmpty()) {
+      throw different(doubts);
+    }
+    target.fence().end();
+    report.event("all is equal: start the programs with Synod now");
+    for (Upstream server : source.links()) {
+      Optional<String> late = lateWrite(server, changes.translatorOf(server));
       if (late.isPresent()) {
+        screen.print(late.get());
         throw new Command.Failed("writes may be missing in Synod: see above");
       }
     }
   }
 
-  /** A line if a program has stayed with the source, or if that is unknown. */
-  private Optional<String> lateWrite(ReplicationLink link) {
-    String unknown = "The source does not tell whether it was written after the switch.";
-    OptionalLong end = source.endOfStream(link.position().replicationId());
+  private void print(Comparison comparison, Doubts doubts) {
+    if (doubts.hasComparedAll()) {
+      long keys = Long.parseLong(target.state().note(Doubts.COMPARED));
+      screen.print("compared", keys, "compared: " + keys);
+    }
+    if (screen.isJson()) {
+      // Scripts for version 0.2.0 read this field. That version compared after the switch.
+      screen.print("changed", 0, "changed in Synod since the switch: 0");
+    }
+    long copied = comparison.copiedAgain();
+    screen.print("copied_again", copied, "copied again: " + copied);
+    long different = doubts.failed().size() + (long) comparison.otherLibraries().size();
+    screen.print("different", different, "different: " + different);
+    if (!doubts.failed().isEmpty()) {
+      screen.print(table(doubts.failed()));
+    }
+    comparison.otherLibraries().forEach(screen::print);
+  }
+
+  private static Table table(Map<SourceKey, String> failed) {
+    Map<String, List<SourceKey>> byReason = new TreeMap<>();
+    failed.forEach((key, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>()).add(key));
+    Table table = new Table("difference", "keys", "such as");
+    byReason.forEach(
+        (why, keys) -> {
+          List<String> names = keys.stream().limit(NAMED).map(Switchover::shown).toList();
+          table.add(List.of(why, String.valueOf(keys.size()), String.join("  ", names)));
+        });
+    return table;
+  }
+
+  private static String shown(SourceKey key) {
+    return ImportTally.shown(key.name())
+        + (key.database() == 0 ? "" : " (db" + key.database() + ")");
+  }
+
+  private Command.Failed different(Doubts doubts) {
+    String keys =
+        (doubts.hasComparedAll() ? "" : "at least ") + KeyReader.counted(doubts.failed().size());
+    boolean isShared = !target.state().note(ImportState.SHARED).isEmpty();
+    return new Command.Failed(
+        (doubts.failed().isEmpty() ? "libraries" : keys)
+            + " could not be copied, so the import is not finished and its databases take no"
+            + " writes. "
+            + (isShared
+                ? "Programs may have written to Synod during the import of version 0.2.0: '--follow"
+                    + " --finish --delete' replaces that"
+                : "Remove the cause and finish again")
+            + ", or end it with what it has: 'import --follow --abandon'");
+  }
+
+  /** A line if a program has stayed with the source. A source that is gone takes no writes. */
+  private static Optional<String> lateWrite(Upstream server, Translator translator)
+      throws Command.Failed {
+    OptionalLong end = server.measure();
     try {
-      while (link.position().offset() < end.orElse(0)) {
-        for (ReplicationLink.Received command : Batch.read(link, POLL_MS)) {
-          List<String> arguments = command.arguments();
-          if (Batch.isOfAProgram(command)
-              && target.scope().target(command.after().database()) != Scope.NONE) {
-            return Optional.of(
-                "A program still writes to the source: " + Follower.describe(arguments));
+      while (server.stream().position().offset() < end.orElse(0)) {
+        for (Received command : server.stream().batch()) {
+          if (command.isOfAProgram() && !translator.translate(command).equals(Translator.NOTHING)) {
+            return Optional.of("A program still writes to the source: " + command.describe());
           }
         }
+        LockSupport.parkNanos(Changes.POLL_NS / 10);
       }
-      return end.isPresent() ? Optional.empty() : Optional.of(unknown);
+      return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(unknown);
+      return Optional.of("The source does not tell what it has done since the switch.");
     }
   }
 }

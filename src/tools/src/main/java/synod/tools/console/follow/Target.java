@@ -1,7 +1,5 @@
 package synod.tools.console.follow;
 
-import java.util.List;
-import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
 import synod.tools.console.shell.Command;
 
@@ -10,31 +8,20 @@ import synod.tools.console.shell.Command;
  *
  * @param reader a connection apart from that of the fence
  */
-record Target(Scope scope, FencedStore fence, Pipeline reader) {
-  HeldExpiry expiry() {
-    return new HeldExpiry(fence, reader, scope);
+record Target(Scope scope, FencedStore fence, Pipeline reader, Consent consent) {
+  ImportState state() {
+    return fence.state();
   }
 
-  /** The keys in the databases of a scope, without those of an import. */
-  static long countKeys(Scope scope, Pipeline store) throws Command.Failed {
-    long keys = 0;
-    for (int database : scope.used(store)) {
-      store.select(database);
-      keys += KeyReader.number(store.callSure("DBSIZE"));
-      keys -= KeyReader.number(store.callSure("EXISTS", Bookmark.KEY, HeldExpiry.INDEX));
-    }
-    return keys;
+  /** An import holds a database from the moment at which the source uses it. */
+  void take(int database) throws Command.Failed {
+    consent.take(database, fence, reader);
   }
 
-  /** Deletes all keys, and notes in the same transaction that a copy has begun. */
-  void clearFor(String source) throws Command.Failed {
-    boolean hasCopy = !fence.bookmark().source().isEmpty();
-    fence.commitSure(
-        List.of(Write.of(scope.home(), scope.isWhole() ? "FLUSHALL" : "FLUSHDB")),
-        fence.bookmark().copying(source, scope.name()));
-    if (hasCopy && scope.isWhole()) {
-      // A store below level 8 refuses it, and has no libraries.
-      fence.commitRepeatable(List.of(Write.of(0, "FUNCTION", "FLUSH")), fence.bookmark());
-    }
+  /** For reads and writes in a database that is held. It shares the connection of the reader. */
+  Pipeline in(int database) throws Command.Failed {
+    Pipeline copy = new FencedCopy(fence, reader);
+    copy.select(database);
+    return copy;
   }
 }

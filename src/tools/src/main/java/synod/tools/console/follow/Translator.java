@@ -3,92 +3,115 @@ package synod.tools.console.follow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.LongSupplier;
+import java.util.Optional;
+import java.util.Set;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.commands.CommandError;
 import synod.commands.table.RedisCommands;
+import synod.commands.usage.RedisCommand;
+import synod.tools.console.follow.CommandStream.Received;
+import synod.tools.console.follow.Scope.SourceKey;
 import synod.tools.console.shell.RawText;
 
 /**
  * Turns a command of the replication stream into writes for the store. The source sends the effects
  * of scripts, and of commands that block or depend on chance, so most commands stay as they are.
+ *
+ * @param held the databases that the import holds at the moment
+ * @param isOfCluster the server has only a part of the keys
  */
-final class Translator {
-  private static final List<String> OF_THE_STREAM =
-      List.of("PING", "SELECT", "MULTI", "EXEC", "REPLCONF");
+record Translator(Scope scope, Set<Integer> held, ClockShift clock, boolean isOfCluster) {
+  static final Effect NOTHING = new Effect(List.of(), List.of(), Rest.NONE);
 
-  static final Effect NOTHING = new Writes(List.of());
-
-  private final Scope scope;
-  private final long clockShift;
-  private final ExpiryRewriter expiry;
-
-  /** What a command means for the store. */
-  sealed interface Effect {}
-
-  record Writes(List<Write> writes) implements Effect {}
-
-  /** The store cannot do it. */
-  record Unsupported(String reason) implements Effect {}
-
-  /** It brings keys from a database that is not followed. */
-  record NeedsCopy(String reason) implements Effect {}
+  /** The last two concern the ids of idempotent producers, which the store does not keep. */
+  private static final List<String> WITHOUT_EFFECT =
+      List.of("PING", "SELECT", "MULTI", "EXEC", "REPLCONF", "SCRIPT", "XCFGSET", "XIDMPRECORD");
 
   /**
-   * @param clockShift how many ms the clock of the store is ahead of that of the source
-   * @param sourceTime the clock of the source, in ms since 1970
+   * What a command means for the store.
+   *
+   * @param keys those that it reads or changes, as far as they are known and followed
    */
-  Translator(Scope scope, long clockShift, LongSupplier sourceTime) {
-    this.scope = scope;
-    this.clockShift = clockShift;
-    this.expiry = new ExpiryRewriter(sourceTime);
+  record Effect(List<Write> writes, List<SourceKey> keys, Rest rest) {}
+
+  /** What the writes leave to the {@link Comparison}. */
+  enum Rest {
+    NONE,
+    /** Two databases have exchanged their keys, so the names of doubted keys are outdated. */
+    SWAP,
+    /** The keys have to be copied. */
+    KEYS,
+    /** Any key may have changed. */
+    ALL,
+    LIBRARIES
   }
 
-  /** {@code database}: the one that the stream has selected. */
-  Effect translate(int database, List<String> arguments) {
-    List<String> command = new ArrayList<>(arguments);
-    String name = command.get(0).toUpperCase(Locale.ROOT);
+  Effect translate(Received received) {
+    List<String> command = new ArrayList<>(received.arguments());
+    String name = received.name();
     command.set(0, name.equals("RESTORE-ASKING") ? "RESTORE" : name);
+    Write change = new Write(received.after().database(), command);
     try {
-      return OF_THE_STREAM.contains(name) ? NOTHING : translate(new Write(database, command));
-    } catch (IndexOutOfBoundsException | NumberFormatException e) {
-      return new Unsupported("unknown form of " + RawText.display(name));
+      if (WITHOUT_EFFECT.contains(name)) {
+        return NOTHING;
+      }
+      return received.isComplete() ? translate(change) : unknown(change);
+    } catch (IndexOutOfBoundsException | NumberFormatException | CommandError e) {
+      return unknown(change);
     }
   }
 
   private Effect translate(Write change) {
     return switch (change.name()) {
-      case "FLUSHALL" -> atHome(List.of(scope.isWhole() ? "FLUSHALL" : "FLUSHDB"));
+      case "FLUSHALL" -> flush(List.copyOf(held));
+      case "FLUSHDB" -> flush(List.of(scope.target(change.database())));
       case "PUBLISH", "SPUBLISH" -> message(change.arguments());
       case "FUNCTION" -> function(change.arguments());
-      case "SCRIPT", "XCFGSET", "XIDMPRECORD" -> NOTHING;
       case "SWAPDB" -> swap(change.arguments());
       case "MOVE", "COPY" -> betweenDatabases(change);
-      default -> inItsDatabase(change);
+      default -> scope.covers(change.database()) ? inItsDatabase(change) : NOTHING;
     };
   }
 
-  private Effect atHome(List<String> command) {
-    return new Writes(List.of(new Write(scope.home(), command)));
+  /** The first argument of a command is mostly its key. */
+  private Effect unknown(Write change) {
+    List<SourceKey> first =
+        change.arguments().stream()
+            .skip(1)
+            .limit(1)
+            .map(it -> new SourceKey(change.database(), it))
+            .toList();
+    return new Effect(List.of(), scope.covers(change.database()) ? first : List.of(), Rest.ALL);
+  }
+
+  private Effect flush(List<Integer> databases) {
+    if (isOfCluster) {
+      return new Effect(List.of(), List.of(), Rest.ALL);
+    }
+    List<Write> writes =
+        databases.stream().filter(held::contains).map(it -> Write.of(it, "FLUSHDB")).toList();
+    return new Effect(writes, List.of(), Rest.NONE);
+  }
+
+  private Effect atHome(List<String> command, Rest rest) {
+    return new Effect(List.of(new Write(scope.home(), command)), List.of(), rest);
   }
 
   /** Messages belong to no database: the imports of two databases would each send them. */
   private Effect message(List<String> command) {
     boolean isOfSentinels = command.get(1).equals("__sentinel__:hello");
-    return scope.isWhole() && !isOfSentinels ? atHome(command) : NOTHING;
+    return scope.isWhole() && !isOfSentinels ? atHome(command, Rest.NONE) : NOTHING;
   }
 
-  /** The import of one database shares the libraries with others, so it only adds to them. */
+  /** The store may have libraries of its own, so no command for all of them is passed on. */
   private Effect function(List<String> command) {
     String last = command.get(command.size() - 1);
     return switch (command.get(1).toUpperCase(Locale.ROOT)) {
-      case "LOAD" -> atHome(List.of("FUNCTION", "LOAD", "REPLACE", last));
+      case "LOAD" -> atHome(List.of("FUNCTION", "LOAD", "REPLACE", last), Rest.LIBRARIES);
       case "RESTORE" ->
-          atHome(
-              scope.isWhole()
-                  ? command
-                  : List.of("FUNCTION", "RESTORE", command.get(2), "REPLACE"));
-      default -> scope.isWhole() ? atHome(command) : NOTHING;
+          atHome(List.of("FUNCTION", "RESTORE", command.get(2), "REPLACE"), Rest.LIBRARIES);
+      default -> new Effect(List.of(), List.of(), Rest.LIBRARIES);
     };
   }
 
@@ -98,35 +121,31 @@ final class Translator {
     if (one == other) {
       return NOTHING;
     }
-    return one == Scope.NONE || other == Scope.NONE
-        ? new NeedsCopy("SWAPDB has brought keys of a database that is not followed")
-        : atHome(command);
+    if (one == Scope.NONE || other == Scope.NONE) {
+      return new Effect(List.of(), List.of(), Rest.ALL);
+    }
+    return held.contains(one) || held.contains(other) ? atHome(command, Rest.SWAP) : NOTHING;
   }
 
   private Effect betweenDatabases(Write change) {
-    int from = scope.target(change.database());
-    int to = scope.target(destination(change));
-    if (to == Scope.NONE) {
-      boolean leaves = from != Scope.NONE && change.name().equals("MOVE");
-      return leaves
-          ? new Writes(expiry.rewrite(Write.of(from, "DEL", change.arguments().get(1))))
-          : NOTHING;
-    }
-    if (from == Scope.NONE) {
-      return new NeedsCopy(change.name() + " has brought a key of a database that is not followed");
-    }
-    List<String> command = new ArrayList<>(change.arguments());
+    List<String> command = change.arguments();
     int place = placeOfDestination(change);
-    if (place > 0) {
-      command.set(place, String.valueOf(to));
+    SourceKey from = new SourceKey(change.database(), command.get(1));
+    SourceKey to =
+        new SourceKey(
+            place > 0 ? Integer.parseInt(command.get(place)) : change.database(),
+            command.get(change.name().equals("MOVE") ? 1 : 2));
+    List<SourceKey> keys =
+        List.of(from, to).stream().filter(it -> scope.covers(it.database())).toList();
+    int source = scope.target(from.database());
+    int destination = scope.target(to.database());
+    if (source == Scope.NONE || destination == Scope.NONE) {
+      return keys.isEmpty() ? NOTHING : new Effect(List.of(), keys, Rest.KEYS);
     }
-    return new Writes(expiry.rewrite(new Write(from, command)));
-  }
-
-  /** The database to which a command writes. */
-  static int destination(Write write) {
-    int place = placeOfDestination(write);
-    return place > 0 ? Integer.parseInt(write.arguments().get(place)) : write.database();
+    if (place > 0) {
+      command.set(place, String.valueOf(destination));
+    }
+    return new Effect(List.of(new Write(source, command)), keys, Rest.NONE);
   }
 
   private static int placeOfDestination(Write write) {
@@ -142,31 +161,37 @@ final class Translator {
   }
 
   private Effect inItsDatabase(Write change) {
+    List<String> command = change.arguments();
+    Arguments arguments =
+        new Arguments(command.stream().map(word -> Bytes.of(RawText.toBytes(word))).toList());
+    Optional<RedisCommand> known = RedisCommands.find(arguments);
+    if (known.isEmpty()) {
+      return unknown(change);
+    }
+    List<SourceKey> keys =
+        known.get().usage().keys().of(arguments).stream()
+            .map(key -> new SourceKey(change.database(), RawText.fromBytes(key.array())))
+            .toList();
     int database = scope.target(change.database());
     if (database == Scope.NONE) {
-      return scope.isWhole() ? new Unsupported("databases beyond clients.databases") : NOTHING;
+      return new Effect(List.of(), keys, Rest.KEYS);
     }
-    List<String> command = new ArrayList<>(change.arguments());
-    if (List.of("XDELEX", "XACKDEL").contains(change.name())) {
-      return StreamDeletion.translate(database, command);
+    if (List.of("XADD", "XTRIM").contains(change.name())) {
+      removeTrimOptions(command);
     }
-    List<Bytes> name =
-        command.stream().limit(2).map(argument -> Bytes.of(RawText.toBytes(argument))).toList();
-    if (RedisCommands.find(new Arguments(name)).isEmpty()) {
-      return new Unsupported("Synod has no command " + RawText.display(change.name()));
+    clock.applyTo(command);
+    // The DEL of the master that a key has left may arrive before this, or after it.
+    boolean migrates = isOfCluster && change.name().equals("RESTORE");
+    if (migrates) {
+      command.add("REPLACE");
     }
-    switch (change.name()) {
-      case "XADD", "XTRIM" -> removeTrimOptions(command);
-      case "XCLAIM" -> shiftDeliveryTime(command);
-      default -> {}
-    }
-    return new Writes(expiry.rewrite(new Write(database, command)));
+    return new Effect(
+        List.of(new Write(database, command)), keys, migrates ? Rest.KEYS : Rest.NONE);
   }
 
   /**
-   * The source has made the threshold exact, and its replicas ignore {@code LIMIT}. {@code KEEPREF}
-   * of Redis 8.2 is the default, which level 8 does not know by name, and an entry that is sent was
-   * no duplicate for {@code IDMP}.
+   * The source has made the threshold exact, and its replicas ignore {@code LIMIT}. An entry that
+   * is sent was no duplicate for {@code IDMP}.
    */
   private static void removeTrimOptions(List<String> command) {
     int at = 2;
@@ -178,14 +203,6 @@ final class Translator {
         case "LIMIT", "IDMPAUTO" -> command.subList(at, at + 2).clear();
         case "IDMP" -> command.subList(at, at + 3).clear();
         default -> at = command.size(); // the id, and then fields
-      }
-    }
-  }
-
-  private void shiftDeliveryTime(List<String> command) {
-    for (int i = 6; i + 1 < command.size(); i++) {
-      if (command.get(i).equalsIgnoreCase("TIME")) {
-        command.set(i + 1, String.valueOf(Long.parseLong(command.get(i + 1)) + clockShift));
       }
     }
   }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import synod.tools.console.keys.DatabaseSizes;
 import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.Address;
@@ -14,16 +15,25 @@ import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 
-/** An import that runs or was interrupted, as {@code status} shows it. Its keys do not expire. */
+/**
+ * An import that runs or was interrupted, as {@code status} shows it. Neither command that it
+ * offers replaces a write of another client.
+ */
 public final class UnfinishedImport {
   private static final int TIMEOUT_MS = 1000;
 
-  private final int database;
-  private final Bookmark bookmark;
+  /** Raw text. */
+  private final String source;
 
-  private UnfinishedImport(int database, Bookmark bookmark) {
-    this.database = database;
-    this.bookmark = bookmark;
+  private final boolean isWhole;
+  private final List<Integer> databases;
+  private final boolean isOld;
+
+  private UnfinishedImport(String source, boolean isWhole, List<Integer> databases, boolean isOld) {
+    this.source = source;
+    this.isWhole = isWhole;
+    this.databases = databases;
+    this.isOld = isOld;
   }
 
   /** Prints a line for each that this user may read. A replica that is slow or refuses has none. */
@@ -38,11 +48,17 @@ public final class UnfinishedImport {
   }
 
   private static List<UnfinishedImport> find(Address replica) {
+    List<UnfinishedImport> found = new ArrayList<>();
     try (RespConnection connection = new RespConnection(replica, TIMEOUT_MS)) {
-      return find(commands -> call(connection, commands));
+      Pipeline store = commands -> call(connection, commands);
+      if (!(store.callOne("SYNOD", "IMPORTS") instanceof RespReply.Failure)) {
+        addPresent(store, found);
+      }
+      addOld(store, found);
     } catch (IOException | Command.Failed unknown) {
-      return List.of();
+      // What was found before is still true.
     }
+    return found;
   }
 
   private static List<RespReply> call(RespConnection connection, List<List<String>> commands)
@@ -54,44 +70,61 @@ public final class UnfinishedImport {
     }
   }
 
-  private static List<UnfinishedImport> find(Pipeline store) throws Command.Failed {
-    List<Integer> databases =
-        DatabaseSizes.fromInfo(store).map(sizes -> List.copyOf(sizes.keySet())).orElse(List.of(0));
-    List<List<String>> reads = new ArrayList<>();
-    for (int database : databases) {
-      reads.add(List.of("SELECT", String.valueOf(database)));
-      reads.add(List.of("HGETALL", Bookmark.KEY));
-    }
-    List<RespReply> replies = store.call(reads);
-    List<UnfinishedImport> found = new ArrayList<>();
-    for (int i = 0; i < databases.size(); i++) {
-      int database = databases.get(i);
-      // A user without the right to SELECT stays in database 0, which comes first.
-      if (database == 0 || !(replies.get(2 * i) instanceof RespReply.Failure)) {
-        Bookmark.of(replies.get(2 * i + 1))
-            .filter(bookmark -> !bookmark.source().isEmpty())
-            .ifPresent(bookmark -> found.add(new UnfinishedImport(database, bookmark)));
+  private static void addPresent(Pipeline store, List<UnfinishedImport> found)
+      throws Command.Failed {
+    for (ImportState state : ImportState.all(store, ImportState.SOURCE)) {
+      if (!state.databases().isEmpty()) {
+        boolean isWhole = state.name().equals(Scope.ALL);
+        List<Integer> held = List.copyOf(state.databases());
+        found.add(new UnfinishedImport(state.note(ImportState.SOURCE), isWhole, held, false));
       }
     }
-    return found;
   }
 
-  private boolean isWhole() {
-    return bookmark.scope().equals(Bookmark.ALL);
+  private static void addOld(Pipeline store, List<UnfinishedImport> found) throws Command.Failed {
+    for (int database :
+        DatabaseSizes.fromInfo(store)
+            .map(sizes -> List.copyOf(sizes.keySet()))
+            .orElse(List.of(0))) {
+      if (found.stream().noneMatch(other -> other.databases.contains(database))) {
+        OldImport.in(store, database)
+            .map(
+                it ->
+                    new UnfinishedImport(
+                        RawText.encode(it.source()), it.isWhole(), List.of(database), true))
+            .ifPresent(found::add);
+      }
+    }
   }
 
   private Map<String, Object> fields() {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("source", bookmark.source());
-    fields.put("database", isWhole() ? Bookmark.ALL : database);
+    fields.put("source", RawText.decode(source));
+    fields.put("database", isWhole ? Scope.ALL : databases.get(0));
     return fields;
   }
 
   private String line() {
-    return "unfinished import: its keys do not expire until "
-        + (isWhole() ? "" : "'select " + database + "', then ")
-        + "'import "
-        + RawText.quote(RawText.encode(bookmark.source()))
-        + " --follow --finish' or 'import --follow --abandon'";
+    String select = isWhole ? "" : "'select " + databases.get(0) + "', then ";
+    String finish = "'import " + RawText.quote(source) + " --follow --finish'";
+    String abandon = "'import --follow --abandon'";
+    if (isOld) {
+      return "unfinished import of version 0.2.0: its keys do not expire. If programs use Synod"
+          + " already, end it with "
+          + select
+          + abandon
+          + "; if not, with "
+          + select
+          + finish;
+    }
+    return "unfinished import: "
+        + (databases.size() == 1 ? "database " : "databases ")
+        + databases.stream().map(String::valueOf).collect(Collectors.joining(", "))
+        + (databases.size() == 1 ? " takes" : " take")
+        + " no writes, and nothing expires there, until "
+        + select
+        + finish
+        + " or "
+        + abandon;
   }
 }

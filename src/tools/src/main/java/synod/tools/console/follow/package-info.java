@@ -1,19 +1,24 @@
 /**
- * {@code import --follow}: a replica of a Redis that writes into the store.
+ * {@code import --follow}: a replica of a Redis, or of each master of a Redis Cluster, that writes
+ * into the store.
  *
  * <pre>
- *   source -- ReplicationLink -+- RDB ------- FullCopy -----------------+- FencedStore -- store
- *                              +- commands -- Translator, ChangeWriter -+
+ *   master -+- ReplicationLink -- disk -+- RDB ------- FullCopy -------------+- FencedStore -- store
+ *           |                           +- commands -- Translator, Changes --+
+ *           +- Upstream, as a client ----------------- Comparison -----------+
  * </pre>
  *
  * <p>Invariants:
  *
  * <ol>
- *   <li>The store has exactly the changes up to the position in its {@link Bookmark}, because one
- *       transaction writes both.
- *   <li>Only the import that the bookmark names changes the store.
- *   <li>Until the import finishes, only the source decides that a key has expired ({@link
- *       HeldExpiry}).
+ *   <li>The store has the changes up to each {@link Position} in the notes of the import, because
+ *       one transaction writes both.
+ *   <li>Only the last run of an import changes its databases, and nothing expires in them ({@link
+ *       synod.commands.Imports}).
+ *   <li>The notes name each key that may be wrong, or say that all keys are still to be compared
+ *       ({@link Doubts}). The import finishes only when they do neither.
+ *   <li>Keys that did not come from the history that is followed are replaced only with {@link
+ *       Consent}.
  * </ol>
  *
  * <p>Only {@link synod.tools.console} itself and its {@code status} use this package.

@@ -2,6 +2,7 @@ package synod.tools.console.keys;
 
 import java.util.List;
 import java.util.OptionalLong;
+import synod.client.ErrorCode;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
@@ -57,10 +58,16 @@ public final class ExpiryTimes {
     double difference = here.difference() - there.difference();
     boolean isNone = Math.abs(difference) <= here.error() + there.error() + 1;
     double shift = isNone ? 0 : difference;
-    if (source.callOne("PEXPIRETIME", "synod") instanceof RespReply.Failure) {
+    if (!hasPexpiretime(source)) {
       return new ExpiryTimes("PTTL", here.difference(), Math.round(shift)); // before Redis 7
     }
     return new ExpiryTimes("PEXPIRETIME", shift, Math.round(shift));
+  }
+
+  /** A node of a cluster may send the question to another one, and a user may lack the key. */
+  public static boolean hasPexpiretime(Pipeline server) throws Command.Failed {
+    return !(server.callOne("PEXPIRETIME", "synod") instanceof RespReply.Failure failure
+        && (failure.is(ErrorCode.ERR) || failure.message().contains("to run")));
   }
 
   /** For the keys of the store itself. */
@@ -86,6 +93,9 @@ public final class ExpiryTimes {
 
   /** The time in ms since 1970; 0 if the key does not expire. Empty if there is no such key. */
   public OptionalLong read(RespReply reply) throws Command.Failed {
+    if (reply instanceof RespReply.Failure failure) {
+      throw new Command.Failed(command + ": " + failure.display(), failure.code());
+    }
     if (!(reply instanceof RespReply.Whole whole)) {
       throw new Command.Failed(command + ": " + reply.display());
     }

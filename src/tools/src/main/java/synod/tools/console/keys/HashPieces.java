@@ -16,7 +16,6 @@ public final class HashPieces {
   /** The command that gives fields their time. Redis has it since 7.4, and Valkey since 9. */
   public static final String EXPIRE = "HPEXPIREAT";
 
-  private static final long GONE = -2;
   private static final long NEVER = -1;
   private static final int MOST_FIELDS = 512;
 
@@ -39,9 +38,8 @@ public final class HashPieces {
    * Asks a server for the times of fields that a scan has found, and writes those that still exist.
    *
    * @param pairs fields and values in turn
-   * @param clockShift see {@link ExpiryTimes#clockShift}
    */
-  void copy(Pipeline server, String key, List<String> pairs, long clockShift)
+  void copy(Pipeline server, String key, List<String> pairs, KeyReader.Times clock)
       throws Command.Failed {
     List<String> kept = new ArrayList<>();
     Map<String, Long> expiries = new LinkedHashMap<>();
@@ -49,11 +47,13 @@ public final class HashPieces {
       List<String> part = pairs.subList(from, Math.min(pairs.size(), from + 2 * MOST_FIELDS));
       List<Long> times = times(server, key, part);
       for (int i = 0; i < times.size(); i++) {
-        if (times.get(i) != GONE) {
+        long time = Math.max(1, times.get(i) + clock.shift());
+        boolean expires = times.get(i) >= 0 && time >= clock.goneBefore();
+        if (expires || times.get(i) == NEVER) {
           kept.addAll(part.subList(2 * i, 2 * i + 2));
         }
-        if (times.get(i) >= 0) {
-          expiries.put(part.get(2 * i), Math.max(1, times.get(i) + clockShift));
+        if (expires) {
+          expiries.put(part.get(2 * i), time);
         }
       }
     }
@@ -72,7 +72,7 @@ public final class HashPieces {
       return KeyReader.items(reply).stream().map(KeyReader::number).toList();
     }
     if (hasTimes(server, key)) {
-      throw new Command.Failed("HPEXPIRETIME: " + failure.message());
+      throw new Command.Failed("HPEXPIRETIME: " + failure.message(), failure.code());
     }
     return Collections.nCopies(count, NEVER);
   }

@@ -13,7 +13,9 @@ import synod.tools.console.shell.Command;
 public final class KeyComparer {
   private static final int BATCH_BYTES = 1 << 20;
 
-  /** Times this close are equal, and a key this close to its end may be gone on one side. */
+  private static final int QUESTIONS_AT_ONCE = 200;
+
+  /** Times this close are equal. */
   private static final long SAME_MS = 1000;
 
   private final Pipeline source;
@@ -25,6 +27,7 @@ public final class KeyComparer {
     MISSING("missing in Synod"),
     EXTRA("only in Synod"),
     VALUE("another value"),
+    PERSISTENCE("expires on one side only"),
     EXPIRY("another time of expiry");
 
     private final String description;
@@ -44,55 +47,38 @@ public final class KeyComparer {
     this.times = times;
   }
 
-  /** The differences among these keys of the source. */
+  /**
+   * The differences among these keys, of which either side may lack some. An error of the source
+   * about any of them is thrown, with its code.
+   */
   public Map<String, Difference> compare(List<String> names) throws Command.Failed {
     Map<String, Difference> found = compareOnce(names);
     // A field may have expired between the two reads, and a scan may have repeated an element.
     return found.isEmpty() ? found : compareOnce(List.copyOf(found.keySet()));
   }
 
-  /** Those of these keys of the store that the source does not have. */
-  public Map<String, Difference> extra(List<String> names) throws Command.Failed {
-    List<RespReply> exist = source.callEach("EXISTS", names);
-    List<String> absent = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      if (KeyReader.number(exist.get(i)) == 0) {
-        absent.add(names.get(i));
-      }
-    }
-    Map<String, Difference> found = new LinkedHashMap<>();
-    lasting(store, absent).forEach(name -> found.put(name, Difference.EXTRA));
-    return found;
-  }
-
-  /** The keys that still exist, and do not expire in a moment. */
-  private static List<String> lasting(Pipeline server, List<String> names) throws Command.Failed {
-    List<RespReply> left = server.callEach("PTTL", names);
-    List<String> lasting = new ArrayList<>();
+  /** A source that is a replica hides an overdue key before its master deletes it. */
+  private void addExtra(List<String> names, Map<String, Difference> found) throws Command.Failed {
+    List<RespReply> left = store.callEach("PTTL", names);
     for (int i = 0; i < names.size(); i++) {
       long ms = KeyReader.number(left.get(i));
       if (ms == -1 || ms > SAME_MS) {
-        lasting.add(names.get(i));
+        found.put(names.get(i), Difference.EXTRA);
       }
     }
-    return lasting;
   }
 
   private Map<String, Difference> compareOnce(List<String> names) throws Command.Failed {
     Map<String, KeyReader.Entry> copies = new HashMap<>();
-    List<RespReply> exist = store.callEach("EXISTS", names);
-    List<String> present = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      if (KeyReader.number(exist.get(i)) == 1) { // a name that is too long gets an error
-        present.add(names.get(i));
-      }
-    }
-    new KeyReader(store).describe(present).forEach(copy -> copies.put(copy.name(), copy));
+    // A name that is too long gets an error, and is missing.
+    new KeyReader(store)
+        .describe(names, (name, failure) -> {})
+        .forEach(copy -> copies.put(copy.name(), copy));
     Map<String, Difference> found = new LinkedHashMap<>();
     List<KeyReader.Entry> small = new ArrayList<>();
     long bytes = 0;
     for (KeyReader.Entry key : new KeyReader(source).describe(names)) {
-      KeyReader.Entry copy = copies.get(key.name());
+      KeyReader.Entry copy = copies.remove(key.name());
       if (copy == null) {
         if (!key.type().equals("hash") || hasFields(key)) {
           found.put(key.name(), Difference.MISSING);
@@ -112,7 +98,7 @@ public final class KeyComparer {
       }
     }
     compareSmall(small, found);
-    found.keySet().retainAll(lasting(source, List.copyOf(found.keySet())));
+    addExtra(List.copyOf(copies.keySet()), found);
     return found;
   }
 
@@ -158,17 +144,59 @@ public final class KeyComparer {
 
   private Optional<Difference> compareInPieces(KeyReader.Entry key, KeyReader.Entry copy)
       throws Command.Failed {
-    String original = ValueDigest.of(source, key);
-    try {
-      if (!original.equals(ValueDigest.of(store, copy))) {
-        return Optional.of(Difference.VALUE);
-      }
-    } catch (Command.Failed replaced) {
-      return Optional.of(Difference.VALUE); // a program has deleted the key, or changed its type
+    // The store keeps overdue fields, which the source hides before it deletes them.
+    long soon = (long) ExpiryTimes.timeOfDay(store) + SAME_MS;
+    KeyReader ofSource = new KeyReader(source, new KeyReader.Times(times.clockShift(), soon));
+    KeyReader ofStore = new KeyReader(store, new KeyReader.Times(0, soon));
+    FieldTimes fields = new FieldTimes();
+    String original = ValueDigest.of(ofSource, key, fields::add);
+    if (!original.equals(ValueDigest.of(ofStore, copy, piece -> {}))) {
+      return Optional.of(Difference.VALUE);
     }
     long expiry = times.read(source.callOne(times.command(), key.name())).orElse(0);
     long copied = ExpiryTimes.ofStore().read(store.callOne("PEXPIRETIME", key.name())).orElse(0);
-    return isClose(expiry, copied) ? Optional.empty() : Optional.of(Difference.EXPIRY);
+    if ((expiry == 0) != (copied == 0)) {
+      return Optional.of(Difference.PERSISTENCE);
+    }
+    return isClose(expiry, copied) && fields.areClose()
+        ? Optional.empty()
+        : Optional.of(Difference.EXPIRY);
+  }
+
+  /** Asks the store for the times of fields, which no digest could compare within a tolerance. */
+  private final class FieldTimes {
+    private final List<List<String>> questions = new ArrayList<>();
+    private final List<Long> expected = new ArrayList<>();
+    private boolean areClose = true;
+
+    /** {@code piece}: a command that would write a part of the value of the source. */
+    private void add(List<String> piece) throws Command.Failed {
+      if (piece.get(0).equals(HashPieces.EXPIRE)) {
+        List<String> question = new ArrayList<>(piece);
+        question.set(0, "HPEXPIRETIME");
+        expected.add(Long.valueOf(question.remove(2)));
+        questions.add(question);
+      }
+      if (questions.size() == QUESTIONS_AT_ONCE) {
+        ask();
+      }
+    }
+
+    private void ask() throws Command.Failed {
+      List<RespReply> replies = store.call(questions);
+      for (int i = 0; i < replies.size(); i++) {
+        for (RespReply time : KeyReader.items(replies.get(i))) {
+          areClose &= isClose(expected.get(i), KeyReader.number(time));
+        }
+      }
+      questions.clear();
+      expected.clear();
+    }
+
+    private boolean areClose() throws Command.Failed {
+      ask();
+      return areClose;
+    }
   }
 
   private static boolean isClose(long time, long other) {

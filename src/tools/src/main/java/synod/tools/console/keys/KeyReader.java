@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import synod.client.ErrorCode;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
@@ -29,8 +30,20 @@ public final class KeyReader {
 
   private static final int LONG_STRING = 1 << 20;
 
+  /** {@code MOVED} and {@code ASK} of a cluster are among the other codes. */
+  private static final List<ErrorCode> OF_ONE_KEY =
+      List.of(ErrorCode.ERR, ErrorCode.WRONGTYPE, ErrorCode.NOPERM, ErrorCode.OTHER);
+
   private final Pipeline server;
-  private final long clockShift;
+  private final Times times;
+
+  /**
+   * How the times in a value are read.
+   *
+   * @param shift see {@link ExpiryTimes#clockShift}
+   * @param goneBefore fields that expire earlier, by the clock of the store, are left out
+   */
+  record Times(long shift, long goneBefore) {}
 
   public KeyReader(Pipeline server) {
     this(server, 0);
@@ -38,8 +51,12 @@ public final class KeyReader {
 
   /** {@code clockShift}: see {@link ExpiryTimes#clockShift}. */
   public KeyReader(Pipeline server, long clockShift) {
+    this(server, new Times(clockShift, 0));
+  }
+
+  KeyReader(Pipeline server, Times times) {
     this.server = server;
-    this.clockShift = clockShift;
+    this.times = times;
   }
 
   /**
@@ -100,12 +117,36 @@ public final class KeyReader {
 
   // ---------------------------------------------------------------- sizes
 
+  /** Hears of a key that the server refuses to read. */
+  public interface Unreadable {
+    void accept(String name, Command.Failed failure) throws Command.Failed;
+  }
+
+  /** Why a source does not give a key. A failure that concerns all keys is thrown again. */
+  public static String problemOfKey(Command.Failed failure) throws Command.Failed {
+    if (failure.code().filter(OF_ONE_KEY::contains).isEmpty()) {
+      throw failure;
+    }
+    // Numbers and quoted names would make a reason of each key.
+    return "the source answers " + failure.getMessage().replaceAll("'.*'|\\d[\\d.: ]*$", "...");
+  }
+
   /** Types and sizes, without keys that are gone. */
   public List<Entry> describe(List<String> names) throws Command.Failed {
+    return describe(
+        names,
+        (name, failure) -> {
+          throw failure;
+        });
+  }
+
+  /** The same without the keys that the server refuses. */
+  public List<Entry> describe(List<String> names, Unreadable refused) throws Command.Failed {
     List<RespReply> types = server.callEach("TYPE", names);
-    for (RespReply type : types) {
-      if (type instanceof RespReply.Failure failure) {
-        throw new Command.Failed("TYPE: " + failure.message());
+    for (int i = 0; i < names.size(); i++) {
+      if (types.get(i) instanceof RespReply.Failure failure) {
+        refused.accept(
+            names.get(i), new Command.Failed("TYPE: " + failure.message(), failure.code()));
       }
     }
     List<List<String>> sizes = new ArrayList<>();
@@ -128,7 +169,7 @@ public final class KeyReader {
       long length = number(lengths.get(i));
       boolean isMeasured = usages.get(i).get(0).equals("MEMORY");
       long bytes = isMeasured ? number(memory.get(i)) : type.equals("string") ? length : LARGE;
-      if (!type.equals("none")) {
+      if (!type.equals("none") && !type.isEmpty()) {
         entries.add(new Entry(names.get(i), type, bytes));
       }
     }
@@ -161,12 +202,13 @@ public final class KeyReader {
           scan(
               "HSCAN",
               key.name(),
-              pairs -> new HashPieces(to, commands).copy(server, key.name(), pairs, clockShift));
+              pairs -> new HashPieces(to, commands).copy(server, key.name(), pairs, times));
       case "set" -> scan("SSCAN", key.name(), members -> write("SADD", to, members, commands));
       case "zset" ->
           scan("ZSCAN", key.name(), pairs -> write("ZADD", to, swapped(pairs), commands));
       case "stream" ->
-          new StreamPieces(server, key.name(), clockShift).copyTo(new StreamWrites(to, commands));
+          new StreamPieces(server, key.name(), times.shift())
+              .copyTo(new StreamWrites(to, commands));
       default -> readList(key.name(), items -> write("RPUSH", to, items, commands));
     }
   }

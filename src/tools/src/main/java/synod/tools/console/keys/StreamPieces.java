@@ -138,7 +138,7 @@ final class StreamPieces {
     if (failure.is(ErrorCode.NOGROUP) || failure.is(ErrorCode.NO_SUCH_KEY)) {
       return List.of();
     }
-    throw new Command.Failed(arguments[0] + ": " + failure.message());
+    throw new Command.Failed(arguments[0] + ": " + failure.message(), failure.code());
   }
 
   private static RespReply field(List<RespReply> pairs, String name) {

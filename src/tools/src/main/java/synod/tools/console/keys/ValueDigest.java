@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -27,9 +28,17 @@ final class ValueDigest {
 
   private ValueDigest() {}
 
-  static String of(Pipeline server, KeyReader.Entry key) throws Command.Failed {
+  /** {@code pieces}: also gets the commands that would write the value. */
+  static String of(KeyReader reader, KeyReader.Entry key, KeyReader.Sink<List<String>> pieces)
+      throws Command.Failed {
     ValueDigest digest = new ValueDigest();
-    new KeyReader(server).readInPieces(key, "", digest::add);
+    reader.readInPieces(
+        key,
+        key.name(),
+        piece -> {
+          digest.add(piece);
+          pieces.accept(piece);
+        });
     return HexFormat.of().formatHex(digest.ordered.digest()) + digest.unordered;
   }
 
@@ -50,12 +59,20 @@ final class ValueDigest {
       case HashPieces.EXPIRE ->
           rest.subList(3, rest.size()).forEach(field -> addUnordered(List.of(field)));
       case "XADD" -> update(ordered, rest);
-      // Group, consumer and id. A replica is not told when a consumer reads an entry again.
-      case "XCLAIM" -> addUnordered(rest.subList(0, 4));
+      case "XCLAIM" -> addUnordered(withoutTime(rest));
       // Servers differ in when they know how many entries a group has read.
       case "XGROUP" -> addUnordered(command.subList(0, Math.min(5, command.size())));
-      default -> addUnordered(command.subList(0, 3));
+      default -> addUnordered(command);
     }
+  }
+
+  private static List<String> withoutTime(List<String> claim) {
+    List<String> kept = new ArrayList<>(claim);
+    int time = claim.lastIndexOf("TIME");
+    if (time > 3) {
+      kept.remove(time + 1);
+    }
+    return kept;
   }
 
   private static String withoutCache(String value) {

@@ -151,17 +151,29 @@ public final class RespConnection implements Closeable {
       case '+' -> new RespReply.Text(rest);
       case '-' -> new RespReply.Failure(RawText.decode(rest));
       case ':' -> new RespReply.Whole(parseNumber(rest, Long.MAX_VALUE));
-      case '$' -> readString((int) parseNumber(rest, MAX_LENGTH));
+      case '$' -> readString(parseNumber(rest, Long.MAX_VALUE));
       case '*' -> readArray((int) parseNumber(rest, MAX_LENGTH));
       default -> throw new IOException("not a RESP2 reply: '" + line + "'");
     };
   }
 
-  private RespReply readString(int length) throws IOException {
+  /** A string of a reply is too long to be read. */
+  public static final class LongReply extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private LongReply() {
+      super("a string is longer than " + (MAX_LENGTH >> 20) + " MiB");
+    }
+  }
+
+  private RespReply readString(long length) throws IOException {
+    if (length > MAX_LENGTH) {
+      throw new LongReply();
+    }
     if (length < 0) {
       return new RespReply.Nil();
     }
-    byte[] bytes = in.readNBytes(length);
+    byte[] bytes = in.readNBytes((int) length);
     if (bytes.length < length || in.read() != '\r' || in.read() != '\n') {
       throw new EOFException("the connection closed within a reply");
     }

@@ -41,7 +41,7 @@ final class FileImport {
   KeyNames copy(int selected) throws Command.Failed {
     RdbLoader.Options options =
         file.onlyDatabase()
-            .map(only -> new RdbLoader.Options(one -> one == only ? selected : -1, time -> time, 0))
+            .map(only -> new RdbLoader.Options(one -> one == only ? selected : -1, 0, false))
             .orElse(RdbLoader.Options.ALL);
     try {
       file.checkIsNoDirectory();

@@ -54,6 +54,7 @@ public final class ImportCommand {
 
   private void importFile(ImportFile file, List<String> options) throws Command.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
+      Preflight.checkStore(store, options.contains(DELETE), screen);
       FileImport copy = new FileImport(file, store, screen);
       KeyNames names = copy.copy(client.database());
       deleteLeftovers(store, names, file.onlyDatabase().isPresent(), options);
@@ -63,8 +64,10 @@ public final class ImportCommand {
 
   private void importLive(String address, List<String> options) throws Command.Failed {
     try (ImportSource source = ImportSource.open(address, environment);
-        StoreWriter store = new StoreWriter(client)) {
-      LiveImport copy = new LiveImport(source, store, screen);
+        StoreWriter store = new StoreWriter(client);
+        LiveImport copy = new LiveImport(source, store, screen)) {
+      Preflight.checkStore(store, options.contains(DELETE), screen);
+      copy.prepare(options.contains(DELETE));
       ImportTally tally = copy.copy(client.database());
       deleteLeftovers(store, copy, source.onlyDatabase().isPresent(), options);
       tally.report(screen);

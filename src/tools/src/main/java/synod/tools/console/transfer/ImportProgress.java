@@ -10,7 +10,7 @@ import synod.tools.console.shell.Screen;
 /** Shows how far an import is: on a terminal in one line, otherwise in a line now and then. */
 final class ImportProgress {
   private static final long PROGRESS_NS = TimeUnit.MILLISECONDS.toNanos(500);
-  private static final long LINE_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final long LINE_NS = TimeUnit.SECONDS.toNanos(3);
 
   private final Screen screen;
   private final long began = System.nanoTime();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import synod.base.TextInput;
 import synod.client.Access;
 import synod.client.Endpoint;
@@ -27,16 +28,14 @@ import synod.tools.console.shell.RawText;
 public final class ImportSource implements Pipeline, AutoCloseable {
   private static final int TIMEOUT_MS = 60_000;
 
-  private final String name;
+  private final Endpoint at;
+  private final Map<String, String> environment;
+  private RespConnection connection;
+  private int selected;
 
-  /** The database that the address names. */
-  private final Optional<Integer> database;
-
-  private final RespConnection connection;
-
-  private ImportSource(String name, Optional<Integer> database, RespConnection connection) {
-    this.name = name;
-    this.database = database;
+  private ImportSource(Endpoint at, Map<String, String> environment, RespConnection connection) {
+    this.at = at;
+    this.environment = environment;
     this.connection = connection;
   }
 
@@ -47,7 +46,24 @@ public final class ImportSource implements Pipeline, AutoCloseable {
    */
   public static ImportSource open(String address, Map<String, String> environment)
       throws Command.Failed {
-    Endpoint at = Address.endpoint(address);
+    return open(Address.endpoint(address), environment, !address.contains("://"));
+  }
+
+  /** A new connection to a master of the same source, with the same login. */
+  public ImportSource at(Masters.Master master) throws Command.Failed {
+    Endpoint other =
+        new Endpoint(
+            master.host(),
+            master.port(),
+            at.database(),
+            at.isEncrypted(),
+            at.user(),
+            at.password());
+    return open(other, environment, false);
+  }
+
+  private static ImportSource open(Endpoint at, Map<String, String> environment, boolean mayBeFile)
+      throws Command.Failed {
     Optional<Path> certificates =
         Optional.of(variable(environment, "SYNOD_IMPORT_TLS"))
             .filter(directory -> !directory.isEmpty())
@@ -57,7 +73,7 @@ public final class ImportSource implements Pipeline, AutoCloseable {
     try {
       connection = new RespConnection(new Address(0, at.host(), at.port(), access), TIMEOUT_MS);
     } catch (UnknownHostException e) {
-      String file = address.contains("://") ? "" : ", and there is no file of that name";
+      String file = mayBeFile ? ", and there is no file of that name" : "";
       throw new Command.Failed(
           at + " cannot be reached: its host is unknown" + file + ". Nothing was written");
     } catch (IOException e) {
@@ -67,8 +83,8 @@ public final class ImportSource implements Pipeline, AutoCloseable {
               : "";
       throw new Command.Failed(at + " cannot be reached: " + e.getMessage() + advice);
     }
-    ImportSource source = new ImportSource(at.toString(), at.database(), connection);
-    source.begin(at, environment);
+    ImportSource source = new ImportSource(at, environment, connection);
+    source.begin();
     return source;
   }
 
@@ -76,7 +92,7 @@ public final class ImportSource implements Pipeline, AutoCloseable {
     return TextInput.withoutLineEnd(environment.getOrDefault(name, ""));
   }
 
-  private void begin(Endpoint at, Map<String, String> environment) throws Command.Failed {
+  private void begin() throws Command.Failed {
     String user = at.user().orElse(variable(environment, "SYNOD_IMPORT_USER"));
     String password = at.password().orElse(variable(environment, "SYNOD_IMPORT_PASSWORD"));
     try {
@@ -87,19 +103,51 @@ public final class ImportSource implements Pipeline, AutoCloseable {
         }
         callSure(login.toArray(String[]::new));
       }
-      select(database.orElse(0));
+      select(at.database().orElse(0));
     } catch (Command.Failed e) {
       close();
       throw new Command.Failed(
           e.code().equals(Optional.of(ErrorCode.NOAUTH))
-              ? name + " asks for a password: set SYNOD_IMPORT_PASSWORD, and SYNOD_IMPORT_USER"
-              : (e.code().isPresent() ? name + " refuses " : "") + e.getMessage());
+              ? name() + " asks for a password: set SYNOD_IMPORT_PASSWORD, and SYNOD_IMPORT_USER"
+              : (e.code().isPresent() ? name() + " refuses " : "") + e.getMessage());
     }
   }
 
   /** The address without a password. */
   public String name() {
-    return name;
+    return at.toString();
+  }
+
+  Endpoint endpoint() {
+    return at;
+  }
+
+  /** The fields of a section of {@code INFO}; none if it is refused. */
+  public Map<String, String> info(String section) throws Command.Failed {
+    return fieldsOfInfo(callOne("INFO", section));
+  }
+
+  public static Map<String, String> fieldsOfInfo(RespReply info) {
+    Map<String, String> fields = new TreeMap<>();
+    KeyReader.raw(info)
+        .lines()
+        .map(line -> line.split(":", 2))
+        .filter(parts -> parts.length == 2)
+        .forEach(parts -> fields.put(parts[0], parts[1]));
+    return fields;
+  }
+
+  @Override
+  public void select(int database) throws Command.Failed {
+    Pipeline.super.select(database);
+    selected = database;
+  }
+
+  /** Returns false if the server refuses the database. */
+  boolean trySelect(int database) throws Command.Failed {
+    boolean exists = !(callOne("SELECT", String.valueOf(database)) instanceof RespReply.Failure);
+    selected = exists ? database : selected;
+    return exists;
   }
 
   /** For a caller that goes on in another protocol. */
@@ -109,11 +157,12 @@ public final class ImportSource implements Pipeline, AutoCloseable {
 
   /** Empty if all databases are copied. */
   public Optional<Integer> onlyDatabase() {
-    return database;
+    return at.database();
   }
 
   /** A line for each database with keys that is not copied; none if INFO is refused. */
   List<String> otherDatabases() throws Command.Failed {
+    Optional<Integer> database = at.database();
     if (database.isEmpty()) {
       return List.of();
     }
@@ -130,8 +179,13 @@ public final class ImportSource implements Pipeline, AutoCloseable {
   public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
     try {
       return connection.callAll(commands);
+    } catch (RespConnection.LongReply e) {
+      connection.close();
+      connection = open(at, environment, false).connection;
+      select(selected);
+      throw new Command.Failed(String.valueOf(e.getMessage()), ErrorCode.ERR);
     } catch (IOException e) {
-      throw new Command.Failed(name + " gave no answer: " + e.getMessage() + "; import it again");
+      throw new Command.Failed(name() + " gave no answer: " + e.getMessage() + "; import it again");
     }
   }
 

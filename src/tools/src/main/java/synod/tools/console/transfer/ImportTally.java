@@ -133,8 +133,7 @@ public final class ImportTally {
     reportRefusals(screen);
   }
 
-  /** The same without the numbers. */
-  public void reportRefusals(Screen screen) throws Command.Failed {
+  private void reportRefusals(Screen screen) throws Command.Failed {
     if (!refused.isEmpty()) {
       screen.print(table());
       long count = refused.values().stream().mapToLong(Refused::count).sum();
@@ -157,7 +156,8 @@ public final class ImportTally {
     return table;
   }
 
-  private static String shown(String name) {
+  /** A key for a table: long ones are cut. */
+  public static String shown(String name) {
     Bytes bytes = Bytes.of(RawText.toBytes(name));
     return bytes.size() <= SHOWN_BYTES
         ? UserText.show(bytes)

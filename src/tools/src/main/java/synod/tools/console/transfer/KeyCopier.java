@@ -11,23 +11,24 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
 /** Copies keys from a running Redis into the store. */
-final class KeyCopier {
+public final class KeyCopier {
   /** The types that the store has, in the words of {@code TYPE}. */
   static final List<String> TYPES = List.of("string", "hash", "set", "zset", "list", "stream");
 
   /** How keys begin in which large values are gathered before they get their names. */
-  static final String UNFINISHED = "synod:import:";
+  public static final String UNFINISHED = "synod:import:";
 
   private final Pipeline source;
   private final Pipeline store;
   private final KeyReader reader;
   private final ExpiryTimes times;
-  private final ImportTally tally = new ImportTally();
+  private final ImportTally tally;
 
-  KeyCopier(Pipeline source, Pipeline store) throws Command.Failed {
+  public KeyCopier(Pipeline source, Pipeline store, ExpiryTimes times, ImportTally tally) {
     this.source = source;
     this.store = store;
-    this.times = ExpiryTimes.between(source, store);
+    this.times = times;
+    this.tally = tally;
     this.reader = new KeyReader(source, times.clockShift());
   }
 
@@ -35,11 +36,11 @@ final class KeyCopier {
     return tally;
   }
 
-  /** Copies keys with these names. */
-  void copy(List<String> names) throws Command.Failed {
+  /** Copies keys with these names. The tally lists each key that either side refuses. */
+  public void copy(List<String> names) throws Command.Failed {
     List<KeyReader.Entry> batch = new ArrayList<>();
     long bytes = 0;
-    for (KeyReader.Entry key : reader.describe(names)) {
+    for (KeyReader.Entry key : reader.describe(names, this::unreadable)) {
       if (!TYPES.contains(key.type())) {
         tally.refuse("type " + key.type(), key.name());
       } else if (key.isLarge()) {
@@ -65,6 +66,10 @@ final class KeyCopier {
     }
   }
 
+  private void unreadable(String name, Command.Failed failure) throws Command.Failed {
+    tally.refuse(KeyReader.problemOfKey(failure), name);
+  }
+
   /** Leaves out keys that have gone meanwhile. */
   private List<KeyDump> dump(List<KeyReader.Entry> keys) throws Command.Failed {
     List<List<String>> commands = new ArrayList<>();
@@ -72,12 +77,19 @@ final class KeyCopier {
       commands.add(List.of(times.command(), key.name()));
       commands.add(List.of("DUMP", key.name()));
     }
-    List<RespReply> replies = source.call(commands);
+    List<RespReply> replies;
+    try {
+      replies = source.call(commands);
+    } catch (Command.Failed e) {
+      return dumpEach(keys, e);
+    }
     List<KeyDump> dumps = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       RespReply reply = replies.get(2 * i + 1);
-      if (reply instanceof RespReply.Failure failure) {
-        throw new Command.Failed("the source refuses DUMP: " + failure.message());
+      RespReply worst = replies.get(2 * i) instanceof RespReply.Failure time ? time : reply;
+      if (worst instanceof RespReply.Failure failure) {
+        unreadable(keys.get(i).name(), new Command.Failed(failure.message(), failure.code()));
+        continue;
       }
       String payload = KeyReader.raw(reply);
       // A key that was created between the two commands has a time that nobody knows.
@@ -90,16 +102,39 @@ final class KeyCopier {
     return dumps;
   }
 
+  /** One of the keys has made all of them fail. */
+  private List<KeyDump> dumpEach(List<KeyReader.Entry> keys, Command.Failed failure)
+      throws Command.Failed {
+    String problem = KeyReader.problemOfKey(failure);
+    List<KeyDump> dumps = new ArrayList<>();
+    for (KeyReader.Entry key : keys) {
+      if (keys.size() == 1) {
+        tally.refuse(problem, key.name());
+      } else {
+        dumps.addAll(dump(List.of(key)));
+      }
+    }
+    return dumps;
+  }
+
   private void copyLarge(KeyReader.Entry key) throws Command.Failed {
     if (key.type().equals("string") && key.bytes() > KeyDump.LONGEST) {
       tally.refuse(ImportTally.LONG_VALUES, key.name());
       return;
     }
     LargeValue value = new LargeValue(store, tally, key);
-    if (!value.isRefused()) {
-      reader.readInPieces(key, value.unfinished(), value::add);
-      value.flush();
+    OptionalLong expiry;
+    try {
+      if (!value.isRefused()) {
+        reader.readInPieces(key, value.unfinished(), value::add);
+        value.flush();
+      }
+      expiry = times.read(source.callOne(times.command(), key.name()));
+    } catch (Command.Failed e) {
+      unreadable(key.name(), e);
+      value.discard();
+      return;
     }
-    value.finish(times.read(source.callOne(times.command(), key.name())));
+    value.finish(expiry);
   }
 }

@@ -1,51 +1,81 @@
 package synod.tools.console.transfer;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.FunctionLibraries;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
+import synod.tools.console.transfer.Masters.Master;
 
-/** One import from a running Redis or Valkey. */
-final class LiveImport implements Leftovers.Source {
-  private final ImportSource source;
+/** One import from a running Redis or Valkey, or from all masters of a Redis Cluster. */
+final class LiveImport implements Leftovers.Source, AutoCloseable {
+  private final ImportSource named;
   private final Pipeline store;
   private final Screen screen;
-  private final KeyCopier copier;
+  private final Masters masters;
+  private final Map<Master, ImportSource> servers = new LinkedHashMap<>();
+  private final ImportTally tally = new ImportTally();
 
-  LiveImport(ImportSource source, Pipeline store, Screen screen) throws Command.Failed {
-    this.source = source;
+  LiveImport(ImportSource named, Pipeline store, Screen screen) throws Command.Failed {
+    this.named = named;
     this.store = store;
     this.screen = screen;
-    this.copier = new KeyCopier(source, store);
+    this.masters = Masters.of(named).complete();
+  }
+
+  /** Connects to all servers, and checks their rights. */
+  void prepare(boolean deletes) throws Command.Failed {
+    for (Master master : masters.all()) {
+      ImportSource server = masters.isCluster() ? named.at(master) : named;
+      servers.put(master, server);
+      Preflight.checkSource(server, deletes);
+      Preflight.eviction(server).ifPresent(screen::print);
+    }
   }
 
   /** Copies each database into the one with its number, or the only one into {@code selected}. */
   ImportTally copy(int selected) throws Command.Failed {
+    for (ImportSource server : servers.values()) {
+      copy(server, selected);
+    }
+    for (Map.Entry<Master, ImportSource> server : servers.entrySet()) {
+      if (!masters.isSteady(server.getKey(), server.getValue())) {
+        screen.print(server.getKey().name() + " moves slots: import again when that is over");
+        tally.lack("slots");
+      }
+    }
+    return tally;
+  }
+
+  private void copy(ImportSource source, int selected) throws Command.Failed {
+    String title = masters.isCluster() ? source.name() + ": " : "";
     Optional<Integer> only = source.onlyDatabase();
     if (only.isEmpty()) {
-      list(copyDatabases(), "databases");
+      list(copyDatabases(source, title), "databases");
     } else {
-      copyKeys(only.get() == selected ? "" : "database " + only.get() + " into " + selected + ": ");
+      String databases = "database " + only.get() + " into " + selected + ": ";
+      copyKeys(source, title + (only.get() == selected ? "" : databases));
     }
     list(FunctionLibraries.copy(source, store, screen), "libraries of functions");
     source.otherDatabases().forEach(screen::print);
-    return copier.tally();
   }
 
   private void list(List<String> refusals, String things) {
     for (String refusal : refusals) {
       screen.print(refusal);
-      copier.tally().lack(things);
+      tally.lack(things);
     }
   }
 
   /** Returns a line for each database that the store refuses. */
-  private List<String> copyDatabases() throws Command.Failed {
+  private List<String> copyDatabases(ImportSource source, String title) throws Command.Failed {
     List<String> refused = new ArrayList<>();
     List<Integer> databases = source.databases();
     boolean hasOthers = databases.stream().anyMatch(database -> database != 0);
@@ -57,12 +87,13 @@ final class LiveImport implements Leftovers.Source {
         continue;
       }
       source.select(database);
-      copyKeys(hasOthers ? "database " + database + ": " : "");
+      copyKeys(source, title + (hasOthers ? "database " + database + ": " : ""));
     }
     return refused;
   }
 
-  private void copyKeys(String title) throws Command.Failed {
+  private void copyKeys(ImportSource source, String title) throws Command.Failed {
+    KeyCopier copier = new KeyCopier(source, store, ExpiryTimes.between(source, store), tally);
     String all = source.callSure("DBSIZE").display();
     ImportProgress progress = new ImportProgress(screen);
     long[] read = {0};
@@ -81,19 +112,33 @@ final class LiveImport implements Leftovers.Source {
   /** A database that the source does not offer is left alone. */
   @Override
   public boolean covers(int database) throws Command.Failed {
-    return source.onlyDatabase().isPresent()
-        || !(source.callOne("SELECT", String.valueOf(database)) instanceof RespReply.Failure);
+    for (ImportSource server : servers.values()) {
+      if (server.onlyDatabase().isEmpty() && !server.trySelect(database)) {
+        return false;
+      }
+    }
+    return true;
   }
 
+  /** A key whose slot is moving gets an error, and stays. */
   @Override
   public List<String> missing(int database, List<String> names) throws Command.Failed {
-    List<RespReply> exist = source.callEach("EXISTS", names);
     List<String> missing = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      if (exist.get(i).equals(new RespReply.Whole(0))) {
-        missing.add(names.get(i));
+    for (Map.Entry<Master, ImportSource> server : servers.entrySet()) {
+      List<String> own =
+          names.stream().filter(name -> masters.ownerOf(name).equals(server.getKey())).toList();
+      List<RespReply> exist = server.getValue().callEach("EXISTS", own);
+      for (int i = 0; i < own.size(); i++) {
+        if (exist.get(i).equals(new RespReply.Whole(0))) {
+          missing.add(own.get(i));
+        }
       }
     }
     return missing;
+  }
+
+  @Override
+  public void close() {
+    servers.values().forEach(ImportSource::close);
   }
 }

@@ -17,7 +17,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongUnaryOperator;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.dump.RdbError;
@@ -47,13 +46,12 @@ public final class RdbLoader {
    * Where keys go, and when they expire.
    *
    * @param databases the number in the store for one in the file; -1 if it is not read
-   * @param expiry the time of a key or field in the store for that in the file, in ms since 1970; 0
-   *     if it gets none. A key whose time has passed is left out
-   * @param clockShift in ms, for the times of consumers and pending entries
+   * @param clockShift how many ms to add to all times
+   * @param keepsOverdue whether keys and fields are written although their time has passed
    */
-  public record Options(IntUnaryOperator databases, LongUnaryOperator expiry, long clockShift) {
+  public record Options(IntUnaryOperator databases, long clockShift, boolean keepsOverdue) {
     /** Each database goes into the one with its number, and times stay as they are. */
-    public static final Options ALL = new Options(number -> number, time -> time, 0);
+    public static final Options ALL = new Options(number -> number, 0, false);
   }
 
   /** Hears of each batch, and of each part of a large value. It may throw to stop the load. */
@@ -286,8 +284,9 @@ public final class RdbLoader {
 
     @Override
     public OptionalLong expiry(long time) {
-      long inStore = options.expiry().applyAsLong(Math.max(1, time));
-      boolean hasPassed = inStore != 0 && inStore <= clock + elapsedMs();
+      long shift = options.clockShift();
+      long inStore = Math.max(1, Math.min(time, Long.MAX_VALUE - Math.max(0, shift)) + shift);
+      boolean hasPassed = !options.keepsOverdue() && inStore <= clock + elapsedMs();
       return hasPassed ? OptionalLong.empty() : OptionalLong.of(inStore);
     }
 

@@ -32,7 +32,7 @@ final class RdbValue implements AutoCloseable {
 
   /** What the values of one file share. */
   interface Context {
-    /** The time in the store for one in the file; 0 for none, and empty if it has passed. */
+    /** The time in the store for one in the file; empty if it has passed. */
     OptionalLong expiry(long time);
 
     long clockShift();
@@ -103,7 +103,7 @@ final class RdbValue implements AutoCloseable {
               OptionalLong inStore = context.expiry(time);
               if (inStore.isEmpty()) {
                 values.remove(field);
-              } else if (inStore.getAsLong() > 0) {
+              } else {
                 expiries.put(field, inStore.getAsLong());
               }
             });

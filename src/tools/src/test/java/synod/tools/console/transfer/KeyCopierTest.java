@@ -21,6 +21,7 @@ import synod.base.Bytes;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.Payload;
 import synod.tools.console.ConsoleFixture;
+import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
@@ -111,7 +112,7 @@ final class KeyCopierTest extends ConsoleFixture {
   }
 
   private static KeyCopier copier(Server source, Server store) throws Command.Failed {
-    return new KeyCopier(source, store);
+    return new KeyCopier(source, store, ExpiryTimes.between(source, store), new ImportTally());
   }
 
   private String exported(Server store, Path directory) throws IOException, Command.Failed {
