@@ -217,6 +217,7 @@ class ArchitectureTest {
         "explain",
         "cluster",
         "follow",
+        "spool",
         "transfer",
         "keys",
         "remote",
