@@ -108,6 +108,9 @@ public final class Level {
   /** An import can hold databases, in which nothing expires and no other client writes. */
   public static final int IMPORTS = 9;
 
+  /** A scan ends however the names change, and the state keeps the cursors of the log. */
+  public static final int ENDING_SCANS = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

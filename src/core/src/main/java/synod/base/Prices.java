@@ -9,7 +9,7 @@ package synod.base;
  */
 public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
   static Prices of(int level) {
-    return new Prices(Quotas.of(), Heap.of(level), Steps.of(level), Scripts.of());
+    return new Prices(Quotas.of(level), Heap.of(level), Steps.of(level), Scripts.of());
   }
 
   private static int since(int level, int first, int value, int before) {
@@ -36,6 +36,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param stepsOfPatterns steps after which a message is compared with no more patterns
    * @param stepsOfClaim steps of {@code XCLAIM}, unless the limit of a command is higher
    * @param missingKeys missing keys whose watching the state remembers
+   * @param cursors cursors of scripts and transactions whose names the state remembers
+   * @param cursorNameBytes it remembers no longer name
    * @param scripts scripts of {@code EVAL} that stay, with the default limit of code
    * @param compiledBytes compiled scripts for which a slot pays only once
    */
@@ -57,9 +59,11 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       long stepsOfPatterns,
       long stepsOfClaim,
       int missingKeys,
+      int cursors,
+      int cursorNameBytes,
       int scripts,
       long compiledBytes) {
-    private static Quotas of() {
+    private static Quotas of(int level) {
       return new Quotas(
           /* expiredKeys= */ 256,
           /* expiredKeyBytes= */ 16 << 10,
@@ -78,6 +82,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* stepsOfPatterns= */ 1_000_000,
           /* stepsOfClaim= */ 10_000_000,
           /* missingKeys= */ 16_384,
+          /* cursors= */ since(level, 9, 16_384, 0),
+          /* cursorNameBytes= */ since(level, 9, 256, 0),
           /* scripts= */ 500,
           /* compiledBytes= */ 4 << 20);
     }

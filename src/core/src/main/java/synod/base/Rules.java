@@ -189,6 +189,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.RANKS;
   }
 
+  /** A scan never begins anew more than once, and gains on names that are added ahead of it. */
+  public boolean scansAlwaysEnd() {
+    return level >= Level.ENDING_SCANS;
+  }
+
   /** A range of a list is empty if it ends before its start, even if the difference overflows. */
   public boolean handlesExtremeIndexes() {
     return level >= Level.RANKS;

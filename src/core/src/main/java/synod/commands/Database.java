@@ -212,7 +212,7 @@ public interface Database {
    * result but that of a scan whose next name is gone.
    */
   interface Cursors {
-    /** Remembers nothing, for commands of the log: all replicas must give the same reply. */
+    /** Remembers nothing, as a replica must not for commands of the log. */
     Cursors NONE =
         new Cursors() {
           @Override

@@ -21,22 +21,27 @@ import synod.commands.Reply;
  * One call of {@code SCAN}, {@code HSCAN}, {@code SSCAN} or {@code ZSCAN}. Names are visited in
  * order, and the {@link Cursor} stands for the next one.
  *
- * <p>If the next name is gone by then, the scan begins anew. Redis allows a scan to return names
- * twice, and never to leave out one that existed throughout.
+ * <ol>
+ *   <li>A scan returns each name that exists throughout, as in Redis.
+ *   <li>It ends however the names change: a call also visits as many as were added ahead of it.
+ *   <li>If it loses its place or cannot keep up, it goes on as a {@link Sweep}. Only then does a
+ *       name come twice.
+ * </ol>
  */
 final class Scan {
   private static final int DEFAULT_COUNT = 10;
   private static final Bytes ANY = Bytes.utf8("*");
 
-  private final List<Reply> items = new ArrayList<>();
+  /** A call visits at most so many more names than its client wants. */
+  private static final int MOST_OWED = 65_536;
+
   private final Database database;
-  private long cursor;
-  private long left = DEFAULT_COUNT;
+  private final long cursor;
+  private long count = DEFAULT_COUNT;
   private boolean withValues = true;
   private Glob pattern;
   private Predicate<Bytes> isHidden = name -> false;
   private Optional<Bytes> type = Optional.empty();
-  private Optional<Bytes> next = Optional.empty();
 
   /** Reads the cursor at this index, and the options after it. */
   Scan(Arguments arguments, int index, boolean mayHaveType, Database database) {
@@ -95,13 +100,13 @@ final class Scan {
     if (arguments.is(index, "MATCH")) {
       pattern = Glob.of(arguments.get(index + 1), database);
     } else if (arguments.is(index, "COUNT")) {
-      left = arguments.integer(index + 1);
+      count = arguments.integer(index + 1);
     } else if (arguments.is(index, "TYPE") && mayHaveType) {
       type = Optional.of(arguments.get(index + 1));
     } else {
       throw CommandError.syntax();
     }
-    if (left < 1) {
+    if (count < 1) {
       throw CommandError.syntax();
     }
   }
@@ -135,24 +140,88 @@ final class Scan {
    * @param output adds a name that matches to the items of the reply
    */
   Reply run(Database.Names names, BiConsumer<Bytes, Consumer<Bytes>> output) {
-    MemoryLimit limit = MemoryLimit.ofReply(database);
-    Cursor cursors = new Cursor(names, database);
-    names.scanNames(
-        cursors.nameOf(cursor),
-        name -> {
-          if (left == 0) {
-            next = Optional.of(name);
-            return false;
-          }
-          left--;
-          if (pattern.matches(name) && !isHidden.test(name)) {
-            output.accept(name, item -> items.add(limit.bulk(item)));
-          }
-          return true;
-        });
-    pattern.check();
-    long following = next.map(cursors::of).orElse(0L);
+    Page page = new Page(output);
+    long following = database.rules().scansAlwaysEnd() ? fill(page, names) : fillOld(page, names);
     return new Reply.Array(
-        List.of(new Reply.Bulk(Decimal.write(following)), new Reply.Array(items)));
+        List.of(new Reply.Bulk(Decimal.write(following)), new Reply.Array(page.items)));
+  }
+
+  /** Returns the next cursor. */
+  private long fill(Page page, Database.Names names) {
+    Cursor cursors = new Cursor(names, database);
+    Optional<Bytes> from = cursors.nameOf(cursor);
+    long owed = from.map(name -> cursors.owed(cursor, name)).orElse(0L);
+    if (from.isEmpty() || owed - count > MOST_OWED) {
+      long following = new Sweep(page).run(names, cursor, count);
+      pattern.check();
+      return following;
+    }
+    Optional<Bytes> next = page.visitFrom(from.get(), names, owed);
+    if (next.isEmpty()) {
+      return 0;
+    }
+    return page.visited < owed ? Sweep.FIRST : cursors.between(page.last, next.get());
+  }
+
+  private long fillOld(Page page, Database.Names names) {
+    OldCursor cursors = new OldCursor(names, database);
+    return page.visitFrom(cursors.nameOf(cursor), names, 0).map(cursors::of).orElse(0L);
+  }
+
+  /** The items of the reply. */
+  final class Page {
+    private final List<Reply> items = new ArrayList<>();
+    private final MemoryLimit limit = MemoryLimit.ofReply(database);
+    private final BiConsumer<Bytes, Consumer<Bytes>> output;
+    private Bytes last = Bytes.EMPTY;
+    private long visited;
+    private long bytes;
+
+    private Page(BiConsumer<Bytes, Consumer<Bytes>> output) {
+      this.output = output;
+    }
+
+    /** Visits as many names as the client wants or the scan owes. Returns the next one. */
+    private Optional<Bytes> visitFrom(Bytes from, Database.Names names, long owed) {
+      List<Bytes> next = new ArrayList<>(1);
+      names.scanNames(
+          from,
+          name -> {
+            if (visited < count || (visited < owed && !isLarge())) {
+              visit(name);
+            } else {
+              next.add(name);
+            }
+            return next.isEmpty();
+          });
+      pattern.check();
+      return next.stream().findFirst();
+    }
+
+    void visit(Bytes name) {
+      last = name;
+      visited++;
+      if (pattern.matches(name) && !isHidden.test(name)) {
+        output.accept(name, this::add);
+      }
+    }
+
+    private void add(Bytes item) {
+      items.add(limit.bulk(item));
+      bytes += sizeOf(item);
+    }
+
+    long sizeOf(Bytes item) {
+      return (long) database.prices().heap().replyItem() + item.size();
+    }
+
+    /** Past this size a page takes no names that the client has not asked for. */
+    long largeBytes() {
+      return database.limits().maxReply() / 4;
+    }
+
+    boolean isLarge() {
+      return bytes > largeBytes();
+    }
   }
 }

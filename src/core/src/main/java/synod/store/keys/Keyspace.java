@@ -416,7 +416,7 @@ public final class Keyspace implements Database {
 
   @Override
   public Cursors cursors() {
-    return helpers.cursors();
+    return rules.scansAlwaysEnd() ? side.cursors(helpers.cursors()) : helpers.cursors();
   }
 
   // ---------------------------------------------------------------- calls

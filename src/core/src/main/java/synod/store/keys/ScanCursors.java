@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,21 +12,16 @@ import synod.commands.Database.Cursors;
  * for each read. Safe for use by several threads.
  */
 public final class ScanCursors implements Cursors {
-  private static final int MAX_CURSORS = 1000;
+  private static final int MAX_BYTES = 2 << 20;
 
-  /** Longer names are not remembered, so that the memory stays below some MiB. */
-  private static final int MAX_NAME_BYTES = 1024;
+  /** What an entry takes beside its name. */
+  private static final int ENTRY_BYTES = 112;
 
-  private final Map<Long, Bytes> names =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
+  /** A longer name would drive out too many others. */
+  private static final int MAX_NAME_BYTES = 16 << 10;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Bytes> eldest) {
-          return size() > MAX_CURSORS;
-        }
-      };
-
+  private final Map<Long, Bytes> names = new LinkedHashMap<>(16, 0.75f, true);
+  private long bytes;
   private long seed;
 
   /** Returns a different seed each time. */
@@ -40,8 +36,13 @@ public final class ScanCursors implements Cursors {
 
   @Override
   public synchronized void remember(long cursor, Bytes name) {
-    if (name.size() <= MAX_NAME_BYTES) {
-      names.put(cursor, name);
+    if (name.size() > MAX_NAME_BYTES) {
+      return;
+    }
+    Bytes replaced = names.put(cursor, name);
+    bytes += name.size() + (replaced == null ? ENTRY_BYTES : -replaced.size());
+    for (Iterator<Bytes> eldest = names.values().iterator(); bytes > MAX_BYTES; eldest.remove()) {
+      bytes -= ENTRY_BYTES + eldest.next().size();
     }
   }
 }

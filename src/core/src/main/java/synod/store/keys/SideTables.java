@@ -2,9 +2,11 @@ package synod.store.keys;
 
 import org.jspecify.annotations.Nullable;
 import synod.commands.CompiledScripts;
+import synod.commands.Database.Cursors;
 import synod.store.imports.StoredImports;
 import synod.store.tables.Changes;
 import synod.store.tables.StagedTable;
+import synod.store.tables.StoredCursors;
 import synod.store.tables.Table;
 
 /**
@@ -19,6 +21,7 @@ final class SideTables {
   private @Nullable StoredSubscribers subscribers;
   private @Nullable MissingKeys missingKeys;
   private @Nullable StoredImports imports;
+  private @Nullable StoredCursors cursors;
 
   /** The stored tables are known to have no import. Each write asks. */
   private boolean isWithoutImports;
@@ -68,6 +71,16 @@ final class SideTables {
     return missingKeys;
   }
 
+  Cursors cursors(Cursors ofReplica) {
+    if (keys.isReadOnly()) {
+      return StoredCursors.beside(ofReplica, keys.tables());
+    }
+    if (cursors == null) {
+      cursors = new StoredCursors(keys.tables(), keys.undo(), keys::nextVersion, keys::addWork);
+    }
+    return cursors;
+  }
+
   boolean watchesMissingKeys() {
     isUnwatched = isUnwatched || keys.tables().size(Table.WATCHED) == 0;
     return missingKeys != null || !isUnwatched;
@@ -101,6 +114,7 @@ final class SideTables {
     long digest = scripts == null ? 0 : scripts.stage(changes);
     digest += missingKeys == null ? 0 : missingKeys.stage(changes);
     digest += imports == null ? 0 : imports.stage(changes);
+    digest += cursors == null ? 0 : cursors.stage(changes);
     digest += users == null ? 0 : users.stage(changes);
     return digest + (subscribers == null ? 0 : subscribers.stage(changes));
   }

@@ -28,6 +28,8 @@ public enum Table {
   LIBRARIES(13),
   /** By hash and by age: {@code MissingKeys}. */
   WATCHED(30),
+  /** By cursor and by age: {@link StoredCursors}. */
+  CURSORS(32),
   /** By name: {@code StoredUsers}. */
   USERS(11),
   /** By kind, replica and name: {@code StoredSubscribers}. */
