@@ -111,6 +111,9 @@ public final class Level {
   /** A scan ends however the names change, and the state keeps the cursors of the log. */
   public static final int ENDING_SCANS = 9;
 
+  /** A slot copies a long string twice at most, however often it changes parts of it. */
+  public static final int DRAFTS = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

@@ -109,6 +109,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param leastRoom the room of a slot, however full the heap is
    * @param part a command that runs in parts commits when its changes take so much
    * @param copiedPerItem the room that each item of such a command needs
+   * @param longString a record of this size is changed in place from its second change in a slot
    */
   public record Heap(
       int record,
@@ -126,7 +127,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       long leftForQueues,
       long leastRoom,
       long part,
-      long copiedPerItem) {
+      long copiedPerItem,
+      int longString) {
     private static Heap of(int level) {
       return new Heap(
           /* record= */ 160,
@@ -144,7 +146,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* leftForQueues= */ 64 << 20,
           /* leastRoom= */ 24 << 20,
           /* part= */ 512 << 10,
-          /* copiedPerItem= */ 8 << 10);
+          /* copiedPerItem= */ 8 << 10,
+          /* longString= */ since(level, 9, 256, 0));
     }
   }
 

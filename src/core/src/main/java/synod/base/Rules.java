@@ -184,6 +184,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.DATA_COMMANDS;
   }
 
+  /** A string that a slot changes again is changed in place, at the cost of the part. */
+  public boolean changesStringsInPlace() {
+    return level >= Level.DRAFTS;
+  }
+
   /** A cursor tells where its scan continues. */
   public boolean cursorsHaveBlocks() {
     return level >= Level.RANKS;

@@ -248,7 +248,7 @@ public interface Database {
 
     /**
      * Replaces a part of a string, and keeps its lifetime. A missing or shorter string grows by
-     * zeros. This copies the string once.
+     * zeros. Only the first two changes in a slot copy a long string.
      */
     void overwrite(int offset, byte[] part);
 

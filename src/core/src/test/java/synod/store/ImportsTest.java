@@ -68,7 +68,7 @@ class ImportsTest {
   }
 
   private String readAt(long time, int database, String request) {
-    return shown(state.machine().readBriefly(argumentsOf(request), LIMITS.in(database), time));
+    return shown(state.machine().read(argumentsOf(request), LIMITS.in(database), time));
   }
 
   @ParameterizedTest
@@ -102,6 +102,15 @@ class ImportsTest {
     state.noOp();
     assertEquals("2", in(database, "dbsize"));
     assertEquals(0, state.store.tables().size(Table.IMPORTS));
+  }
+
+  @Test
+  void aLongStringThatIsOverdueEndsInTheSlotThatHasChangedIt() {
+    imports(0, "setrange s 999 x; pexpireat s 5");
+
+    assertEquals(
+        "[OK 1001 1 1002 1 1 z]",
+        run(step("append s y; pexpireat s 6; append s y; synod import end i; append s z; get s")));
   }
 
   @ParameterizedTest

@@ -46,6 +46,9 @@ public final class BitfieldCommands {
                   BitfieldCommands::read)
               .fast());
 
+  /** Fields that are so near to each other on average share one copy, and are written at once. */
+  private static final long NEAR_BITS = 8192;
+
   private enum Verb {
     GET,
     SET,
@@ -55,6 +58,10 @@ public final class BitfieldCommands {
   private record Operation(Verb verb, BitField field, long number, Overflow overflow) {
     boolean writes() {
       return verb != Verb.GET;
+    }
+
+    Bits bitsIn(StringParts string) {
+      return Bits.of(string, field.offset(), field.end());
     }
 
     /** {@code SET} answers the old value, and {@code INCRBY} the new one. */
@@ -120,12 +127,10 @@ public final class BitfieldCommands {
     }
     StringParts string = database.string(key);
     return new Reply.Array(
-        operations.stream()
-            .map(each -> each.apply(Bits.of(string, each.field().offset(), each.field().end())))
-            .toList());
+        operations.stream().map(each -> each.apply(each.bitsIn(string))).toList());
   }
 
-  /** All operations share one copy, so the string is written once. */
+  /** As in Redis, the string first grows to hold all fields that may be written. */
   private static Reply write(Bytes key, List<Operation> operations, Database database) {
     long from = operations.stream().mapToLong(each -> each.field().offset()).min().orElseThrow();
     long to =
@@ -134,16 +139,28 @@ public final class BitfieldCommands {
             .mapToLong(each -> each.field().end())
             .max()
             .orElseThrow();
-    StringParts string = database.string(key);
-    Bits bits = Bits.toChange(string, from, to, database);
+    boolean areFarApart =
+        database.rules().changesStringsInPlace() && to - from > NEAR_BITS * operations.size();
+    Bits shared = Bits.toChange(database.string(key), areFarApart ? to - 1 : from, to, database);
+    if (areFarApart) {
+      shared.save(key, database);
+    }
     List<Reply> replies = new ArrayList<>();
+    boolean isChanged = shared.isChanged();
     boolean notifies = false;
     for (Operation each : operations) {
+      Bits bits = areFarApart ? each.bitsIn(database.string(key)) : shared;
       Reply reply = each.apply(bits);
-      notifies |= each.writes() && !reply.equals(Reply.NIL) && bits.isChanged();
+      isChanged |= bits.isChanged();
+      notifies |= each.writes() && !reply.equals(Reply.NIL) && isChanged;
       replies.add(reply);
+      if (areFarApart) {
+        bits.save(key, database);
+      }
     }
-    bits.save(key, database);
+    if (!areFarApart) {
+      shared.save(key, database);
+    }
     if (notifies) {
       database.key(key).emit("setbit");
     }

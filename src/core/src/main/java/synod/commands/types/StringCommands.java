@@ -8,7 +8,6 @@ import static synod.commands.usage.RedisCommand.removes;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -162,15 +161,20 @@ public final class StringCommands {
 
   private static Reply append(Arguments arguments, Database database) {
     Database.Key key = key(arguments, database);
-    byte[] before = key.string().orElse(Bytes.EMPTY).array();
+    int length = lengthToChange(key, database);
     byte[] suffix = arguments.get(2).array();
-    if ((long) before.length + suffix.length > database.maxValueBytes()) {
+    if ((long) length + suffix.length > database.maxValueBytes()) {
       throw CommandError.tooLong();
     }
-    byte[] after = Arrays.copyOf(before, before.length + suffix.length);
-    System.arraycopy(suffix, 0, after, before.length, suffix.length);
-    key.set(Bytes.of(after), new Lifetime.Unchanged());
-    return new Reply.Int(after.length);
+    key.overwrite(length, suffix);
+    return new Reply.Int((long) length + suffix.length);
+  }
+
+  /** Older levels pay for a copy of the string. */
+  private static int lengthToChange(Database.Key key, Database database) {
+    return database.rules().changesStringsInPlace()
+        ? database.string(key.name()).length()
+        : key.string().map(Bytes::size).orElse(0);
   }
 
   // ---------------------------------------------------------------- integers
@@ -225,17 +229,15 @@ public final class StringCommands {
       throw CommandError.of("offset is out of range");
     }
     Database.Key key = key(arguments, database);
-    byte[] before = key.string().orElse(Bytes.EMPTY).array();
+    int length = lengthToChange(key, database);
     if (part.length == 0) {
-      return new Reply.Int(before.length);
+      return new Reply.Int(length);
     }
     if (offset > database.maxValueBytes() - part.length) {
       throw CommandError.tooLong();
     }
-    byte[] after = Arrays.copyOf(before, Math.max(before.length, (int) offset + part.length));
-    System.arraycopy(part, 0, after, (int) offset, part.length);
-    key.set(Bytes.of(after), new Lifetime.Unchanged());
-    return new Reply.Int(after.length);
+    key.overwrite((int) offset, part);
+    return new Reply.Int(Math.max(length, offset + part.length));
   }
 
   // ---------------------------------------------------------------- others

@@ -88,7 +88,7 @@ final class KeyOrder implements Names {
 
   private void sortIn(StagedKey key) {
     Bytes stored = space.stored(key.name());
-    key.record()
+    key.header()
         .ifPresentOrElse(record -> records.put(stored, record), () -> records.delete(stored));
   }
 

@@ -66,7 +66,7 @@ final class Notifications {
       Change change = changes.computeIfAbsent(key, Change::new);
       change.isWritten = true;
       change.hasLostLastElement = false;
-      if (key.record().isPresent() && !key.exists()) {
+      if (key.header().isPresent() && !key.exists()) {
         change.hasLostLastElement = key.hasExpiredFields();
         send(key, key.hasExpiredFields() ? HashFields.EXPIRED : EXPIRED, change);
       }

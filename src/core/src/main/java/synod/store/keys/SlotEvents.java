@@ -80,6 +80,10 @@ public record SlotEvents(
       return new KeyChange(version, event, database, key, Optional.empty(), true);
     }
 
+    private KeyChange with(Optional<Bytes> known) {
+      return new KeyChange(version, event, database, key, known);
+    }
+
     private int size() {
       return StagedTable.sizeOf(record);
     }
@@ -170,6 +174,12 @@ public record SlotEvents(
     /** The keys that the present command has changed. */
     private final List<StagedKey> touched = new ArrayList<>();
 
+    /** The changes that were added without their records. */
+    private final List<Drafted> drafted = new ArrayList<>(0);
+
+    /** So many of them belong to commands that have ended. */
+    private int passedDrafts;
+
     /** Of all records in {@link #changes}. */
     private long recordBytes;
 
@@ -177,6 +187,8 @@ public record SlotEvents(
 
     /** No change before this place is a clearing that has not been taken. */
     private int firstClearing = Integer.MAX_VALUE;
+
+    private record Drafted(StagedKey key, int place, KeyChange change) {}
 
     Collector(Undo undo, SlotMemory memory) {
       this.undo = undo;
@@ -223,10 +235,45 @@ public record SlotEvents(
     /** The present command ends here. */
     void end(long version, String event) {
       for (StagedKey key : touched) {
-        String what = key.record().isPresent() || event.equals("expired") ? event : "del";
-        add(new KeyChange(version, what, key.database(), key.name(), key.record()), key);
+        String what = key.header().isPresent() || event.equals("expired") ? event : "del";
+        KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
+        if (key.draftBytes() == 0) {
+          add(change, key);
+        } else {
+          add(change.superseded(), key);
+          drafted.add(new Drafted(key, changes.size() - 1, changes.get(changes.size() - 1)));
+        }
       }
       touched.clear();
+    }
+
+    /**
+     * Gives the last change of each {@link Draft} its record. No command may be running.
+     *
+     * @param isLast whether the slot ends. Until then, records are copied only while there is room
+     */
+    void copyDrafts(boolean isLast) {
+      if (drafted.isEmpty()) {
+        return;
+      }
+      List<Drafted> due = drafted.subList(isLast ? 0 : passedDrafts, drafted.size());
+      due.removeIf(each -> !isOpen(each));
+      for (Drafted each : due) {
+        if (isLast || recordBytes + each.key().draftBytes() <= MAX_RECORD_BYTES) {
+          KeyChange change = each.change().with(each.key().record());
+          changes.set(each.place(), change);
+          recordBytes += change.size();
+        }
+      }
+      passedDrafts = drafted.size();
+    }
+
+    /** Whether the change is the last of its key, was not undone, and has no record yet. */
+    @SuppressWarnings("ReferenceEquality") // an equal one may have taken its place
+    private boolean isOpen(Drafted some) {
+      return some.key().lastChange() == some.place()
+          && some.place() < changes.size()
+          && changes.get(some.place()) == some.change();
     }
 
     /** The present command has failed, and its changes are taken back. */

@@ -1,5 +1,7 @@
 package synod.store.keys;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -42,7 +44,13 @@ final class StagedKey implements Database.Key {
   /** Of that record in the tables, if it is known. */
   private final @Nullable Place place;
 
+  /** Only the header while there is a draft. */
   private Optional<Bytes> record;
+
+  private @Nullable Draft draft;
+
+  /** The header and the draft in one, once somebody has needed that. */
+  private @Nullable Bytes joined;
 
   /** The index of the last change in {@link SlotEvents}, or -1. */
   private int lastChange = -1;
@@ -60,8 +68,33 @@ final class StagedKey implements Database.Key {
     this.record = record;
   }
 
+  /** The same key for a reader that ends before the next change. */
+  StagedKey viewIn(StagedSpace view) {
+    StagedKey key = new StagedKey(view, name, record);
+    key.draft = draft;
+    return key;
+  }
+
+  /** It may be a copy. */
   Optional<Bytes> record() {
+    if (draft != null && joined == null) {
+      joined = draft.record(record.orElseThrow());
+    }
+    return draft == null ? record : Optional.ofNullable(joined);
+  }
+
+  /** The record, which may lack the value of a string. It is never a copy. */
+  Optional<Bytes> header() {
     return record;
+  }
+
+  /** The bytes that the {@link #header} lacks. */
+  int draftBytes() {
+    return draft == null ? 0 : draft.length();
+  }
+
+  StoredString.Source parts() {
+    return draft == null ? StoredString.of(record) : draft.after(record.orElseThrow());
   }
 
   /** The database that the key is in at the moment. */
@@ -78,6 +111,10 @@ final class StagedKey implements Database.Key {
   }
 
   Optional<Bytes> live() {
+    return exists() ? record() : Optional.empty();
+  }
+
+  private Optional<Bytes> liveHeader() {
     return exists() ? record : Optional.empty();
   }
 
@@ -93,7 +130,11 @@ final class StagedKey implements Database.Key {
   }
 
   Optional<Bytes> value() {
-    return exists() ? Optional.of(keys.copied(StoredValue.value(record.get()))) : Optional.empty();
+    return exists() ? Optional.of(keys.copied(copyOfValue())) : Optional.empty();
+  }
+
+  private Bytes copyOfValue() {
+    return draft == null ? StoredValue.value(record.orElseThrow()) : draft.record(Bytes.EMPTY);
   }
 
   @Override
@@ -126,6 +167,10 @@ final class StagedKey implements Database.Key {
   // ---------------------------------------------------------------- changes
 
   void replace(Optional<Bytes> next) {
+    replace(next, null);
+  }
+
+  private void replace(Optional<Bytes> next, @Nullable Draft nextDraft) {
     if (!space.isDropped()) {
       keys.events().notifications().willChange(this);
       if (keys.side().watchesMissingKeys() && exists() != next.isPresent()) {
@@ -136,23 +181,49 @@ final class StagedKey implements Database.Key {
     int difference = count(next) - count(last);
     space.changed(this, difference);
     countMemory(last, next);
+    Draft lastDraft = draft;
+    if (lastDraft != null || nextDraft != null) {
+      countMemory(last, lastDraft, -1);
+      countMemory(next, nextDraft, 1);
+    }
     if (keys.undo().isActive()) {
       keys.undo()
           .addCharged(
               keys.prices().heap().change(),
-              keptForUndo(last, next),
+              (long) keptForUndo(last, next) + keptForUndo(nextDraft),
               () -> {
-                record = last;
+                setRecord(last, lastDraft);
                 space.changed(this, -difference);
                 keys.events().forgetTouched();
               });
     }
-    record = next;
+    setRecord(next, nextDraft);
     if (next.isPresent()) {
       keys.copied(next.get());
     }
     if (!space.isDropped()) {
       keys.events().touched(this);
+    }
+  }
+
+  private void setRecord(Optional<Bytes> next, @Nullable Draft nextDraft) {
+    record = next;
+    draft = nextDraft;
+    joined = null;
+  }
+
+  private int keptForUndo(@Nullable Draft next) {
+    return draft == null || (next != null && next.sharesArrayWith(draft)) ? 0 : draft.capacity();
+  }
+
+  /** Counts a draft that comes (1) or goes (-1), and the record that it will become. */
+  private void countMemory(Optional<Bytes> header, @Nullable Draft some, int sign) {
+    if (some != null) {
+      int start = StagedTable.sizeOf(header);
+      int end = start + some.length();
+      int nameBytes = space.space().prefix() + name.size();
+      keys.budget().hold(sign * ((long) some.capacity() + some.length()));
+      keys.budget().resize(nameBytes, sign > 0 ? start : end, sign > 0 ? end : start);
     }
   }
 
@@ -235,12 +306,63 @@ final class StagedKey implements Database.Key {
 
   @Override
   public void set(Bytes value, Lifetime lifetime) {
-    put(value, lifetime.expiry(expiry(), keys));
+    if (lifetime instanceof Lifetime.Unchanged
+        && changesInPlace()
+        && value.size() >= inPlace().limit()) {
+      overwriteDifference(keys.copied(value).array());
+    } else {
+      put(value, lifetime.expiry(expiry(), keys));
+    }
+  }
+
+  /** Most slots change a key once, and a draft would cost them a second copy. */
+  private boolean changesInPlace() {
+    return keys.rules().changesStringsInPlace()
+        && (draft != null || sizeIfNew(record) >= keys.prices().heap().longString())
+        && exists()
+        && StoredValue.isString(record.orElseThrow());
+  }
+
+  private ByteBuffer inPlace() {
+    if (draft != null) {
+      return draft.value();
+    }
+    Bytes whole = record.orElseThrow();
+    return ByteBuffer.wrap(whole.array()).position(StoredValue.startOfString(whole)).slice();
+  }
+
+  private void overwriteDifference(byte[] value) {
+    ByteBuffer old = inPlace();
+    int from = old.mismatch(ByteBuffer.wrap(value));
+    int to = from < 0 ? from : value.length;
+    while (to > from && to <= old.limit() && value[to - 1] == old.get(to - 1)) {
+      to--;
+    }
+    overwrite(Math.max(0, from), Arrays.copyOfRange(value, Math.max(0, from), Math.max(0, to)));
+  }
+
+  /** Gives the key another header, and overwrites a part of its value. */
+  private void changeInPlace(Bytes header, int offset, byte[] part) {
+    int end = offset + part.length;
+    Draft next =
+        draft == null
+            ? Draft.of(inPlace(), end, keys.maxValueBytes())
+            : draft.grownTo(end, keys.maxValueBytes());
+    boolean isCopy = draft == null || !next.sharesArrayWith(draft);
+    keys.addWork(
+        (isCopy ? 2L * next.length() : part.length) / keys.prices().steps().copiedBytesPerStep());
+    replace(Optional.of(header), next);
+    next.write(offset, part, keys.undo());
   }
 
   @Override
   public void overwrite(int offset, byte[] part) {
-    Bytes next = StoredValue.overwritten(live(), keys.nextVersion(), offset, part);
+    long version = keys.nextVersion();
+    if (changesInPlace()) {
+      changeInPlace(StoredValue.header(version, expiry(), version), offset, part);
+      return;
+    }
+    Bytes next = StoredValue.overwritten(live(), version, offset, part);
     discardElements();
     replace(Optional.of(next));
   }
@@ -248,11 +370,14 @@ final class StagedKey implements Database.Key {
   @Override
   public void expire(Lifetime lifetime) {
     Expiry expiry = lifetime.expiry(expiry(), keys);
-    if (outlives(expiry)) {
-      Expiry next = expiry.withinLog();
-      replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), next)));
-    } else {
+    Expiry next = expiry.withinLog();
+    if (!outlives(expiry)) {
       delete();
+    } else if (changesInPlace()) {
+      long token = StoredValue.token(record.orElseThrow());
+      changeInPlace(StoredValue.header(keys.nextVersion(), next, token), 0, new byte[0]);
+    } else {
+      replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), next)));
     }
   }
 
@@ -297,7 +422,7 @@ final class StagedKey implements Database.Key {
 
   @Override
   public Optional<DataType> type() {
-    return live().map(StoredValue::type);
+    return liveHeader().map(StoredValue::type);
   }
 
   @Override
@@ -325,7 +450,7 @@ final class StagedKey implements Database.Key {
     long elements =
         StoredValue.elements(bytes).map(all -> all.size() + all.times().count()).orElse(0L);
     long ofElements = elements * keys.prices().heap().element();
-    return name.size() + bytes.size() + Tables.RECORD_OVERHEAD + ofElements;
+    return name.size() + bytes.size() + draftBytes() + Tables.RECORD_OVERHEAD + ofElements;
   }
 
   // ---------------------------------------------------------------- elements
@@ -358,7 +483,7 @@ final class StagedKey implements Database.Key {
   }
 
   private ElementsInfo elementsOf(DataType type) {
-    Optional<Bytes> found = live();
+    Optional<Bytes> found = liveHeader();
     if (found.isPresent() && StoredValue.type(found.get()) != type) {
       throw CommandError.wrongType();
     }
@@ -390,7 +515,7 @@ final class StagedKey implements Database.Key {
                 StoredValue.encode(
                     keys.nextVersion(),
                     expiry(),
-                    live().map(StoredValue::token).orElse(keys.nextVersion()),
+                    liveHeader().map(StoredValue::token).orElse(keys.nextVersion()),
                     now)));
     if (now.size() == 0) {
       keys.events().notifications().lostLastElement(this);
@@ -401,16 +526,17 @@ final class StagedKey implements Database.Key {
 
   /** Adds the change to those of the slot, and returns its difference to the digest. */
   long stage(ExpiryIndex expiry, Changes changes) {
-    if (record.equals(recordBefore)) {
+    Optional<Bytes> whole = record();
+    if (whole.equals(recordBefore)) {
       return 0;
     }
     Space home = space.space();
     Bytes stored = home.stored(name);
-    changes.set(home.table(), stored, record, place);
+    changes.set(home.table(), stored, whole, place);
     expiry.stage(home, stored, expiresAt(recordBefore), expiresAt(record), changes);
     expiry.stageFields(
         home, name, firstFieldExpiry(recordBefore), firstFieldExpiry(record), changes);
-    return home.digestChange(stored, recordBefore, record);
+    return home.digestChange(stored, recordBefore, whole);
   }
 
   /**

@@ -57,11 +57,13 @@ public final class StagedSlot {
     keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
     Bytes answer = Calls.apply(command, keys);
     keys.databases().deleteGarbageForWrites();
+    keys.events().copyDrafts(false);
     return answer;
   }
 
   /** Adds all changed keys and the new summary to the changes of the slot. */
   public StateSummary stage(Changes changes) {
+    keys.events().copyDrafts(true);
     long digest = keys.databases().stageWithParts(expiry, changes);
     long sessions = before.sessions() + changes.sessionDigestChange() + keys.side().stage(changes);
     if (keys.side().hasImports() && keys.side().imports().hasEnded()) {

@@ -120,7 +120,7 @@ final class StagedSpace {
   private StagedKey load(Bytes name) {
     StagedKey ofSlot = viewed.get(name);
     if (ofSlot != null) {
-      return new StagedKey(this, name, ofSlot.record());
+      return ofSlot.viewIn(this);
     }
     return isCleared ? new StagedKey(this, name, Optional.empty()) : stored(name);
   }
@@ -133,7 +133,7 @@ final class StagedSpace {
   /** Keeps no record, and copies none. */
   StringParts string(Bytes name) {
     if (isStaged(name)) {
-      return new StoredString(StoredString.of(key(name).record()), this);
+      return new StoredString(key(name).parts(), this);
     }
     Bytes stored = space.stored(name);
     return new StoredString(
@@ -155,7 +155,7 @@ final class StagedSpace {
       return;
     }
     keys.put(key.name(), key);
-    long bytes = budget.load(key.name(), key.record());
+    long bytes = budget.load(key.name(), key.header());
     Undo undo = slot.undo();
     if (budget.needed() > SMALL_SLOT && undo.isActive() && slot.rules().boundsSlots()) {
       undo.add(
@@ -205,13 +205,17 @@ final class StagedSpace {
             from,
             (name, record) -> {
               StagedKey staged = keys.get(name);
-              StagedKey key =
-                  staged == null ? new StagedKey(this, name, Optional.of(record)) : staged;
+              StagedKey key = staged == null ? visited(name, record) : staged;
               return !key.exists() || visitor.test(key);
             });
     if (!slot.rules().chargesForActualWork()) {
       slot.addWork((long) slot.prices().steps().changedKey() * keys.size());
     }
+  }
+
+  /** The order of a view has only the headers of the keys of its slot. */
+  private StagedKey visited(Bytes name, Bytes record) {
+    return viewed.containsKey(name) ? load(name) : new StagedKey(this, name, Optional.of(record));
   }
 
   /**

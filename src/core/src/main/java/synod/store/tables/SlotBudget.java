@@ -127,6 +127,11 @@ public final class SlotBudget {
     growth += footprint(keyBytes, next) - footprint(keyBytes, last);
   }
 
+  /** The same for a value that only gets another size. */
+  public void resize(int keyBytes, int lastBytes, int nextBytes) {
+    growth += Footprint.of(keyBytes, nextBytes) - Footprint.of(keyBytes, lastBytes);
+  }
+
   /** Stored records with this {@link Footprint} are deleted. */
   void shrink(long footprint) {
     growth -= footprint;

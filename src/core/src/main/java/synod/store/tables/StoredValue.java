@@ -186,6 +186,11 @@ public final class StoredValue {
     return Bytes.of(next);
   }
 
+  /** The record of a string up to its value. */
+  public static Bytes header(long version, Expiry expiry, long token) {
+    return encode(version, expiry, token, Bytes.EMPTY);
+  }
+
   /** Where the value of a string begins. The first {@link #MAX_HEADER} bytes of the record tell. */
   public static int startOfString(Bytes record) {
     return record.size() - atString(record).remaining();
