@@ -219,6 +219,13 @@ public record Rules(int level, Prices prices) {
     return level >= Level.COUNTED_LIMITS;
   }
 
+  /**
+   * No charge differs, not even by a step, between replicas that have compiled a library or not.
+   */
+  public boolean hidesCaches() {
+    return level >= Level.COUNTED_LIMITS;
+  }
+
   /** A slot pays for each range of elements that it changes, however it holds the changes. */
   public boolean chargesForRanges() {
     return level >= Level.COUNTED_LIMITS;

@@ -34,6 +34,11 @@ public record CommandLimits(
     this(maxSteps, maxReply, maxMemory, 32 << 20, 16 << 10);
   }
 
+  /** The bytes of the texts that only {@code EVAL} has loaded, and those of compiled scripts. */
+  public long maxScripts() {
+    return maxCode / 4;
+  }
+
   /** What both allow. */
   public CommandLimits min(CommandLimits other) {
     return new CommandLimits(

@@ -5,6 +5,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.lua.Budget;
@@ -52,8 +53,13 @@ public final class CompiledLibraries {
     }
   }
 
-  /** Returns the compiled form of a text that has been compiled before, at any replica. */
-  public synchronized LuaScript get(Bytes name, Bytes checksum, Supplier<Bytes> text) {
+  /**
+   * Returns the compiled form of a text that has been compiled before, at any replica.
+   *
+   * @param room tells the bytes that all libraries of the state may take
+   */
+  public synchronized LuaScript get(
+      Bytes name, Bytes checksum, Supplier<Bytes> text, LongSupplier room) {
     Compiled known = byName.get(name);
     if (known != null && known.checksum().equals(checksum)) {
       return known.code();
@@ -63,7 +69,8 @@ public final class CompiledLibraries {
     byName.put(name, new Compiled(checksum, code));
     bytes += code.memory();
     // A snapshot from another replica removes libraries without telling.
-    while (bytes > CommandLimits.DEFAULTS.maxCode()) {
+    long most = room.getAsLong();
+    while (bytes > most) {
       forget(byName.keySet().iterator().next());
     }
     return code;

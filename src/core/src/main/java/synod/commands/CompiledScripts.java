@@ -16,11 +16,10 @@ import synod.lua.LuaScript;
  * their size is bounded and not their number. Safe for use by several threads.
  */
 public final class CompiledScripts {
-  private static final long MAX_BYTES = 8L << 20;
-
   private final Map<Text, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
   private final CompiledLibraries libraries = new CompiledLibraries();
   private long bytes;
+  private long maxBytes = CommandLimits.DEFAULTS.maxScripts();
 
   /**
    * A script that can run.
@@ -59,6 +58,11 @@ public final class CompiledScripts {
   /** An estimate of the memory that all compiled forms take, in bytes. */
   public synchronized long memory() {
     return bytes + libraries.memory();
+  }
+
+  /** Takes effect when the next script is compiled. */
+  public synchronized void limitTo(long most) {
+    maxBytes = most;
   }
 
   public CompiledLibraries libraries() {
@@ -111,15 +115,14 @@ public final class CompiledScripts {
     return scripts.get(new Text(text));
   }
 
-  /** A very large one would drive out all others. */
   private synchronized void keep(Bytes text, Script script) {
-    if (script.memory() > MAX_BYTES / 4 || scripts.containsKey(new Text(text))) {
+    if (script.memory() > maxBytes || scripts.containsKey(new Text(text))) {
       return;
     }
     scripts.put(new Text(text), script);
     bytes += script.memory();
     Iterator<Script> eldest = scripts.values().iterator();
-    while (bytes > MAX_BYTES) {
+    while (bytes > maxBytes) {
       bytes -= eldest.next().memory();
       eldest.remove();
     }

@@ -20,6 +20,7 @@ import synod.store.tables.Changes;
 import synod.store.tables.StagedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
+import synod.store.tables.Undo;
 
 /**
  * The libraries of functions, in {@link Table#LIBRARIES}. A call reads one small record.
@@ -108,19 +109,38 @@ final class StoredLibraries implements Libraries {
     return get(keyOfFunction(name)).map(this::callable);
   }
 
-  /** Only a replica that lacks the compiled form reads the text, so that read is not paid for. */
+  /** Only a replica that lacks the compiled form reads the text, so its reads are not paid for. */
   private Callable callable(Bytes record) {
     ByteReader from = ByteReader.of(record);
     Bytes library = from.readBytes();
     Bytes checksum = from.readBytes();
-    LuaScript code =
-        compiled.get(library, checksum, () -> table.get(key(TEXT, library)).orElseThrow());
+    LuaScript code = compiled.get(library, checksum, () -> textToCompile(library), this::room);
     return new Callable(readFunction(from), code);
+  }
+
+  /** The table counts bytes, so even an unpaid read shifts the rounding of later charges. */
+  private StagedTable uncounted() {
+    return table.view(keys.tables(), new Undo());
+  }
+
+  private Bytes textToCompile(Bytes library) {
+    StagedTable source = keys.rules().hidesCaches() ? uncounted() : table;
+    Bytes text = source.get(key(TEXT, library)).orElseThrow();
+    return text;
+  }
+
+  /** The libraries exceed the limit if it was lowered after they were loaded. */
+  private long room() {
+    return Math.max(keys.limits().maxCode(), memoryIn(uncounted().get(MEMORY)));
+  }
+
+  private static long memoryIn(Optional<Bytes> record) {
+    return record.map(bytes -> ByteReader.of(bytes).readLong()).orElse(0L);
   }
 
   @Override
   public long memory() {
-    return get(MEMORY).map(record -> ByteReader.of(record).readLong()).orElse(0L);
+    return memoryIn(get(MEMORY));
   }
 
   // ---------------------------------------------------------------- changes

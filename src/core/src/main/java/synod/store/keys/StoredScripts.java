@@ -109,7 +109,8 @@ public final class StoredScripts implements Database.Scripts {
     }
     long code = keys.limits().maxCode();
     long most = keys.prices().quotas().scripts() * code / CommandLimits.DEFAULTS.maxCode();
-    while (!all.isEmpty() && (all.size() >= most || temporaryBytes + size > code / 4)) {
+    while (!all.isEmpty()
+        && (all.size() >= most || temporaryBytes + size > keys.limits().maxScripts())) {
       Map.Entry<Age, Integer> oldest = all.pollFirstEntry();
       temporaryBytes -= oldest.getValue();
       table.delete(oldest.getKey().hash());
@@ -190,6 +191,7 @@ public final class StoredScripts implements Database.Scripts {
     if (known != null) {
       return known;
     }
+    compiled.limitTo(keys.limits().maxScripts());
     CompiledScripts.Script script = compiled.get(text, keys::addWork);
     script.shebang().check();
     paidBytes += script.memory();

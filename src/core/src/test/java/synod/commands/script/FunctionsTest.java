@@ -18,9 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
+import synod.commands.CommandLimits;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
+import synod.paxos.ReplicaId;
 import synod.store.StateMachineFixture;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -64,6 +66,37 @@ class FunctionsTest {
   private static String flagged(String function, String flag, String body) {
     return "server.register_function{function_name='%s', flags={%s}, callback=function() %s end} "
         .formatted(function, flag, body);
+  }
+
+  private void announceMaxCode(long bytes) {
+    var limits = new CommandLimits(25_000_000, 64 << 20, 256 << 20, bytes, 16 << 10);
+    var capacity = new Command.Capacity(1L << 30, 4L << 30, 64 << 20, limits);
+    state.apply(new Command.Announce(new ReplicaId(1), capacity));
+  }
+
+  /** Its compiled form takes more than 11 MiB. */
+  private static String longFunction() {
+    return "local function unused(a, b) " + "a=a+b*2 ".repeat(14_000) + " end ";
+  }
+
+  @Test
+  void allLibrariesStayCompiledWhateverTheLimitIsOrWas() {
+    announceMaxCode(128 << 20);
+    Stream.of("f", "g", "h").forEach(name -> load(name, longFunction() + returning(name, "1")));
+    announceMaxCode(1 << 20);
+
+    Stream.of("f", "g", "h").forEach(name -> assertEquals("1", call("fcall " + name + " 0")));
+
+    assertTrue(state.machine().memory() > 33 << 20);
+  }
+
+  @Test
+  void aLongScriptStaysCompiledIfTheLimitHasRoomForIt() {
+    announceMaxCode(128 << 20);
+
+    assertEquals("1", call("eval " + (longFunction() + "return 1").replace(' ', '~') + " 0"));
+
+    assertTrue(state.machine().memory() > 11 << 20);
   }
 
   @Test
