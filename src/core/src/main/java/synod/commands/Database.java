@@ -99,6 +99,12 @@ public interface Database {
   /** Adds work that the database does not see. */
   void addWork(long steps);
 
+  /**
+   * Announces work that is added only when it is done. It decides nothing: a replica tells the
+   * others that it is busy before it falls silent.
+   */
+  void expectWork(long steps);
+
   /** The rules of the log at this slot. */
   Rules rules();
 

@@ -1,5 +1,6 @@
 package synod.lua;
 
+import java.util.function.LongConsumer;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Prices;
@@ -21,13 +22,20 @@ public class Budget {
   /** No string and no table is larger, whatever the budget. */
   private static final long LARGEST = 1 << 30;
 
+  /** The steps between two reports. */
+  private static final long LAP = 1 << 18;
+
   private final long limit;
   private final long maxSteps;
 
   /** The rules of the log by which the script runs. */
   final Rules rules;
 
+  /** The steps that are left in this lap, and after it. A step then needs one comparison. */
   private long steps;
+
+  private long laterSteps;
+  private LongConsumer listener = taken -> {};
   private long memory;
   private int depth;
   private int numbers;
@@ -36,7 +44,8 @@ public class Budget {
     this.rules = rules;
     this.limit = memory;
     this.maxSteps = steps;
-    this.steps = steps;
+    this.steps = Math.min(steps, LAP);
+    this.laterSteps = steps - this.steps;
     this.memory = memory;
     this.depth = depth;
   }
@@ -58,9 +67,23 @@ public class Budget {
   public final void step(long count) {
     steps -= count;
     if (steps < 0) {
-      steps = 0;
+      nextLap();
+    }
+  }
+
+  private void nextLap() {
+    long left = laterSteps + steps;
+    steps = Math.max(0, Math.min(left, LAP));
+    laterSteps = Math.max(0, left - steps);
+    if (left < 0) {
       throw BudgetExceeded.ofSteps();
     }
+    listener.accept(steps());
+  }
+
+  /** During a long run, the listener gets the steps so far from time to time. */
+  public final void reportTo(LongConsumer other) {
+    listener = other;
   }
 
   /**
@@ -102,7 +125,7 @@ public class Budget {
 
   /** The steps that the run has taken so far. */
   public final long steps() {
-    return maxSteps - steps;
+    return maxSteps - steps - laterSteps;
   }
 
   /** The bytes that the run has allocated so far. */

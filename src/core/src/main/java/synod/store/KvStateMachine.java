@@ -193,7 +193,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     exactlyOnce.limitTo(capacities.agreed());
     exactlyOnce.beginSlot(keys.now(), keys.rules());
     List<CommandResult> results =
-        new SlotCommands(slot, hooks, watch, reads).runAll(commands, exactlyOnce);
+        new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
     watch.requireHeap(keys.budget());
     Changes committed = commit(slot);
     storage.applied(Math.max(commands.size(), committed.size()));

@@ -17,14 +17,12 @@ final class SlotCommands {
   private final StagedSlot slot;
   private final Keyspace keys;
   private final Hooks hooks;
-  private final SlotWatch watch;
   private final InterimState interim;
 
-  SlotCommands(StagedSlot slot, Hooks hooks, SlotWatch watch, TableReader reader) {
+  SlotCommands(StagedSlot slot, Hooks hooks, TableReader reader) {
     this.slot = slot;
     this.keys = slot.keys();
     this.hooks = hooks;
-    this.watch = watch;
     this.interim = new InterimState(keys, reader);
   }
 
@@ -40,7 +38,6 @@ final class SlotCommands {
         Optional<CommandResult> result = sessions.apply(command, effect -> run(id, effect));
         long steps = keys.work() - workBefore;
         work.add(id.session(), steps);
-        watch.worked(workBefore + steps);
         List<Clearing> clearings = keys.events().takeClearings();
         if (result.isPresent()) {
           results.add(hooks.handOver.apply(result.get().withWork(steps).with(clearings)));

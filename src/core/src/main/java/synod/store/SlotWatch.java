@@ -1,7 +1,6 @@
 package synod.store;
 
 import synod.base.Rules;
-import synod.commands.Database;
 import synod.store.tables.SlotBudget;
 
 /**
@@ -9,10 +8,8 @@ import synod.store.tables.SlotBudget;
  * takes long, and ends a slot for which the heap is too small. It never changes a result.
  */
 final class SlotWatch implements SlotBudget.Watcher {
-  /** A slot that has needed so much memory or work so far may take long. */
+  /** A slot that has needed so much memory so far may take long. */
   private static final long LONG_BYTES = 8 << 20;
-
-  private static final long LONG_WORK = Database.MAX_WORK / 4;
 
   private final KvStateMachine.Storage storage;
   private final long agreedHeap;
@@ -31,13 +28,6 @@ final class SlotWatch implements SlotBudget.Watcher {
   public void grown(SlotBudget slot) {
     requireHeap(slot);
     if (slot.needed() > LONG_BYTES) {
-      takesLong();
-    }
-  }
-
-  /** The commands so far have taken so many steps. */
-  void worked(long steps) {
-    if (steps > LONG_WORK) {
       takesLong();
     }
   }

@@ -66,6 +66,7 @@ final class LibraryLoader {
 
   private LuaScript compile(Bytes text) {
     Budget budget = Budget.ofCompiler(stepsLeft());
+    budget.reportTo(database::expectWork);
     try {
       return CompiledLibraries.compile(text, budget);
     } catch (LuaException error) {

@@ -77,6 +77,7 @@ final class ScriptRun {
             database.random(Integer.MAX_VALUE),
             database.rules(),
             globals);
+    run.reportTo(database::expectWork);
     this.values = new ScriptValues(run, database);
     this.calls = new ScriptCalls(database, run, isReadOnly);
     this.redis = new RedisTable(database, run, values, calls);

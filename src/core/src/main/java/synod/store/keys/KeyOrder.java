@@ -59,11 +59,15 @@ final class KeyOrder implements Names {
 
   /** Visits the records from this name on, also those that have expired. */
   void scan(Bytes from, Visitor visitor) {
+    long before = work();
     use(
         table -> {
           table.scan(
               space.stored(from),
-              (key, record) -> space.holds(key) && visitor.visit(space.nameOf(key), record));
+              (key, record) -> {
+                keys.expectWork(work() - before);
+                return space.holds(key) && visitor.visit(space.nameOf(key), record);
+              });
           return table;
         });
   }

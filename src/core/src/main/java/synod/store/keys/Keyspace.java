@@ -374,7 +374,7 @@ public final class Keyspace implements Database {
   /** Counts the bytes of a value that is copied. */
   Bytes copied(Bytes value) {
     if (rules.chargesForCopies()) {
-      work += value.size() / prices().steps().copiedBytesPerStep();
+      addWork(value.size() / prices().steps().copiedBytesPerStep());
     }
     return value;
   }
@@ -395,6 +395,12 @@ public final class Keyspace implements Database {
   @Override
   public void addWork(long steps) {
     work += steps;
+    budget().worked(steps);
+  }
+
+  @Override
+  public void expectWork(long steps) {
+    budget().expect(steps);
   }
 
   /** Costs the same for any number of keys. */

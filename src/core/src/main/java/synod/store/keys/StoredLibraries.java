@@ -126,6 +126,7 @@ final class StoredLibraries implements Libraries {
   private Bytes textToCompile(Bytes library) {
     StagedTable source = keys.rules().hidesCaches() ? uncounted() : table;
     Bytes text = source.get(key(TEXT, library)).orElseThrow();
+    keys.budget().worked((long) keys.prices().scripts().token() * text.size());
     return text;
   }
 

@@ -191,6 +191,7 @@ public final class StoredScripts implements Database.Scripts {
     if (known != null) {
       return known;
     }
+    keys.expectWork((long) keys.prices().scripts().token() * text.size());
     compiled.limitTo(keys.limits().maxScripts());
     CompiledScripts.Script script = compiled.get(text, keys::addWork);
     script.shebang().check();

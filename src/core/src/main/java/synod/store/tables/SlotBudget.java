@@ -3,6 +3,7 @@ package synod.store.tables;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Prices;
+import synod.commands.Database;
 
 /**
  * Counts the heap memory that one slot holds until its commit, and by how much the commit makes the
@@ -14,6 +15,9 @@ import synod.base.Prices;
 public final class SlotBudget {
   /** {@link #watcher} hears of each further step of this size. */
   private static final long STEP = 2L << 20;
+
+  /** A slot that has taken so many steps may take long. */
+  private static final long LONG_WORK = Database.MAX_WORK / 4;
 
   private final Prices prices;
   private long room = Long.MAX_VALUE;
@@ -29,6 +33,9 @@ public final class SlotBudget {
   private long beforeCommand;
   private long mostNeeded;
   private long records;
+
+  /** The steps so far, paid or not. Some count twice, and they may differ between replicas. */
+  private long steps;
 
   SlotBudget(Prices prices) {
     this.prices = prices;
@@ -81,6 +88,19 @@ public final class SlotBudget {
   /** Tells the watcher that the slot takes long. */
   public void report() {
     watcher.takesLong();
+  }
+
+  /** The slot takes so many steps now. The watcher hears of much work while it is done. */
+  public void worked(long more) {
+    steps += more;
+    expect(0);
+  }
+
+  /** The same for steps that {@link #worked} gets later. */
+  public void expect(long more) {
+    if (steps + more > LONG_WORK) {
+      report();
+    }
   }
 
   /** The most that the slot has needed at any time, with what {@link Undo} kept. */

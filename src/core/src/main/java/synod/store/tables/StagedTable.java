@@ -107,6 +107,16 @@ public final class StagedTable {
         + cut;
   }
 
+  private void searched(int copied) {
+    searches++;
+    worked(undo.prices().steps().search(), copied);
+  }
+
+  private void worked(int steps, int copied) {
+    bytes += copied;
+    undo.budget().worked(steps + (long) copied / undo.prices().steps().copiedBytesPerStep());
+  }
+
   /** The memory of all records that were put, in bytes. */
   public long written() {
     return written;
@@ -121,8 +131,7 @@ public final class StagedTable {
 
   public Optional<Bytes> get(Bytes key) {
     Optional<Bytes> value = find(key);
-    searches++;
-    bytes += sizeOf(value);
+    searched(sizeOf(value));
     return value;
   }
 
@@ -147,7 +156,7 @@ public final class StagedTable {
 
   /** The number of records before a key. */
   public long rank(Bytes key) {
-    searches++;
+    searched(0);
     Found found = pieces.floor(key);
     if (found == null) {
       return 0;
@@ -168,8 +177,7 @@ public final class StagedTable {
         found.piece() instanceof Stored run
             ? tables.keyAt(table, run.first() + rank - found.rank())
             : found.piece().key();
-    searches++;
-    bytes += key.size();
+    searched(key.size());
     return key;
   }
 
@@ -217,7 +225,7 @@ public final class StagedTable {
   private Visitor counted(Visitor visitor) {
     return (key, value) -> {
       visited++;
-      bytes += key.size() + value.size();
+      worked(undo.prices().steps().visit(), key.size() + value.size());
       return visitor.visit(key, value);
     };
   }
@@ -225,8 +233,7 @@ public final class StagedTable {
   // ---------------------------------------------------------------- changes
 
   public void put(Bytes key, Bytes value) {
-    searches++;
-    bytes += value.size();
+    searched(value.size());
     written += key.size() + value.size() + Tables.RECORD_OVERHEAD;
     undo.budget().stage(key);
     undo.budget().hold(value.size());
@@ -256,7 +263,7 @@ public final class StagedTable {
       long writtenBytes = gone.all().stream().mapToLong(this::release).sum();
       ifUndone(writtenBytes, () -> swap(first, end, gone));
     }
-    searches++;
+    searched(0);
     cut += before - size();
   }
 
