@@ -198,6 +198,9 @@ public interface Database {
 
     Libraries libraries();
 
+    /** A script has called a command, which need not exist. */
+    void called(Arguments arguments, int database, boolean hasFailed);
+
     /** Whether the store has room for a script that adds data. */
     boolean hasRoom();
 

@@ -2,8 +2,10 @@ package synod.store;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import synod.commands.CalledCommands;
 import synod.paxos.CommandResult;
 import synod.store.KvStateMachine.Follower;
 import synod.store.KvStateMachine.Meter;
@@ -52,6 +54,12 @@ final class Hooks {
     }
     if (!events.log().isEmpty()) {
       List.of(followers).forEach(follower -> follower.logged(events.log()));
+    }
+  }
+
+  void scriptsCalled(OptionalLong session, CalledCommands called) {
+    for (Follower follower : followers) {
+      follower.scriptsCalled(session, called);
     }
   }
 

@@ -2,6 +2,7 @@ package synod.store;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -9,6 +10,7 @@ import java.util.function.UnaryOperator;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
+import synod.commands.CalledCommands;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Database.Cursors;
@@ -136,6 +138,9 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     /** The slot that is being applied may take long. Called at most once for it. */
     default void takesLong() {}
 
+    /** Scripts have called commands: for the gateway of this session, or in a read without one. */
+    default void scriptsCalled(OptionalLong session, CalledCommands called) {}
+
     /** Scripts have written these lines to the log. */
     default void logged(List<String> lines) {}
 
@@ -234,7 +239,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   Keyspace.Helpers helpers(Cursors ofScans) {
-    return new Keyspace.Helpers(expiry, compiled, ofScans);
+    return new Keyspace.Helpers(
+        expiry, compiled, ofScans, called -> hooks.scriptsCalled(OptionalLong.empty(), called));
   }
 
   private void tellFollowers(SlotEvents events) {

@@ -3,8 +3,10 @@ package synod.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.base.Clearing;
+import synod.commands.CalledCommands;
 import synod.paxos.CommandResult;
 import synod.store.keys.Keyspace;
 import synod.store.keys.StagedSlot;
@@ -53,6 +55,10 @@ final class SlotCommands {
   private Bytes run(CommandId id, Command command) {
     hooks.observer.before(id, interim);
     Bytes answer = slot.apply(command);
+    CalledCommands called = keys.takeCalled();
+    if (called != null) {
+      hooks.scriptsCalled(OptionalLong.of(id.session()), called);
+    }
     hooks.ran(command, keys.nextVersion());
     return answer;
   }

@@ -58,6 +58,7 @@ import synod.server.monitoring.Metrics;
 import synod.server.monitoring.MetricsFile;
 import synod.server.monitoring.MonitoringCommands;
 import synod.server.monitoring.ReplicaInfo;
+import synod.server.monitoring.ScriptMonitor;
 import synod.server.monitoring.SlowLogCommands;
 import synod.server.net.CommandExecutor;
 import synod.server.net.ConnectionHandler;
@@ -182,6 +183,7 @@ final class ServerParts implements Port, AutoCloseable {
   /** Fills the table of commands. */
   private CommandExecutor executor(Replica replica, PubSub pubSub) {
     var monitor = new CommandMonitor(stats, commands);
+    events.add(new ScriptMonitor(replica.self(), commands, monitor));
     running.follow(monitor::apply);
     var locks = new LockHolders(replica);
     var transactions = new TransactionCommands(replica, store, memory, events);

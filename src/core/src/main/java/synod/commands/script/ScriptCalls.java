@@ -55,11 +55,12 @@ final class ScriptCalls {
       return NOT_ALLOWED;
     }
     Optional<RedisCommand> ofServer = ServerInScripts.find(name);
-    if (ofServer.isPresent()) {
-      return callServer(ofServer.get(), arguments);
-    }
-    Reply reply = callStore(arguments);
-    return reply instanceof Reply.Failure ? asRedis(reply, arguments) : reply;
+    int selected = database.databases().selected();
+    Reply reply =
+        ofServer.isPresent() ? callServer(ofServer.get(), arguments) : callStore(arguments);
+    boolean hasFailed = reply instanceof Reply.Failure;
+    database.scripts().called(arguments, selected, hasFailed);
+    return hasFailed && ofServer.isEmpty() ? asRedis(reply, arguments) : reply;
   }
 
   /** The old rule also covers unknown names that begin in the same way. */

@@ -148,7 +148,9 @@ public final class Calls {
    */
   public static Reply read(Arguments arguments, Keyspace keys) {
     try {
-      return run(arguments, keys);
+      Reply reply = run(arguments, keys);
+      keys.endRead();
+      return reply;
     } catch (CommandError error) {
       return new Reply.Failure(error.reply(keys.rules()).text());
     } catch (LimitExceeded limit) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import synod.base.DatabaseKey;
 import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.Arguments;
+import synod.commands.CalledCommands;
 import synod.commands.CommandLimits;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
@@ -76,7 +78,15 @@ public final class Keyspace implements Database {
   private long version;
 
   /** What outlives the slot. It saves work and decides nothing. */
-  public record Helpers(ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors) {}
+  public record Helpers(
+      ExpiryIndex expiry,
+      CompiledScripts compiled,
+      Cursors cursors,
+      Consumer<CalledCommands> ofReads) {
+    public Helpers(ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors) {
+      this(expiry, compiled, cursors, called -> {});
+    }
+  }
 
   /** {@code age}: for reads, how many ms ago the last slot was applied. */
   Keyspace(Tables tables, Helpers helpers, StateSummary before, Batch batch, LongSupplier age) {
@@ -430,6 +440,19 @@ public final class Keyspace implements Database {
   /** What the present command may do. */
   CallRights rights() {
     return rights;
+  }
+
+  /** The commands that scripts have called since the last time, or null. */
+  public @Nullable CalledCommands takeCalled() {
+    return side.takeCalled();
+  }
+
+  /** A read has its reply, and will not run again. */
+  void endRead() {
+    CalledCommands called = takeCalled();
+    if (called != null) {
+      helpers.ofReads().accept(called);
+    }
   }
 
   SideTables side() {

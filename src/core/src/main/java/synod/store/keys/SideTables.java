@@ -1,6 +1,7 @@
 package synod.store.keys;
 
 import org.jspecify.annotations.Nullable;
+import synod.commands.CalledCommands;
 import synod.commands.CompiledScripts;
 import synod.commands.Database.Cursors;
 import synod.store.imports.StoredImports;
@@ -22,6 +23,7 @@ final class SideTables {
   private @Nullable MissingKeys missingKeys;
   private @Nullable StoredImports imports;
   private @Nullable StoredCursors cursors;
+  private @Nullable CalledCommands called;
 
   /** The stored tables are known to have no import. Each write asks. */
   private boolean isWithoutImports;
@@ -48,6 +50,20 @@ final class SideTables {
       scripts = new StoredScripts(keys, keys.tables(), compiled);
     }
     return scripts;
+  }
+
+  CalledCommands called() {
+    if (called == null) {
+      called = new CalledCommands();
+    }
+    return called;
+  }
+
+  /** Null if no script has called a command since the last time. */
+  @Nullable CalledCommands takeCalled() {
+    CalledCommands taken = called;
+    called = null;
+    return taken;
   }
 
   StagedTable users() {

@@ -8,12 +8,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.commands.CalledCommands;
 import synod.commands.CommandLimits;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Libraries;
 import synod.commands.script.ServerInScripts;
 import synod.commands.table.RedisCommands;
+import synod.commands.usage.RedisCommand;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
 import synod.store.tables.Changes;
@@ -149,6 +151,22 @@ public final class StoredScripts implements Database.Scripts {
   @Override
   public Libraries libraries() {
     return libraries;
+  }
+
+  @Override
+  public void called(Arguments arguments, int database, boolean hasFailed) {
+    RedisCommands.find(arguments)
+        .or(() -> ServerInScripts.find(arguments))
+        .map(RedisCommand::usage)
+        .filter(usage -> usage.accepts(arguments.size()))
+        .ifPresent(
+            usage ->
+                keys.side()
+                    .called()
+                    .add(
+                        usage.name(),
+                        new CalledCommands.Call(database, arguments.all()),
+                        hasFailed));
   }
 
   @Override

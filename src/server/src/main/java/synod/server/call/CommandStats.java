@@ -17,6 +17,7 @@ public final class CommandStats {
   private long micros;
   private long rejected;
   private long failed;
+  private long scripted;
 
   /** Allocated by the first call: most commands are never used. */
   private @Nullable Histogram latencies;
@@ -30,6 +31,16 @@ public final class CommandStats {
     failed += succeeded ? 0 : 1;
   }
 
+  /** Scripts have called the command. Their time counts for the script. */
+  public void recordScripted(long calls, long failures) {
+    scripted += calls;
+    failed += failures;
+  }
+
+  public long scripted() {
+    return scripted;
+  }
+
   /** The server refused the command before its handler ran. */
   public void recordRejection() {
     rejected++;
@@ -39,6 +50,7 @@ public final class CommandStats {
     micros = 0;
     rejected = 0;
     failed = 0;
+    scripted = 0;
     latencies = null;
   }
 

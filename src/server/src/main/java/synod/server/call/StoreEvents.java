@@ -3,12 +3,14 @@ package synod.server.call;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.commands.CalledCommands;
 import synod.store.KvStateMachine;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
@@ -69,6 +71,13 @@ public final class StoreEvents implements KvStateMachine.Follower {
     /** A command has run, and its changes have this version. Their events follow. */
     default void ran(Command command, long version) {}
 
+    /** Whether it needs {@link #scriptsCalled} for a session. Called during apply, too. */
+    default boolean wantsScripts(OptionalLong session) {
+      return false;
+    }
+
+    default void scriptsCalled(CalledCommands called) {}
+
     /** Precedes the other events of its slot, so that they meet the new rights. */
     default void usersChanged() {}
 
@@ -115,6 +124,16 @@ public final class StoreEvents implements KvStateMachine.Follower {
   public void ran(Command command, long version) {
     if (any(Listener::wantsCommands)) {
       post(() -> tell(listener -> listener.ran(command, version)));
+    }
+  }
+
+  @Override
+  public void scriptsCalled(OptionalLong session, CalledCommands called) {
+    if (any(listener -> listener.wantsScripts(session))) {
+      if (queuedBytes + called.memory() > MAX_VALUE_BYTES) {
+        called.unlist();
+      }
+      post(called.memory(), listener -> listener.scriptsCalled(called));
     }
   }
 
@@ -173,12 +192,15 @@ public final class StoreEvents implements KvStateMachine.Follower {
   }
 
   private void post(SlotEvents events, BiConsumer<Listener, SlotEvents> how) {
-    long bytes = events.memory();
+    post(events.memory(), listener -> how.accept(listener, events));
+  }
+
+  private void post(long bytes, Consumer<Listener> event) {
     queuedBytes += bytes;
     post(
         () -> {
           queuedBytes -= bytes;
-          tell(listener -> how.accept(listener, events));
+          tell(event);
         });
   }
 

@@ -20,7 +20,7 @@ public final class CommandInfo {
         .stats()
         .forEach(
             (name, stats) -> {
-              if (stats.calls() + stats.rejected() > 0) {
+              if (stats.calls() + stats.scripted() + stats.rejected() > 0) {
                 lines.put("cmdstat_" + name, counts(stats));
               }
             });
@@ -28,7 +28,7 @@ public final class CommandInfo {
   }
 
   private static String counts(CommandStats stats) {
-    long calls = stats.calls();
+    long calls = stats.calls() + stats.scripted();
     return String.format(
         Locale.ROOT,
         "calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",

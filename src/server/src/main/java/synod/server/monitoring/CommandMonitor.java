@@ -73,21 +73,32 @@ public final class CommandMonitor {
   }
 
   public void started(Call call) {
-    if (!listeners.isEmpty() && settings.monitor()) {
-      String line = line(System.currentTimeMillis(), call);
-      listeners.forEach(listener -> listener.accept(line));
+    if (isWatched()) {
+      show(line(call.database(), call.client().address(), shown(call)));
     }
+  }
+
+  boolean isWatched() {
+    return !listeners.isEmpty() && settings.monitor();
+  }
+
+  void show(String line) {
+    listeners.forEach(listener -> listener.accept(line));
+  }
+
+  void dropped(long lines) {
+    totals.monitorDropped.add(lines);
   }
 
   /**
    * Formats a command as Redis does: {@code 1339518083.107412 [0 127.0.0.1:60866] "keys" "*"}. The
    * arguments are truncated because lines wait in memory for slow readers.
    */
-  private String line(long ms, Call call) {
-    String arguments =
-        shown(call).stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
+  static String line(int database, String source, List<Bytes> shown) {
+    long ms = System.currentTimeMillis();
+    String arguments = shown.stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
     String time = String.format(Locale.ROOT, "%d.%03d000", ms / 1000, ms % 1000);
-    return time + " [" + call.database() + " " + call.client().address() + "] " + arguments;
+    return time + " [" + database + " " + source + "] " + arguments;
   }
 
   /** The beginning of a command, without passwords. */

@@ -174,6 +174,66 @@ final class MonitoringTest extends ServerFixture {
     }
   }
 
+  @Test
+  void monitorShowsTheCommandsOfAScriptAfterIt() throws IOException {
+    restartWith(new ServerSettings.Monitoring(Duration.ofSeconds(9), true));
+    try (RawClient monitor = new RawClient(server);
+        RawClient client = new RawClient(server)) {
+      monitor.call("MONITOR").reply();
+      client.call("EVAL", "redis.call('select', 2) redis.call('set', 'a', 1)", "0").reply();
+      client.call("EVAL_RO", "return redis.call('get', 'a')", "0").reply();
+      client.call("PING").reply();
+
+      for (String part :
+          List.of(
+              "] \"EVAL\"",
+              " [0 lua] \"select\" \"2\"",
+              " [2 lua] \"set\" \"a\" \"1\"",
+              "] \"EVAL_RO\"",
+              " [0 lua] \"get\" \"a\"",
+              "] \"PING\"")) {
+        String line = monitor.reply();
+        assertTrue(line.contains(part), line);
+      }
+    }
+  }
+
+  @Test
+  void monitorKeepsOnlyTheFirstLargeCommandsOfAScript() throws IOException {
+    restartWith(new ServerSettings.Monitoring(Duration.ofSeconds(9), true));
+    try (RawClient monitor = new RawClient(server);
+        RawClient client = new RawClient(server)) {
+      monitor.call("MONITOR").reply();
+      String script = "for i = 1, 9 do redis.call('echo', string.rep('x', 1e6)) end";
+      client.call("EVAL", script, "0").reply();
+      client.call("PING").reply();
+
+      for (String command : List.of("EVAL", "echo", "echo", "echo", "echo", "PING")) {
+        String line = monitor.reply();
+        assertTrue(line.contains("] \"" + command + "\""), line);
+      }
+      assertTrue(client.call("INFO").reply().contains("monitor_dropped:5"));
+    }
+  }
+
+  /** The read is too long for one turn of the event loop, so it begins twice. */
+  @Test
+  void infoCountsEachCommandOfAScriptOnce() throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      String writes = "redis.call('hset', 'h', 'f', 1) redis.pcall('incr', 'h') redis.pcall('fly')";
+      client.call("EVAL", writes + " redis.call('object', 'refcount', 'h')", "0").reply();
+      client.call("EVAL_RO", "for i = 1, 8000 do redis.call('get', i) end", "0").reply();
+
+      String all = client.call("INFO", "commandstats").reply();
+      List.of(
+              "cmdstat_hset:calls=1,",
+              "cmdstat_incr:calls=1,usec=0,usec_per_call=0.00,rejected_calls=0,failed_calls=1",
+              "cmdstat_object|refcount:calls=1,",
+              "cmdstat_get:calls=8000,")
+          .forEach(part -> assertTrue(all.contains(part), all));
+    }
+  }
+
   /** A thousand lines may wait for a slow reader, so they must be short. */
   @Test
   void monitorTruncatesLongArguments() throws IOException {

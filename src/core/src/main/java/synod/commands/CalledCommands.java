@@ -1,0 +1,89 @@
+package synod.commands;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import synod.base.Bytes;
+
+/**
+ * The commands that the scripts of one request have called, for {@code MONITOR} and {@code INFO
+ * commandstats}. They decide nothing, so they count as neither work nor memory.
+ */
+public final class CalledCommands {
+  /** Later calls are only counted. */
+  private static final int MOST_LISTED = 1000;
+
+  /** No budget has their arguments once a script has ended, and a transaction has many scripts. */
+  private static final long MOST_BYTES = 4 << 20;
+
+  private static final int ITEM_BYTES = 64;
+
+  private final List<Call> first = new ArrayList<>();
+  private final Map<String, Count> counts = new TreeMap<>();
+  private long listedBytes;
+  private long unlisted;
+
+  /** A call, and the database that was selected. */
+  public record Call(int database, List<Bytes> arguments) {}
+
+  /** The calls of one command. */
+  public static final class Count {
+    private long calls;
+    private long failed;
+
+    public long calls() {
+      return calls;
+    }
+
+    public long failed() {
+      return failed;
+    }
+  }
+
+  public void add(String name, Call call, boolean hasFailed) {
+    Count count = counts.computeIfAbsent(name, unseen -> new Count());
+    count.calls++;
+    count.failed += hasFailed ? 1 : 0;
+    if (unlisted == 0 && first.size() < MOST_LISTED && listedBytes + sizeOf(call) <= MOST_BYTES) {
+      first.add(call);
+      listedBytes += sizeOf(call);
+    } else {
+      unlisted++;
+    }
+  }
+
+  private static long sizeOf(Call call) {
+    long bytes = 0;
+    for (Bytes argument : call.arguments()) {
+      bytes += ITEM_BYTES + argument.size();
+    }
+    return bytes;
+  }
+
+  /** About how many bytes it keeps in memory. */
+  public long memory() {
+    return (long) ITEM_BYTES * counts.size() + listedBytes;
+  }
+
+  /** Keeps only the counts. */
+  public void unlist() {
+    unlisted += first.size();
+    first.clear();
+    listedBytes = 0;
+  }
+
+  public List<Call> first() {
+    return first;
+  }
+
+  /** The number of calls after the {@link #first}. */
+  public long unlisted() {
+    return unlisted;
+  }
+
+  /** By the name of the command. A blank precedes that of a subcommand. */
+  public Map<String, Count> counts() {
+    return counts;
+  }
+}
