@@ -324,7 +324,7 @@ class ArchitectureTest {
       Pattern.compile(
           "\\b(synchronized|volatile|VarHandle|new Thread|Atomic\\w+|delayedExecutor)\\b"
               + "|\\w+Async\\((?<!answerAsync\\()|Collections\\.synchronized"
-              + "|java\\.util\\.concurrent\\.(?!(TimeUnit|Executor|Future|CompletableFuture|ThreadLocalRandom)\\b)");
+              + "|java\\.util\\.concurrent\\.(?!(TimeUnit|Executor|Future|CompletableFuture|ThreadLocal\\w+)\\b)");
 
   /** The event loop owns the server and the gateway. The manual names each exception. */
   @Test
