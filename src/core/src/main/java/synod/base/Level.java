@@ -114,6 +114,9 @@ public final class Level {
   /** A slot copies a long string twice at most, however often it changes parts of it. */
   public static final int DRAFTS = 9;
 
+  /** Scripts have coroutines. */
+  public static final int COROUTINES = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

@@ -9,7 +9,7 @@ package synod.base;
  */
 public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
   static Prices of(int level) {
-    return new Prices(Quotas.of(level), Heap.of(level), Steps.of(level), Scripts.of());
+    return new Prices(Quotas.of(level), Heap.of(level), Steps.of(level), Scripts.of(level));
   }
 
   private static int since(int level, int first, int value, int before) {
@@ -309,6 +309,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param holesPerStep holes that a traversal passes
    * @param freeProbes keys with nearly the same hash that are compared without a step
    * @param unusualNumber a number in JSON that is not plain
+   * @param coroutineBytes a coroutine, and each entry or value on its stack while it is suspended
+   * @param walk an entry of that stack, and each operand of a node with a call in a coroutine
    */
   public record Scripts(
       int tableBytes,
@@ -341,8 +343,10 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       int border,
       int holesPerStep,
       int freeProbes,
-      int unusualNumber) {
-    private static Scripts of() {
+      int unusualNumber,
+      int coroutineBytes,
+      int walk) {
+    private static Scripts of(int level) {
       return new Scripts(
           /* tableBytes= */ 64,
           /* itemBytes= */ 8,
@@ -374,7 +378,9 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* border= */ 8,
           /* holesPerStep= */ 8,
           /* freeProbes= */ 8,
-          /* unusualNumber= */ 40);
+          /* unusualNumber= */ 40,
+          /* coroutineBytes= */ since(level, 9, 96, 0),
+          /* walk= */ since(level, 9, 2, 0));
     }
   }
 }

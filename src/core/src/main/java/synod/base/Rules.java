@@ -209,6 +209,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.TIMES_OF_DAY;
   }
 
+  /** Scripts have the table {@code coroutine}. */
+  public boolean hasCoroutines() {
+    return level >= Level.COROUTINES;
+  }
+
   /** A transaction can be the step of an import. */
   public boolean hasImports() {
     return level >= Level.IMPORTS;

@@ -1,5 +1,6 @@
 package synod.lua;
 
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import synod.lua.FunctionCode.Frame;
 import synod.lua.Metamethods.Event;
@@ -58,6 +59,16 @@ abstract class Arithmetic extends Expression {
     } catch (LuaException error) {
       throw error.leaving(position, this);
     }
+  }
+
+  @Override
+  final Node with(UnaryOperator<Expression> operand) {
+    return new Arithmetic(event, operand.apply(left), operand.apply(right), position) {
+      @Override
+      double apply(double a, double b) {
+        return Arithmetic.this.apply(a, b);
+      }
+    };
   }
 
   /** The remainder has the sign of the divisor. */
@@ -163,6 +174,11 @@ abstract class Arithmetic extends Expression {
       } catch (LuaException error) {
         throw error.leaving(position, this);
       }
+    }
+
+    @Override
+    Node with(UnaryOperator<Expression> other) {
+      return new Negate(other.apply(operand), position);
     }
   }
 }

@@ -100,7 +100,7 @@ final class BaseLibrary {
       throw LuaException.message("cannot change a protected metatable");
     }
     if (table.readOnly) {
-      throw LuaException.of(Bytes.utf8("Attempt to modify a readonly table"));
+      throw LuaException.plain("Attempt to modify a readonly table");
     }
     table.metatable = metatable instanceof LuaTable found ? found : null;
     return table;
@@ -141,7 +141,7 @@ final class BaseLibrary {
   }
 
   /** An error puts its text together, with the line at which it happened. */
-  private static void payFor(LuaRun run, LuaException error) {
+  static void payFor(LuaRun run, LuaException error) {
     run.charge(
         run.prices().scripts().error()
             + (error.value() instanceof Bytes text ? text.size() / 16 : 0));
@@ -154,13 +154,10 @@ final class BaseLibrary {
         : error;
   }
 
-  private static Object succeeded(LuaRun run, Object results) {
+  static Object succeeded(LuaRun run, Object results) {
     Object[] values = Lua.all(results);
     run.step(values.length);
-    Object[] all = new Object[values.length + 1];
-    all[0] = true;
-    System.arraycopy(values, 0, all, 1, values.length);
-    return all;
+    return Lua.prepend(true, values);
   }
 
   private static Object protectedCallWithHandler(LuaRun run, Object[] arguments) {

@@ -1,5 +1,6 @@
 package synod.lua;
 
+import java.util.function.Function;
 import synod.lua.FunctionCode.Frame;
 
 /** {@code f(x)} and {@code object:method(x)} */
@@ -72,8 +73,13 @@ final class Call extends Expression {
           ? function.call(frame.run, call.arguments)
           : Metamethods.call(frame.run, call.function, call.arguments, callee);
     } catch (LuaException error) {
-      throw error.leaving(position, callee);
+      throw leftBy(error);
     }
+  }
+
+  /** The error of the function, as it leaves this call. */
+  LuaException leftBy(LuaException error) {
+    return error.leaving(position, callee);
   }
 
   /** Evaluates the function and its arguments. */
@@ -87,6 +93,44 @@ final class Call extends Expression {
     }
     Object function = callee.eval(frame);
     return new Pending(this, function, list(frame, arguments, 0));
+  }
+
+  @Override
+  boolean hasCall() {
+    return true;
+  }
+
+  @Override
+  Object walk(Walk walk) {
+    return prepare(walk, call -> walk.coroutine.call(call, false));
+  }
+
+  /** The same as {@link #prepare(Frame)}, in a coroutine. */
+  Object prepare(Walk walk, Function<Pending, Object> next) {
+    Frame frame = walk.frame;
+    if (!super.hasCall()) {
+      return next.apply(prepare(frame));
+    }
+    if (!(callee instanceof Method method)) {
+      return walk.value(
+          callee,
+          function ->
+              walk.operands(
+                  arguments,
+                  known -> next.apply(new Pending(this, function, list(frame, known, 0)))));
+    }
+    return walk.value(
+        method.object,
+        self -> {
+          Object function = method.of(frame, self);
+          return walk.operands(
+              arguments,
+              known -> {
+                Object[] values = list(frame, known, 1);
+                values[0] = self;
+                return next.apply(new Pending(this, function, values));
+              });
+        });
   }
 
   /**
@@ -104,12 +148,16 @@ final class Call extends Expression {
       this.call = call;
     }
 
+    Call site() {
+      return call;
+    }
+
     /** Calls a function that is not written in Lua. */
     Object finish(LuaRun run) {
       try {
         return Metamethods.call(run, function, arguments, call.callee);
       } catch (LuaException error) {
-        throw error.leaving(call.position, call.callee);
+        throw call.leftBy(error);
       }
     }
   }

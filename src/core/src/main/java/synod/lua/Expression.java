@@ -1,5 +1,7 @@
 package synod.lua;
 
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
 import synod.lua.FunctionCode.Cell;
 import synod.lua.FunctionCode.Frame;
 
@@ -76,6 +78,13 @@ abstract class Expression extends Node {
     return values;
   }
 
+  /** For {@link Node#with}. */
+  static Expression[] each(Expression[] list, UnaryOperator<Expression> operand) {
+    Expression[] others = new Expression[list.length];
+    Arrays.setAll(others, index -> operand.apply(list[index]));
+    return others;
+  }
+
   static final class Constant extends Expression {
     static final Constant NIL = new Constant(Lua.NIL);
 
@@ -131,6 +140,11 @@ abstract class Expression extends Node {
     @Override
     String name() {
       return inner.name();
+    }
+
+    @Override
+    Node with(UnaryOperator<Expression> operand) {
+      return new Single(operand.apply(inner));
     }
   }
 
@@ -198,6 +212,17 @@ abstract class Expression extends Node {
         }
       }
       return table;
+    }
+
+    @Override
+    Node with(UnaryOperator<Expression> operand) {
+      Expression[] otherKeys = new Expression[keys.length];
+      Expression[] otherValues = new Expression[keys.length];
+      for (int index = 0; index < keys.length; index++) {
+        otherKeys[index] = operand.apply(keys[index]);
+        otherValues[index] = operand.apply(values[index]);
+      }
+      return new TableExpression(otherKeys, otherValues, each(rest, operand), listed, position);
     }
   }
 }

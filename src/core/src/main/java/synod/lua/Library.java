@@ -18,6 +18,9 @@ final class Library {
   /** The table {@code os}. Its only function tells the time that the steps of the run stand for. */
   static final LuaTable OS;
 
+  /** The table {@code coroutine}. */
+  static final LuaTable COROUTINE;
+
   private static final double STEPS_PER_SECOND = 50e6;
 
   static {
@@ -41,6 +44,8 @@ final class Library {
     OS = new LuaTable(budget);
     add(OS, "clock", (run, arguments) -> run.steps() / STEPS_PER_SECOND);
     OS.readOnly = true;
+    COROUTINE = CoroutineLibrary.create(budget);
+    COROUTINE.readOnly = true;
   }
 
   private Library() {}

@@ -1,5 +1,6 @@
 package synod.lua;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.lua.FunctionCode.Frame;
 
@@ -15,6 +16,13 @@ abstract class Loop extends Statement {
   /** What the loop returns after its body has ended it. */
   private static @Nullable Object after(Object result) {
     return result == BREAK ? null : result;
+  }
+
+  /** Walks the body, and goes on unless that has ended the loop. */
+  final Object round(Walk walk, Supplier<Object> again) {
+    return walk.then(
+        body,
+        result -> result == Walk.PROCEED ? again.get() : result == BREAK ? Walk.PROCEED : result);
   }
 
   static final class While extends Loop {
@@ -34,6 +42,11 @@ abstract class Loop extends Statement {
         }
       }
       return null;
+    }
+
+    @Override
+    Object walk(Walk walk) {
+      return walk.test(condition, () -> round(walk, () -> walk(walk)), () -> Walk.PROCEED);
     }
   }
 
@@ -56,6 +69,11 @@ abstract class Loop extends Statement {
       } while (!condition.test(frame));
       return null;
     }
+
+    @Override
+    Object walk(Walk walk) {
+      return round(walk, () -> walk.test(condition, () -> Walk.PROCEED, () -> walk(walk)));
+    }
   }
 
   /** {@code for i = first, limit, step} */
@@ -77,11 +95,7 @@ abstract class Loop extends Statement {
     @Nullable Object execute(Frame frame) {
       double[] numbers = {0, 0, 1};
       for (int index = 0; index < range.length; index++) {
-        Double number = Lua.number(frame.run, range[index].eval(frame));
-        if (number == null) {
-          throw LuaException.in(position, "'for' " + ROLES[index] + " must be a number");
-        }
-        numbers[index] = number;
+        numbers[index] = number(frame, index, range[index].eval(frame));
       }
       double limit = numbers[1];
       double step = numbers[2];
@@ -93,6 +107,35 @@ abstract class Loop extends Statement {
         }
       }
       return null;
+    }
+
+    private double number(Frame frame, int index, Object value) {
+      Double number = Lua.number(frame.run, value);
+      if (number == null) {
+        throw LuaException.in(position, "'for' " + ROLES[index] + " must be a number");
+      }
+      return number;
+    }
+
+    @Override
+    Object walk(Walk walk) {
+      return walk.operands(
+          range,
+          known -> {
+            double[] numbers = {0, 0, 1};
+            for (int index = 0; index < known.length; index++) {
+              numbers[index] = number(walk.frame, index, known[index].eval(walk.frame));
+            }
+            return walkFrom(numbers[0], numbers[1], numbers[2], walk);
+          });
+    }
+
+    private Object walkFrom(double at, double limit, double step, Walk walk) {
+      if (step > 0 ? at <= limit : limit <= at) {
+        variable.set(walk.frame, at);
+        return round(walk, () -> walkFrom(at + step, limit, step, walk));
+      }
+      return Walk.PROCEED;
     }
   }
 
@@ -116,16 +159,12 @@ abstract class Loop extends Statement {
     @Nullable Object execute(Frame frame) {
       Object[] start = Expression.list(frame, source, 0);
       Object iterator = Lua.first(start);
-      Object state = start.length > 1 ? start[1] : Lua.NIL;
-      Object control = start.length > 2 ? start[2] : Lua.NIL;
+      Object state = Arguments.get(start, 2);
+      Object control = Arguments.get(start, 3);
       while (true) {
-        Object[] values = Lua.all(next(frame.run, iterator, new Object[] {state, control}));
-        control = values.length == 0 ? Lua.NIL : values[0];
+        control = next(frame, iterator, state, control);
         if (control == Lua.NIL) {
           return null;
-        }
-        for (int index = 0; index < variables.length; index++) {
-          variables[index].set(frame, index < values.length ? values[index] : Lua.NIL);
         }
         Object result = body.execute(frame);
         if (result != null) {
@@ -134,12 +173,40 @@ abstract class Loop extends Statement {
       }
     }
 
-    private Object next(LuaRun run, Object iterator, Object[] arguments) {
+    /** Calls the iterator, and returns its first value. Unless that is nil, sets the variables. */
+    private Object next(Frame frame, Object iterator, Object state, Object control) {
+      Object[] arguments = {state, control};
+      Object[] values;
       try {
-        return Metamethods.call(run, iterator, arguments, Expression.Constant.NIL);
+        values = Lua.all(Metamethods.call(frame.run, iterator, arguments, Expression.Constant.NIL));
       } catch (LuaException error) {
         throw error.leaving(position, ITERATOR);
       }
+      if (values.length == 0 || values[0] == Lua.NIL) {
+        return Lua.NIL;
+      }
+      for (int index = 0; index < variables.length; index++) {
+        variables[index].set(frame, index < values.length ? values[index] : Lua.NIL);
+      }
+      return values[0];
+    }
+
+    @Override
+    Object walk(Walk walk) {
+      return walk.operands(
+          source,
+          known -> {
+            Object[] start = Expression.list(walk.frame, known, 0);
+            return walkFrom(
+                Lua.first(start), Arguments.get(start, 2), Arguments.get(start, 3), walk);
+          });
+    }
+
+    private Object walkFrom(Object iterator, Object state, Object last, Walk walk) {
+      Object control = next(walk.frame, iterator, state, last);
+      return control == Lua.NIL
+          ? Walk.PROCEED
+          : round(walk, () -> walkFrom(iterator, state, control, walk));
     }
   }
 }

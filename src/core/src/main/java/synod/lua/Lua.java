@@ -6,8 +6,8 @@ import synod.base.Bytes;
 
 /**
  * The values of Lua as Java objects: {@link #NIL}, {@link Boolean}, {@link Double}, {@link Bytes},
- * {@link LuaTable} and {@link LuaFunction}. {@link #NULL} is the one other value, {@code
- * cjson.null}.
+ * {@link LuaTable}, {@link LuaFunction} and {@link Coroutine}. {@link #NULL} is the one other
+ * value, {@code cjson.null}.
  *
  * <p>Several values, as a call returns them, are an {@code Object[]}. One value may stand for
  * itself. Such an array never changes after it has been passed on.
@@ -23,6 +23,11 @@ public final class Lua {
   private enum Special {
     NIL,
     NULL
+  }
+
+  /** A coroutine or its function. The number stands for an address, as that of a table does. */
+  interface Numbered {
+    int number();
   }
 
   private Lua() {}
@@ -45,7 +50,10 @@ public final class Lua {
     if (value instanceof Bytes) {
       return "string";
     }
-    return value instanceof LuaTable ? "table" : value == NULL ? "userdata" : "function";
+    if (value instanceof LuaTable) {
+      return "table";
+    }
+    return value instanceof Coroutine ? "thread" : value == NULL ? "userdata" : "function";
   }
 
   /** The first of the values that a call returned, or nil. */
@@ -58,6 +66,13 @@ public final class Lua {
 
   static Object[] all(Object results) {
     return results instanceof Object[] several ? several : new Object[] {results};
+  }
+
+  static Object[] prepend(Object first, Object[] rest) {
+    Object[] all = new Object[rest.length + 1];
+    all[0] = first;
+    System.arraycopy(rest, 0, all, 1, rest.length);
+    return all;
   }
 
   /** The number that the value is or, for a string, denotes; null for all others. */

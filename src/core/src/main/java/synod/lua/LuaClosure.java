@@ -23,6 +23,10 @@ final class LuaClosure implements LuaFunction {
     return number;
   }
 
+  FunctionCode code() {
+    return code;
+  }
+
   /** Runs the function, and then the calls that it ends with, one after the other. */
   @Override
   public Object call(LuaRun run, Object[] arguments) {
@@ -52,7 +56,7 @@ final class LuaClosure implements LuaFunction {
     }
   }
 
-  private Frame frame(LuaRun run, Object[] arguments) {
+  Frame frame(LuaRun run, Object[] arguments) {
     int parameters = code.parameters;
     Object[] locals = Arrays.copyOf(arguments, code.locals);
     for (int index = arguments.length; index < parameters; index++) {

@@ -42,6 +42,11 @@ public final class LuaException extends RuntimeException {
     return at(Bytes.utf8(text), 1);
   }
 
+  /** An error with this text, and no position. */
+  static LuaException plain(String text) {
+    return of(Bytes.utf8(text));
+  }
+
   /** An error about an argument; the first one has the number 1. */
   public static LuaException argument(int number, String problem) {
     return new LuaException(Bytes.utf8(problem), 1, number, 0);

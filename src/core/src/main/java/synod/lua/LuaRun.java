@@ -2,6 +2,7 @@ package synod.lua;
 
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Rules;
 
@@ -22,6 +23,10 @@ public final class LuaRun extends Budget {
   final JsonOptions json = new JsonOptions();
   final MathLibrary.Random random;
   LuaTable globals;
+
+  /** The coroutine that is running, or null for the script itself. */
+  @Nullable Coroutine coroutine;
+
   private Object host = Lua.NIL;
 
   /** A run with the {@link #USUAL_GLOBALS}. */
@@ -51,6 +56,9 @@ public final class LuaRun extends Budget {
           globals.put("_G", false);
           if (rules.hasScriptApiOfValkey()) {
             globals.put("os", Library.OS);
+          }
+          if (rules.hasCoroutines()) {
+            globals.put("coroutine", Library.COROUTINE);
           }
           more.apply(rules).forEach(name -> globals.put(name, false));
           return globals;

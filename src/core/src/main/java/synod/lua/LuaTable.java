@@ -173,7 +173,7 @@ public final class LuaTable {
     } else if (key instanceof Bytes || key instanceof Double || key instanceof Boolean) {
       hash = key.hashCode();
     } else {
-      hash = 0;
+      hash = key instanceof Lua.Numbered numbered ? numbered.number() : 0;
     }
     hash *= 0x9E3779B9;
     return hash ^ hash >>> 15;

@@ -130,10 +130,7 @@ final class Metamethods {
         return function.call(run, arguments);
       }
       if (handler(callee, Event.CALL) instanceof LuaFunction function) {
-        Object[] all = new Object[arguments.length + 1];
-        all[0] = callee;
-        System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return function.call(run, all);
+        return function.call(run, Lua.prepend(callee, arguments));
       }
       throw source.cannot("call", callee);
     } finally {
@@ -242,6 +239,8 @@ final class Metamethods {
     int number = value instanceof LuaTable table ? table.number() : 0;
     if (value instanceof LuaClosure closure) {
       number = closure.number();
+    } else if (value instanceof Lua.Numbered numbered) {
+      number = numbered.number();
     }
     String digits = Integer.toHexString(number);
     return Lua.typeName(value) + ": 0x" + "0".repeat(12 - digits.length()) + digits;

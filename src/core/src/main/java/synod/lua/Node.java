@@ -1,9 +1,13 @@
 package synod.lua;
 
+import java.util.function.UnaryOperator;
+
 /** A part of a program. The tree of nodes never changes after the parser has built it. */
 abstract class Node {
   /** The nodes below this one on the longest way down, which bounds the depth of the stack. */
   private final int height;
+
+  private final boolean hasCall;
 
   Node(Node... children) {
     this(1, children);
@@ -11,14 +15,35 @@ abstract class Node {
 
   private Node(int own, Node... children) {
     int highest = 0;
+    boolean calls = false;
     for (Node child : children) {
       highest = Math.max(highest, child.height + own);
+      calls |= child.hasCall();
     }
     height = highest;
+    hasCall = calls;
   }
 
   final int height() {
     return height;
+  }
+
+  /** Whether it is a call or contains one, and so may yield. */
+  boolean hasCall() {
+    return hasCall;
+  }
+
+  /** Evaluates a node that {@linkplain #hasCall may yield}, in a coroutine. */
+  Object walk(Walk walk) {
+    return walk.afterOperands(this);
+  }
+
+  /**
+   * The same node with other operands, which it asks for in the order of their evaluation. A node
+   * with operands overrides either this method or {@link #walk}.
+   */
+  Node with(UnaryOperator<Expression> operand) {
+    return this;
   }
 
   /** Several nodes that count as one. */

@@ -1,5 +1,6 @@
 package synod.lua;
 
+import java.util.function.UnaryOperator;
 import synod.base.Bytes;
 import synod.lua.FunctionCode.Frame;
 import synod.lua.Metamethods.Event;
@@ -28,6 +29,11 @@ final class Operator {
     boolean test(Frame frame) {
       return left.test(frame) && right.test(frame);
     }
+
+    @Override
+    Object walk(Walk walk) {
+      return walk.value(left, value -> Lua.isTrue(value) ? walk.value(right, last -> last) : value);
+    }
   }
 
   static final class Or extends Expression {
@@ -49,6 +55,11 @@ final class Operator {
     @Override
     boolean test(Frame frame) {
       return left.test(frame) || right.test(frame);
+    }
+
+    @Override
+    Object walk(Walk walk) {
+      return walk.value(left, value -> Lua.isTrue(value) ? value : walk.value(right, last -> last));
     }
   }
 
@@ -78,6 +89,11 @@ final class Operator {
     @Override
     boolean test(Frame frame) {
       return !operand.test(frame);
+    }
+
+    @Override
+    Node with(UnaryOperator<Expression> other) {
+      return new Not(other.apply(operand));
     }
   }
 
@@ -109,10 +125,16 @@ final class Operator {
         throw error.leaving(position, this);
       }
     }
+
+    @Override
+    Node with(UnaryOperator<Expression> operand) {
+      return new Equality(wanted, operand.apply(left), operand.apply(right), position);
+    }
   }
 
   /** The operators {@code < <= > >=}. The last two are the first two with exchanged operands. */
   static final class Order extends Condition {
+    private final String operator;
     private final boolean orEqual;
     private final boolean exchanged;
     private final Expression left;
@@ -121,6 +143,7 @@ final class Operator {
 
     Order(String operator, Expression left, Expression right, Position position) {
       super(left, right);
+      this.operator = operator;
       this.orEqual = operator.endsWith("=");
       this.exchanged = operator.startsWith(">");
       this.left = left;
@@ -145,6 +168,11 @@ final class Operator {
         throw error.leaving(position, this);
       }
     }
+
+    @Override
+    Node with(UnaryOperator<Expression> operand) {
+      return new Order(operator, operand.apply(left), operand.apply(right), position);
+    }
   }
 
   static final class Length extends Expression {
@@ -167,6 +195,11 @@ final class Operator {
         return (double) text.size();
       }
       throw operand.cannot("get length of", value).leaving(position, this);
+    }
+
+    @Override
+    Node with(UnaryOperator<Expression> other) {
+      return new Length(other.apply(operand), position);
     }
   }
 
@@ -238,6 +271,11 @@ final class Operator {
       } catch (LuaException error) {
         throw error.leaving(position, this);
       }
+    }
+
+    @Override
+    Node with(UnaryOperator<Expression> operand) {
+      return new Concatenation(each(parts, operand), position);
     }
   }
 }

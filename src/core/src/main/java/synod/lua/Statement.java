@@ -1,5 +1,7 @@
 package synod.lua;
 
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import synod.lua.FunctionCode.Cell;
 import synod.lua.FunctionCode.Frame;
@@ -57,6 +59,11 @@ abstract class Statement extends Node {
         variables[index].set(frame, index < all.length ? all[index] : Lua.NIL);
       }
       return null;
+    }
+
+    @Override
+    Node with(UnaryOperator<Expression> operand) {
+      return new Declaration(variables, Expression.each(values, operand));
     }
   }
 
@@ -137,6 +144,13 @@ abstract class Statement extends Node {
       }
       return null;
     }
+
+    @Override
+    Node with(UnaryOperator<Expression> operand) {
+      Variable[] others = new Variable[variables.length];
+      Arrays.setAll(others, index -> variables[index].with(operand));
+      return new Assignment(others, Expression.each(values, operand));
+    }
   }
 
   static final class CallStatement extends Statement {
@@ -151,6 +165,11 @@ abstract class Statement extends Node {
     @Nullable Object execute(Frame frame) {
       call.evalAll(frame);
       return null;
+    }
+
+    @Override
+    Object walk(Walk walk) {
+      return walk.then(call, results -> Walk.PROCEED);
     }
   }
 
@@ -173,6 +192,18 @@ abstract class Statement extends Node {
         }
       }
       return null;
+    }
+
+    @Override
+    Object walk(Walk walk) {
+      return walkFrom(0, walk);
+    }
+
+    private Object walkFrom(int index, Walk walk) {
+      return index == conditions.length
+          ? Walk.PROCEED
+          : walk.test(
+              conditions[index], () -> walk.start(blocks[index]), () -> walkFrom(index + 1, walk));
     }
   }
 
@@ -198,6 +229,18 @@ abstract class Statement extends Node {
       }
       return Expression.list(frame, values, 0);
     }
+
+    @Override
+    Object walk(Walk walk) {
+      return values.length == 1 && values[0] instanceof Call call
+          ? call.prepare(walk, pending -> pending)
+          : super.walk(walk);
+    }
+
+    @Override
+    Node with(UnaryOperator<Expression> operand) {
+      return new Return(Expression.each(values, operand));
+    }
   }
 
   /** Statements in a row. Entering the block pays for all its nodes but those of inner blocks. */
@@ -221,6 +264,20 @@ abstract class Statement extends Node {
         }
       }
       return null;
+    }
+
+    @Override
+    Object walk(Walk walk) {
+      walk.frame.run.step(cost);
+      return walkFrom(0, walk);
+    }
+
+    private Object walkFrom(int index, Walk walk) {
+      return index == statements.length - 1
+          ? walk.start(statements[index])
+          : walk.then(
+              statements[index],
+              result -> result == Walk.PROCEED ? walkFrom(index + 1, walk) : result);
     }
   }
 }

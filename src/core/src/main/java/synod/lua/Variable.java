@@ -1,5 +1,6 @@
 package synod.lua;
 
+import java.util.function.UnaryOperator;
 import synod.base.Bytes;
 import synod.lua.FunctionCode.Cell;
 import synod.lua.FunctionCode.Frame;
@@ -31,6 +32,11 @@ abstract class Variable extends Expression {
   }
 
   abstract void store(Frame frame, Object[] operands, Object value);
+
+  @Override
+  Variable with(UnaryOperator<Expression> operand) {
+    return this;
+  }
 
   /** A local variable. Its place holds a cell if an inner function uses it too. */
   static final class Local extends Variable {
@@ -149,6 +155,22 @@ abstract class Variable extends Expression {
       this.isName = key instanceof Constant constant && constant.value instanceof Bytes;
       this.hash = isName ? LuaTable.hash(((Constant) key).value) : 0;
       this.cost = isName ? costOf(((Constant) key).value) : 0;
+    }
+
+    /** A constant key stays the same, and its name may be long. */
+    private Index(Index original, Expression table, Expression key) {
+      super(original.name(), table, key);
+      this.table = table;
+      this.key = key;
+      this.position = original.position;
+      this.isName = original.isName;
+      this.hash = original.hash;
+      this.cost = original.cost;
+    }
+
+    @Override
+    Variable with(UnaryOperator<Expression> operand) {
+      return new Index(this, operand.apply(table), operand.apply(key));
     }
 
     @Override

@@ -25,8 +25,9 @@
  *       synod.lua.LuaRun}.
  * </ol>
  *
- * <p>There are no coroutines, no files, no functions of the operating system and no binary chunks.
- * {@code os.clock} counts steps. The caller adds the table {@code redis}.
+ * <p>A {@link synod.lua.Coroutine} walks the same tree with a stack of its own, and needs no
+ * thread. There are no files, no functions of the operating system and no binary chunks. {@code
+ * os.clock} counts steps. The caller adds the table {@code redis}.
  *
  * <p>Source: Ierusalimschy, de Figueiredo, Celes, Lua 5.1 Reference Manual, 2006.
  */

@@ -27,6 +27,9 @@ final class BudgetTest {
         "local t = setmetatable({}, {__index = function(t, k) return t[k] end}) while true "
             + "do pcall(function() return t.x end) end",
         "load(function() return ' ' end)",
+        "for k in coroutine.wrap(function() while true do coroutine.yield(1) end end) do end",
+        "coroutine.resume(coroutine.create(function() while type(1) do end end)) return 1",
+        "local function f() return f() end coroutine.wrap(f)()",
         "return ('a'):rep(1e5):find(('a*'):rep(20) .. 'b')",
         "return ('a'):rep(1e6):find('.-b')",
         "local s = ('a'):rep(1e6) while true do s:find('b', 1, true) end",
@@ -48,6 +51,8 @@ final class BudgetTest {
         "local t = {} for i = 1, 1e9 do t[i] = i end",
         "local t = {} for i = 1, 1e9 do t['k' .. i] = i end",
         "local t = {} while true do t = {t} end",
+        "local t = {('x'):rep(7000):byte(1, -1)} local function f(...) coroutine.yield() end for "
+            + "i = 1, 200 do coroutine.wrap(f)(unpack(t)) end",
         "local f while true do local g = f f = function() return g end end",
         "local t = {} for i = 1, 1e5 do t[i] = ('x'):rep(1000) end return table.concat(t)",
         "local s = ('x'):rep(1e6) while true do s = s:gsub('x', 'xx') end",
@@ -91,6 +96,8 @@ final class BudgetTest {
             + "a == b end",
         "local m = {} m.__call = function(t, n) depth = n return 1 + t(n + 1) end local f = "
             + "setmetatable({}, m)",
+        "local function g(n) depth = n return 1 + g(n + 1) end local f = coroutine.wrap(g)",
+        "local function f(n) depth = n return 1 + coroutine.wrap(f)(n + 1) end",
         "local function f(n) depth = n table.foreach({1}, function() f(n + 1) end) end"
       })
   void deepRecursionIsAnErrorOfTheScript(String function) throws InterruptedException {

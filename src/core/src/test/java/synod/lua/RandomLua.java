@@ -1,6 +1,7 @@
 package synod.lua;
 
 import java.util.Random;
+import java.util.function.UnaryOperator;
 
 /** Writes random programs that are correct in their syntax and mostly wrong in their types. */
 final class RandomLua {
@@ -103,9 +104,16 @@ final class RandomLua {
   };
 
   private final Random random;
+  private final UnaryOperator<String> atom;
 
   RandomLua(long seed) {
-    random = new Random(seed);
+    this(seed, plain -> plain);
+  }
+
+  /** {@code atom} returns what stands for a literal. */
+  RandomLua(long seed, UnaryOperator<String> atom) {
+    this.random = new Random(seed);
+    this.atom = atom;
   }
 
   private String one(String... choices) {
@@ -114,7 +122,7 @@ final class RandomLua {
 
   String expression(int depth) {
     if (depth == 0) {
-      return one(ATOMS);
+      return atom.apply(one(ATOMS));
     }
     return switch (random.nextInt(10)) {
       case 0, 1, 2 ->

@@ -1,0 +1,213 @@
+package synod.lua;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value of the type thread. A run has no second Java stack on which a function could pause, so a
+ * coroutine keeps a stack of its own: for each unfinished node and call, what is left to do. A
+ * {@link Walk} fills that stack, and {@link #resume} works it off until it is empty or the
+ * coroutine yields.
+ *
+ * <ol>
+ *   <li>Functions in Java run on the Java stack, and so do the functions that they call. As in Lua
+ *       5.1, nothing can yield inside {@code pcall}, a metamethod or the iterator of a loop.
+ *   <li>While a coroutine runs, its calls count towards the depth of the run like all others.
+ *   <li>While it is suspended, the run has paid for the memory of its stack.
+ * </ol>
+ *
+ * <p>Source: Lua 5.1 Reference Manual, 2.11.
+ */
+final class Coroutine implements Lua.Numbered {
+  /**
+   * {@code coroutine.yield}. A coroutine recognises it, so it runs only where nothing can yield.
+   */
+  static final LuaFunction YIELD =
+      (run, arguments) -> {
+        throw LuaException.plain("attempt to yield across metamethod/C-call boundary");
+      };
+
+  /** Frames of Java between the caller of {@link #resume} and a node. */
+  private static final int FRAMES = 10;
+
+  enum Status {
+    SUSPENDED,
+    RUNNING,
+    /** It has resumed another one. */
+    NORMAL,
+    DEAD
+  }
+
+  /** What is left to do with a result. It may push more, and returns the next result. */
+  interface Next {
+    Object with(Object result);
+
+    /** An error has come in place of the result. Returns the error for the entry below. */
+    default LuaException failed(LuaException error) {
+      return error;
+    }
+  }
+
+  /** {@code size}: the entries from here down, and the values that they keep. */
+  private record Entry(Next next, long size, @Nullable Entry below) {}
+
+  private final LuaRun run;
+  private final int number;
+  private Status status = Status.SUSPENDED;
+  private @Nullable Entry top;
+  private long paidSize;
+
+  /** The depth of the calls on the stack. */
+  private int frames;
+
+  Coroutine(LuaRun run, LuaClosure function) {
+    run.allocate(run.prices().scripts().coroutineBytes());
+    this.run = run;
+    this.number = run.nextNumber();
+    push(arguments -> enter(function, Lua.all(arguments), false), 0);
+    payForStack();
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+
+  Status status() {
+    return status;
+  }
+
+  /**
+   * Runs a suspended coroutine, and returns what it yields or returns.
+   *
+   * @throws LuaException for the error that has ended it
+   */
+  Object resume(Object[] arguments) {
+    run.enter(FRAMES + frames);
+    Coroutine caller = run.coroutine;
+    switchFrom(caller, Status.NORMAL, this);
+    try {
+      return work(arguments);
+    } catch (LuaException error) {
+      throw unwind(error);
+    } finally {
+      switchFrom(this, top == null ? Status.DEAD : Status.SUSPENDED, caller);
+      run.leave(FRAMES + frames);
+    }
+  }
+
+  private void switchFrom(@Nullable Coroutine last, Status ofLast, @Nullable Coroutine next) {
+    if (last != null) {
+      last.status = ofLast;
+    }
+    if (next != null) {
+      next.status = Status.RUNNING;
+    }
+    run.coroutine = next;
+  }
+
+  private Object work(Object[] arguments) {
+    Object result = arguments;
+    for (Entry entry = top; entry != null && status == Status.RUNNING; entry = top) {
+      run.step(run.prices().scripts().walk());
+      top = entry.below();
+      result = entry.next().with(result);
+    }
+    payForStack();
+    return result;
+  }
+
+  /** Pays for the largest stack that it has had while it was suspended. */
+  private void payForStack() {
+    long unpaid = Math.max(0, size() - paidSize);
+    run.allocate(unpaid * run.prices().scripts().coroutineBytes());
+    paidSize += unpaid;
+  }
+
+  private LuaException unwind(LuaException thrown) {
+    LuaException error = thrown;
+    for (; top != null; top = top.below()) {
+      error = top.next().failed(error);
+    }
+    return error.closed();
+  }
+
+  /** The next result goes to {@code next}, which keeps so many values until then. */
+  void push(Next next, int values) {
+    top = new Entry(next, size() + 1 + values, top);
+  }
+
+  private long size() {
+    return top == null ? 0 : top.size();
+  }
+
+  // ---------------------------------------------------------------- calls
+
+  /** Begins a call. {@code isTail}: it takes the place of the function that has made it. */
+  Object call(Call.Pending call, boolean isTail) {
+    Object function = call.function;
+    Object[] arguments = call.arguments;
+    if (Metamethods.handler(function, Metamethods.Event.CALL) instanceof LuaFunction handler) {
+      arguments = Lua.prepend(function, arguments);
+      function = handler;
+    }
+    if (function == YIELD) {
+      status = Status.SUSPENDED;
+      push(results -> results, 0); // even after a tail call, it is not dead yet
+      return arguments;
+    }
+    if (!(function instanceof LuaClosure closure)) {
+      return call.finish(run);
+    }
+    if (!isTail) {
+      push(new Site(call.site()), 0);
+    }
+    return enter(closure, arguments, isTail);
+  }
+
+  private Object enter(LuaClosure function, Object[] arguments, boolean isTail) {
+    FunctionCode code = function.code();
+    run.enter(code.frames);
+    frames += code.frames;
+    push(new Body(code.frames, isTail), code.locals + arguments.length);
+    return new Walk(function.frame(run, arguments), this).start(code.body);
+  }
+
+  /** Waits for a function, as {@link Call#evalAll} does. */
+  private record Site(Call call) implements Next {
+    @Override
+    public Object with(Object results) {
+      return results;
+    }
+
+    @Override
+    public LuaException failed(LuaException error) {
+      return call.leftBy(error);
+    }
+  }
+
+  /** Waits for the body of a function, as {@link LuaClosure#call} does. */
+  private final class Body implements Next {
+    private final int depth;
+    private final boolean isTail;
+
+    Body(int depth, boolean isTail) {
+      this.depth = depth;
+      this.isTail = isTail;
+    }
+
+    @Override
+    public Object with(Object result) {
+      run.leave(depth);
+      frames -= depth;
+      if (result instanceof Call.Pending next) {
+        return call(next, true);
+      }
+      return result == Walk.PROCEED ? Lua.NONE : result;
+    }
+
+    @Override
+    public LuaException failed(LuaException error) {
+      return isTail ? error.closed() : error;
+    }
+  }
+}
