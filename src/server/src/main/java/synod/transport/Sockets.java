@@ -35,7 +35,9 @@ public final class Sockets {
   }
 
   static IoHandlerFactory handler() {
-    return NATIVE ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+    return NATIVE
+        ? loop -> new EpollHandler(EpollIoHandler.newFactory().newHandler(loop))
+        : NioIoHandler.newFactory();
   }
 
   static Class<? extends SocketChannel> clientChannel() {
