@@ -61,6 +61,7 @@ class ArchitectureTest {
 
   private static final String[] PURE = {
     "synod.base..",
+    "synod.heap..",
     "synod.paxos..",
     "synod.ring..",
     "synod.lua..",
@@ -84,6 +85,7 @@ class ArchitectureTest {
           entry("client", "tls"),
           entry("akka", "client"),
           entry("base"),
+          entry("heap"),
           entry("paxos"),
           entry("memory", "paxos", "store"),
           entry("ring", "paxos"),
@@ -91,8 +93,8 @@ class ArchitectureTest {
           entry("commands", "lua"),
           entry("acl", "commands"),
           entry("store", "paxos", "commands", "acl"),
-          entry("transport", "paxos", "tls"),
-          entry("gateway", "paxos", "commands", "store"),
+          entry("transport", "paxos", "tls", "heap"),
+          entry("gateway", "paxos", "commands", "store", "heap"),
           entry("waiting", "paxos", "commands", "store", "gateway"),
           entry("subscribers", "paxos", "commands", "store"),
           entry("roles", "paxos", "ring", "store", "gateway"),
@@ -103,6 +105,7 @@ class ArchitectureTest {
           entry("diagnostics", "paxos", "store"),
           entry(
               "replica",
+              "heap",
               "paxos",
               "ring",
               "roles",
@@ -117,6 +120,7 @@ class ArchitectureTest {
               "diagnostics"),
           entry(
               "server",
+              "heap",
               "paxos",
               "commands",
               "acl",
@@ -340,7 +344,6 @@ class ArchitectureTest {
         }
       }
     }
-    found.remove("server/call/MemoryBudget");
 
     String page = Files.readString(Path.of("docs/internals/architecture.md"));
     String table = page.split("\\| class \\| what it shares \\|", 2)[1].split("\n\n", 2)[0];

@@ -185,7 +185,6 @@ public final class Synod implements Extension, AutoCloseable {
     Settings.Server server = settings.server();
     Settings.Discovery discovery = settings.discovery();
     LiveSettings live = settings.live();
-    ServerSettings.Limits defaults = ServerSettings.Limits.DEFAULTS;
     return new ServerSettings(
         settings.cluster(),
         self.listen().clientHost(),
@@ -197,7 +196,6 @@ public final class Synod implements Extension, AutoCloseable {
             server.maxMemory(),
             server.maxArguments(),
             maxClients(live.maxConnections(), discovery.sentinelPortOffset() == 0 ? 1 : 2),
-            defaults.stallLimit(),
             live.idleTimeout(),
             Math.toIntExact(settings.links().maxMessage())),
         new ServerSettings.Monitoring(

@@ -1,15 +1,22 @@
 package synod.process;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.process.Hoarders.request;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -19,9 +26,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.diagnostics.Status;
+import synod.heap.Account;
 import synod.paxos.Ballot;
 
 /**
@@ -202,10 +211,74 @@ class ExtremeCommandsIT {
   }
 
   @Test
-  void largeRepliesOfWritesDoNotPileUp() throws IOException {
-    send(leader, growing(1));
+  void aClientThatBehavesIsServedWhileAllAccountsAndTheStoreAreFull() throws IOException {
+    String list = "for i = 1, 5000 do redis.call('rpush', 'list', ('x'):rep(500)) end";
+    List<List<String>> data = new ArrayList<>(Collections.nCopies(4, List.of("eval", list, "0")));
+    data.add(List.of("setrange", "large", "3000000", "x"));
+    data.add(List.of("setrange", "medium", "30000", "x"));
+    assertEquals(List.of(), send(leader, data));
+    assertFalse(send(leader, growing(120)).isEmpty());
 
-    send(leader % 3 + 1, 24, Collections.nCopies(500, List.of("getex", "filter:0")));
+    // Results leave within a turn of the event loop, so INFO seldom sees them.
+    Set<Account> unseen = EnumSet.complementOf(EnumSet.of(Account.RESULTS));
+    try (Jedis jedis = cluster.connect(leader);
+        Hoarders hoarders = new Hoarders(cluster.clientPort(leader))) {
+      long evicted = field(jedis.info("stats"), "evicted_clients:");
+      for (int round = 0; round < 12 || !unseen.isEmpty(); round++) {
+        assertTrue(round < 200, unseen::toString);
+        if (round % 6 == 0) {
+          hoard(hoarders, round == 0);
+          jedis.sendCommand(() -> "BGSAVE".getBytes(US_ASCII), "SCHEDULE");
+        }
+        assertEquals(30_001, jedis.get("medium").length());
+        assertEquals(1, jedis.expire("medium", 1000 + round));
+        String info = jedis.info("memory");
+        unseen.removeIf(each -> field(info, "account_" + each.label() + ":used=") > 0);
+        assertWell("round " + round);
+      }
+
+      assertTrue(field(jedis.info("stats"), "evicted_clients:") > evicted);
+    }
+    try (Jedis jedis = cluster.connect(leader)) {
+      Await.until(
+          "all accounts are empty again",
+          () -> field(jedis.info("memory"), "clients_memory:") < 10_000,
+          () -> jedis.info("memory"));
+    }
+  }
+
+  /** Together they ask for gigabytes, and this heap has about 32 MiB for all clients. */
+  private static void hoard(Hoarders hoarders, boolean isFirst) {
+    String mebibyte = "x".repeat(1 << 20);
+    hoarders.deaf(4, request("lrange", "list", "0", "-1"));
+    hoarders.deaf(12, request("get", "large"));
+    hoarders.deaf(12, (request("get", "medium") + request("del", "none")).repeat(200));
+    hoarders.deaf(4, request("getex", "filter:0").repeat(500));
+    hoarders.deaf(8, request("del", mebibyte.repeat(5)).substring(0, 4 << 20));
+    hoarders.deaf(4, request("subscribe", "news"));
+    hoarders.deaf(4, request("subscribe", "notes"));
+    hoarders.deaf(
+        1,
+        IntStream.range(0, 9000)
+            .mapToObj(i -> request("subscribe", i + "c".repeat(3500)))
+            .collect(joining()));
+    if (isFirst) {
+      hoarders.busy(1, i -> request("publish", "notes", "x".repeat(100_000)));
+      hoarders.flooding(2, request("get", "filter:1").repeat(1000));
+      hoarders.busy(8, i -> request("publish", "news", mebibyte));
+      hoarders.busy(
+          1,
+          i ->
+              i % 2 == 0
+                  ? request("del", "filter:" + (2 + i / 2 % 60))
+                  : request("setrange", "filter:" + (2 + i / 2 % 60), "1048575", "x"));
+    }
+  }
+
+  private static long field(String info, String name) {
+    Matcher number = Pattern.compile("(?m)^" + name + "(\\d+)").matcher(info);
+    assertTrue(number.find(), info);
+    return Long.parseLong(number.group(1));
   }
 
   @Test

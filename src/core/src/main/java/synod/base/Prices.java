@@ -149,6 +149,12 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* copiedPerItem= */ 8 << 10,
           /* longString= */ since(level, 9, 256, 0));
     }
+
+    /** A snapshot that is being written keeps a copy of the records that change meanwhile. */
+    public long roomOfSlot(long heap, long state) {
+      long left = heap - heap / 4 - leftForQueues - state - state / 2;
+      return Math.max(leastRoom, Math.min(heap / 2, left));
+    }
   }
 
   /**

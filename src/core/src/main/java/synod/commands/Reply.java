@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import synod.base.Bytes;
 
@@ -105,9 +105,9 @@ public sealed interface Reply {
   /**
    * A read that takes long. It sees a frozen state, so any thread may run it.
    *
-   * @param isOutdated whether so much has changed since that the frozen state takes too much memory
+   * @param frozenBytes the memory that only the frozen state keeps by now
    */
-  record Slow(Supplier<Reply> read, BooleanSupplier isOutdated) implements Reply {}
+  record Slow(Supplier<Reply> read, LongSupplier frozenBytes) implements Reply {}
 
   /** 1 for true, 0 for false. */
   static Reply of(boolean value) {

@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import synod.commands.Reply;
+import synod.heap.HeapPlan;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.BusyReplicas;
@@ -74,9 +75,6 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   private static final int MAX_DOUBLINGS = 3;
   private static final int READ_BYTES = 256;
-
-  /** Large commands wait in this part of the heap, so they take no room from the others. */
-  private static final int LARGE_PART = 5;
 
   /** At a replica that is no member, a command ends after this many times the retry time. */
   private static final int LAST_RETRIES = 2;
@@ -198,7 +196,9 @@ public final class Gateway implements Role<Message.ToGateway> {
       refuse(command, tooLarge.get(), then);
       return;
     }
-    if (Batch.isLarge(size) && commands.largeBytes() > capacities.own().heap() / LARGE_PART) {
+    // Large commands count apart, so they take no room from the others.
+    if (Batch.isLarge(size)
+        && commands.largeBytes() > HeapPlan.largestRequest(capacities.own().heap())) {
       then.accept(NotDone.of(Cause.OVERLOAD, commands.largeBytes()));
       return;
     }

@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Reply;
+import synod.heap.Account;
+import synod.heap.Share;
 import synod.store.FrozenState;
 import synod.store.InterimState;
 import synod.store.StoreReader;
@@ -41,7 +43,8 @@ import synod.store.tables.ByteSink;
  *       stamped after it had arrived.
  *   <li>A read whose place in the log has passed without an answer is refused. It never gets a
  *       later state.
- *   <li>A write passes only reads whose keys fit into the {@link RidingBudget}. A read does not run
+ *   <li>A write passes only reads whose keys fit into half of {@link Account#RIDING}, and into an
+ *       eighth for one connection. The rest is for reads that ride already. A read does not run
  *       before its place is reached, so the elements of a collection do not count. A frozen state
  *       shares them with the store.
  * </ol>
@@ -50,7 +53,10 @@ public final class Pipeline {
   private static final Result SKIPPED = refusal(Cause.READ_SKIPPED);
   private static final Result OUTGROWN = refusal(Cause.READ_OUTGROWN);
 
-  private final RidingBudget budget;
+  /** A reply that needs so few further bytes has room, whatever other connections hold. */
+  private static final int SMALL_REPLY = 1024;
+
+  private final Share memory;
 
   /** The reads that no write has passed yet. */
   private final Deque<Read> unpassed = new ArrayDeque<>(2);
@@ -66,14 +72,11 @@ public final class Pipeline {
 
   private long lastNumber;
 
-  /** Its part of the budget. */
-  private long heldBytes;
-
   /** The newest frozen state, until all passed reads have ended. No write passes meanwhile. */
   private InterimState.@Nullable Kept frozen;
 
-  public Pipeline(RidingBudget budget) {
-    this.budget = budget;
+  public Pipeline(Share memory) {
+    this.memory = memory;
   }
 
   /** What a read has found at its place in the log. */
@@ -105,21 +108,21 @@ public final class Pipeline {
   public boolean admitsWrite(StoreReader state) {
     while (!unpassed.isEmpty()) {
       Read read = unpassed.element();
-      if (frozen != null || !budget.admits(heldBytes, read.bytesOfKeys(state))) {
+      long bytes = read.bytesOfKeys(state);
+      long ofOne = memory.accounts().capacity(Account.RIDING) / 8;
+      if (frozen != null || memory.held(Account.RIDING) + bytes > ofOne || !fitsIntoHalf(bytes)) {
         return false;
       }
-      read.hold(read.bytesOfKeys(state));
+      read.hold(bytes);
       passed.add(unpassed.remove());
       riding.add(read);
-      read.isLastBeforeWrite = unpassed.isEmpty();
-      budget.countCarriers(read.isLastBeforeWrite ? 1 : 0);
     }
     return true;
   }
 
-  private void hold(long more) {
-    heldBytes += more;
-    budget.hold(more);
+  private boolean fitsIntoHalf(long more) {
+    return memory.accounts().used(Account.RIDING) + more
+        <= memory.accounts().capacity(Account.RIDING) / 2;
   }
 
   /** The reads that the next write carries. Call it after {@link #admitsWrite} has agreed. */
@@ -127,10 +130,12 @@ public final class Pipeline {
     return passed.isEmpty() ? Riders.NONE : new Riders(this, passed.getLast().number);
   }
 
-  /** Whether the frozen state of a read keeps too much memory by now. */
-  public boolean isOutdated() {
+  /** The memory that only the frozen states of its reads keep by now. */
+  public long frozenBytes() {
     return passed.stream()
-        .anyMatch(read -> read.atItsPlace instanceof Later later && later.state().isOutdated());
+        .mapToLong(read -> read.atItsPlace instanceof Later later ? later.state().frozenBytes() : 0)
+        .max()
+        .orElse(0);
   }
 
   /** Ends all reads, because the connection has closed. */
@@ -147,7 +152,8 @@ public final class Pipeline {
       Optional<Reply> reply =
           frozen == null ? state.read(read.arguments, read.limits) : Optional.empty();
       long bytes = reply.isPresent() ? sizeOf(reply.get()) : 0;
-      if (reply.isPresent() && budget.hasRoomForReply(bytes - read.ownBytes)) {
+      long more = bytes - read.ownBytes;
+      if (reply.isPresent() && (more <= SMALL_REPLY || fitsIntoHalf(more))) {
         arrive(read, new Ready(reply.get()), bytes);
       } else {
         freeze(read, last, state);
@@ -165,10 +171,10 @@ public final class Pipeline {
   private void freeze(Read first, long last, InterimState state) {
     Result result = OUTGROWN;
     Optional<InterimState.Kept> kept =
-        budget.hasRoomForFrozenState() ? state.freeze(frozen) : Optional.empty();
+        memory.accounts().hasRoom(Account.RIDING, 0) ? state.freeze(frozen) : Optional.empty();
     if (kept.isPresent()) {
       frozen = kept.get();
-      hold(frozen.bytes());
+      memory.add(Account.RIDING, frozen.bytes());
       result = new Later(kept.get().state());
     }
     for (Read read = first; read != null; read = nextRider(last)) {
@@ -190,7 +196,6 @@ public final class Pipeline {
   private void arrive(Read read, Result result, long bytes) {
     read.atItsPlace = result;
     read.hold(bytes);
-    read.leaveCarrier();
     arrived.add(read);
   }
 
@@ -215,7 +220,6 @@ public final class Pipeline {
     private final Consumer<Outcome> then;
     private long bytesOfKeys = UNKNOWN;
     private long ownBytes;
-    private boolean isLastBeforeWrite;
     private boolean hasOutcome;
 
     private long time;
@@ -236,13 +240,8 @@ public final class Pipeline {
     }
 
     private void hold(long bytes) {
-      Pipeline.this.hold(bytes - ownBytes);
+      memory.add(Account.RIDING, bytes - ownBytes);
       ownBytes = bytes;
-    }
-
-    private void leaveCarrier() {
-      budget.countCarriers(isLastBeforeWrite ? -1 : 0);
-      isLastBeforeWrite = false;
     }
 
     @Override
@@ -286,9 +285,8 @@ public final class Pipeline {
         removeFirst(riding);
         removeFirst(arrived);
         hold(0);
-        leaveCarrier();
         if (passed.isEmpty()) {
-          Pipeline.this.hold(-heldBytes);
+          memory.set(Account.RIDING, 0);
           frozen = null;
         }
       } else {

@@ -1,7 +1,7 @@
 package synod.store;
 
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.Reply;
@@ -14,7 +14,7 @@ import synod.store.log.Command.CallLimits;
 /** A state that stays as it is, for reads that take too long. They run later, one at a time. */
 public final class FrozenState {
   private final Keys keys;
-  private final BooleanSupplier isOutdated;
+  private final LongSupplier frozenBytes;
 
   /** Gives each read a view of its own. */
   interface Keys {
@@ -22,14 +22,14 @@ public final class FrozenState {
     Keyspace view(CallLimits limits, boolean inPages);
   }
 
-  FrozenState(Keys keys, BooleanSupplier isOutdated) {
+  FrozenState(Keys keys, LongSupplier frozenBytes) {
     this.keys = keys;
-    this.isOutdated = isOutdated;
+    this.frozenBytes = frozenBytes;
   }
 
   /** See {@link Reply.Slow}. */
-  public boolean isOutdated() {
-    return isOutdated.getAsBoolean();
+  public long frozenBytes() {
+    return frozenBytes.getAsLong();
   }
 
   /**
@@ -42,6 +42,6 @@ public final class FrozenState {
     Keyspace view = keys.view(limits, !isScript);
     return isScript
         ? Calls.read(request, view)
-        : new Reply.Slow(() -> Calls.read(request, view), isOutdated);
+        : new Reply.Slow(() -> Calls.read(request, view), frozenBytes);
   }
 }

@@ -106,7 +106,7 @@ public final class InterimState {
       SlotBudget budget = of.slot.budget();
       this.keys = frozen;
       this.state =
-          new FrozenState((limits, inPages) -> reader.viewOf(frozen, limits), reader.outdating());
+          new FrozenState((limits, inPages) -> reader.viewOf(frozen, limits), reader.frozenBytes());
       this.slot = reader.begun();
       this.needed = budget.needed();
       if (earlier == null || earlier.slot != slot) {

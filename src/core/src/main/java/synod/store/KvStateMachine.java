@@ -395,10 +395,6 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return storage.tables();
   }
 
-  long heap() {
-    return storage.heap();
-  }
-
   @Override
   public Reply read(List<Bytes> arguments, CallLimits limits, long time) {
     return reads.read(arguments, limits, time);

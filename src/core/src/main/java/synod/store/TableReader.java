@@ -3,7 +3,6 @@ package synod.store;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -66,7 +65,7 @@ final class TableReader implements StoreReader {
   }
 
   private FrozenState freeze(Tables tables, Keyspace.Reading begun) {
-    BooleanSupplier isOutdated = outdating();
+    LongSupplier frozenBytes = frozenBytes();
     Tables frozen = tables.freeze();
     long ageNow = age.applyAsLong(StateSummary.read(frozen));
     return new FrozenState(
@@ -75,7 +74,7 @@ final class TableReader implements StoreReader {
                 frozen,
                 limits,
                 new Keyspace.Reading(begun.seed(), begun.time(), () -> ageNow, inPages)),
-        isOutdated);
+        frozenBytes);
   }
 
   @Override
@@ -115,17 +114,12 @@ final class TableReader implements StoreReader {
     return slot.view(machine.helpers(cursors), limits, cursors.nextSeed());
   }
 
-  /** Tells later whether a state that is frozen now keeps too much memory. */
-  BooleanSupplier outdating() {
+  /** Tells later how much memory only a state keeps that is frozen now. */
+  LongSupplier frozenBytes() {
     Tables tables = machine.tables();
     long unshared = tables.unshared();
-    return () -> isOutdated(tables, unshared);
-  }
-
-  /** Frozen states may keep an eighth of the heap, and what the state leaves of a half. */
-  private boolean isOutdated(Tables tables, long unsharedBefore) {
-    long room = machine.heap() / 8 + Math.max(0, machine.heap() / 2 - tables.memory());
-    return tables != machine.tables() || tables.unshared() - unsharedBefore > room;
+    long all = tables.memory();
+    return () -> tables == machine.tables() ? Math.min(all, tables.unshared() - unshared) : all;
   }
 
   @Override

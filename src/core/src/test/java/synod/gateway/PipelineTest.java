@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.commands.Reply;
+import synod.heap.Account;
+import synod.heap.Accounts;
 import synod.memory.MemoryJournal;
 import synod.memory.MemoryState;
 import synod.paxos.Batch;
@@ -48,8 +50,8 @@ class PipelineTest {
               GatewayFixture.LIMITS),
           new GatewayFixture.Members());
   private final KvStateMachine machine = KvStateMachine.open(new MemoryState());
-  private final RidingBudget budget = new RidingBudget(4 * MIB);
-  private final Pipeline pipeline = new Pipeline(budget);
+  private final Accounts accounts = new Accounts(() -> 4 * MIB * 8 / 7);
+  private final Pipeline pipeline = new Pipeline(accounts.share());
   private final List<Outcome> ofWrites = new ArrayList<>();
   private long time = 1000;
 
@@ -203,16 +205,20 @@ class PipelineTest {
   }
 
   @Test
-  void aWriteWaitsWhileTooManyOthersCarryReads() {
-    Pipeline other = new Pipeline(budget);
-    int carriers = 0;
-    for (read(other, "get k"); other.admitsWrite(machine); read(other, "get none")) {
-      assertTrue(++carriers <= 2048);
-    }
+  void aWriteWaitsWhileTheReadsOfOthersTakeHalfOfTheAccount() {
+    write("setrange k " + MIB / 4 + " x");
+    choose(submitted());
+    List<Pipeline> others = new ArrayList<>();
+    do {
+      others.add(0, new Pipeline(accounts.share()));
+      read(others.get(0), "get k");
+    } while (others.get(0).admitsWrite(machine));
     read("get k");
 
+    assertEquals(8, others.size());
     assertFalse(pipeline.admitsWrite(machine));
-    other.close();
+    others.forEach(Pipeline::close);
+    assertEquals(0, accounts.used(Account.RIDING));
     assertTrue(pipeline.admitsWrite(machine));
   }
 
@@ -271,7 +277,7 @@ class PipelineTest {
       large.add(read("get large"));
       write("append large x");
     }
-    Pipeline other = new Pipeline(budget);
+    Pipeline other = new Pipeline(accounts.share());
     Started small = read(other, "get k");
     write(other, "incr k");
 
@@ -287,7 +293,7 @@ class PipelineTest {
     write("setrange k " + MIB / 4 + " x");
     choose(submitted());
     for (int i = 0; i < 50; i++) {
-      Pipeline closing = new Pipeline(budget);
+      Pipeline closing = new Pipeline(accounts.share());
       read(closing, "get k");
       write(closing, "set other 1");
       if (i % 2 == 0) {

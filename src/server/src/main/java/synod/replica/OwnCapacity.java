@@ -3,6 +3,7 @@ package synod.replica;
 import synod.commands.CommandLimits;
 import synod.config.LiveSettings;
 import synod.config.Settings;
+import synod.heap.HeapPlan;
 import synod.store.log.Command.Capacity;
 
 /**
@@ -26,7 +27,7 @@ final class OwnCapacity {
         new Capacity(
             bytes(settings.live().maxMemory()),
             HEAP,
-            Math.min(message, Math.max(oldMaxCommand, HEAP / 10)),
+            Math.min(message, Math.max(oldMaxCommand, HeapPlan.largestRequest(HEAP))),
             commands.within(HEAP));
   }
 

@@ -7,6 +7,8 @@ import java.util.function.Consumer;
 import synod.config.Settings;
 import synod.diagnostics.RoleName;
 import synod.gateway.Capacities;
+import synod.heap.Accounts;
+import synod.heap.HeapPlan;
 import synod.paxos.Journal;
 import synod.paxos.LogClock;
 import synod.paxos.Message;
@@ -31,6 +33,7 @@ record ReplicaParts(
     PeerChecks checks,
     ReadLease lease,
     OwnCapacity capacity,
+    Accounts accounts,
     Storage storage,
     Hooks hooks,
     Consumer<String> fatal) {
@@ -48,6 +51,10 @@ record ReplicaParts(
         new ReadLease(
             storage.clock().source(), storage.machine()::applied, storage.machine()::begun),
         new OwnCapacity(membership.configured()),
+        new Accounts(
+            () ->
+                new HeapPlan(Runtime.getRuntime().maxMemory(), storage.machine().memory())
+                    .clients()),
         storage,
         hooks,
         fatal);

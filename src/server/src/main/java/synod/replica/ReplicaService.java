@@ -25,6 +25,7 @@ import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
 import synod.gateway.Confirmation;
 import synod.gateway.Riders;
+import synod.heap.Accounts;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -183,6 +184,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public SessionRequest.Limits sessionLimits() {
     return parts.settings().sessions().limits();
+  }
+
+  @Override
+  public Accounts accounts() {
+    return parts.accounts();
   }
 
   @Override

@@ -69,7 +69,7 @@ final class RoleEnvironment implements Environment, MemberView {
 
   /** Connects a new one to the state machine. */
   AnswerBacklog backlog() {
-    AnswerBacklog backlog = new AnswerBacklog(session(), parts.capacities().own().heap() / 6);
+    AnswerBacklog backlog = new AnswerBacklog(session(), parts.accounts());
     machine().handOverWith(backlog::admit);
     return backlog;
   }

@@ -2,15 +2,12 @@ package synod.server;
 
 import java.util.Optional;
 import synod.server.call.Client;
-import synod.server.call.MemoryBudget;
 import synod.server.net.ConnectionHandler;
 
 /** What a {@link Server} needs in order to take connections at one port. */
 interface Port {
   /** What each connection gets. */
   ConnectionHandler.Shared shared();
-
-  MemoryBudget memory();
 
   /** The error for a client that may not connect without TLS. */
   default Optional<String> refusal(Client client) {

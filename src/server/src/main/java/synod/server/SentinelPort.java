@@ -6,6 +6,7 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Reply;
 import synod.diagnostics.Subscription;
+import synod.heap.Accounts;
 import synod.replica.api.Replica;
 import synod.server.call.Call;
 import synod.server.call.Client;
@@ -14,7 +15,6 @@ import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Holds;
-import synod.server.call.MemoryBudget;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
@@ -37,7 +37,6 @@ import synod.server.tracking.Tracking;
  * port, so a stranger takes nothing from the clients there.
  */
 final class SentinelPort implements Port, Dispatcher, AutoCloseable {
-  private final MemoryBudget memory;
   private final CommandTable commands;
   private final ConnectionHandler.Shared shared;
   private final Holds holds = new Holds();
@@ -49,7 +48,8 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
     var connections = new Connections(settings.limits(), stats);
     var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {});
     var sentinel = SentinelCommands.ofSentinelPort(replica, settings, pubSub);
-    this.memory = new MemoryBudget(settings.limits().maxMemoryBytes());
+    var accounts = new Accounts(settings.limits()::maxMemoryBytes);
+    accounts.serve(events.loop()::post, settings.limits().maxMemoryBytes());
     this.commands = new CommandTable(List.of(sentinel.spec()));
     commands.add(PubSubCommands.subscriptionSpecs());
     commands.add(new SentinelPortCommands(replica, settings, sentinel, connections).specs());
@@ -60,12 +60,13 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
             connections,
             this,
             pubSub,
-            new Tracking(replica, 0),
+            new Tracking(replica, accounts),
             events,
             stats,
             () -> limits,
             Runnable::run,
-            new PipelineLimits(replica));
+            new PipelineLimits(replica),
+            accounts);
     this.followers =
         List.of(sentinel.announceLeaders(events), CutOffHold.follow(replica, connections, holds));
   }
@@ -73,11 +74,6 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
   @Override
   public ConnectionHandler.Shared shared() {
     return shared;
-  }
-
-  @Override
-  public MemoryBudget memory() {
-    return memory;
   }
 
   @Override

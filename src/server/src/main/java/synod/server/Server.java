@@ -18,16 +18,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import synod.replica.api.Replica;
 import synod.server.call.Connection;
-import synod.server.call.MemoryBudget;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Encryption;
 import synod.server.monitoring.MetricsFile;
 import synod.server.net.ConnectionHandler;
-import synod.server.net.RequestDecoder;
-import synod.server.net.RequestReader;
 import synod.server.net.TlsDetector;
 import synod.server.settings.Host;
 import synod.server.settings.RunningSettings;
@@ -51,8 +47,7 @@ public final class Server implements AutoCloseable {
   /** So long the end of a server waits for the last replies. */
   private static final long MAX_FAREWELL_MS = 1000;
 
-  private static final long MIN_SWEEP_MS = 25;
-  private static final long MAX_SWEEP_MS = 500;
+  private static final long SWEEP_MS = 500;
 
   private final EventLoopThread loop;
   private final Future<?> sweeps;
@@ -74,9 +69,8 @@ public final class Server implements AutoCloseable {
     this.tls = tls;
     this.metrics = parts.writeMetrics();
     sentinel.ifPresent(open -> parts.running().follow(open.port().shared().connections()::apply));
-    long period = sweepPeriodMs(parts.settings().limits());
     this.sweeps =
-        loop.group().scheduleWithFixedDelay(this::sweep, period, period, TimeUnit.MILLISECONDS);
+        loop.group().scheduleWithFixedDelay(this::sweep, SWEEP_MS, SWEEP_MS, MILLISECONDS);
   }
 
   /** The server cannot listen. The message says where, why, and what to do. */
@@ -184,9 +178,7 @@ public final class Server implements AutoCloseable {
   private static void accept(Channel channel, Port port, Optional<Tls> tls) {
     ConnectionHandler.Shared shared = port.shared();
     Sockets.limitUnsentBytes(channel, MAX_UNSENT);
-    MemoryBudget.Share memory = port.memory().share();
-    RequestReader reader = new RequestReader(shared.requestLimits(), memory);
-    ConnectionHandler connection = new ConnectionHandler(channel, shared, reader, memory);
+    ConnectionHandler connection = new ConnectionHandler(channel, shared);
     Optional<String> refusal = port.refusal(connection.client());
     if (tls.isEmpty() && refusal.isPresent()) {
       refuse(channel, refusal.get());
@@ -199,10 +191,7 @@ public final class Server implements AutoCloseable {
                   .addLast(
                       new TlsDetector(
                           () -> handshake(used, shared.settings()), connection.client())));
-      channel
-          .pipeline()
-          .addLast(new RequestDecoder(reader, shared.stats().bytesIn))
-          .addLast(connection);
+      channel.pipeline().addLast(connection);
     } else {
       refuse(channel, "ERR max number of clients reached");
     }
@@ -220,20 +209,18 @@ public final class Server implements AutoCloseable {
         .addListener(ChannelFutureListener.CLOSE);
   }
 
-  private static long sweepPeriodMs(ServerSettings.Limits limits) {
-    long stall = limits.stallLimit().toMillis();
-    long idle = limits.idleLimit().toMillis();
-    long shortest = idle == 0 ? stall : Math.min(stall, idle);
-    return Math.max(MIN_SWEEP_MS, Math.min(MAX_SWEEP_MS, shortest / 4));
-  }
-
   private void sweep() {
     parts.stats().sampleRates(System.nanoTime());
     parts.audit().sweep(System.nanoTime());
     parts.tracking().sweep(System.nanoTime());
     parts.subscribers().sweep(System.nanoTime());
-    parts.connections().all().forEach(Connection::sweep);
-    sentinel.ifPresent(open -> open.port().shared().connections().all().forEach(Connection::sweep));
+    sweep(parts);
+    sentinel.ifPresent(open -> sweep(open.port()));
+  }
+
+  private static void sweep(Port port) {
+    port.shared().connections().all().forEach(Connection::sweep);
+    port.shared().accounts().sweep();
   }
 
   /** The settings that can change while the server runs. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.diagnostics.Subscription;
+import synod.heap.Accounts;
 import synod.replica.api.Replica;
 import synod.server.admin.AdminCommands;
 import synod.server.admin.BackupCommands;
@@ -24,7 +25,6 @@ import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Holds;
-import synod.server.call.MemoryBudget;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.server.call.StoreEvents;
@@ -81,7 +81,7 @@ import synod.transport.EventLoopThread;
 final class ServerParts implements Port, AutoCloseable {
   private final ServerSettings settings;
   private final ServerStats stats = new ServerStats();
-  private final MemoryBudget memory;
+  private final Accounts memory;
   private final Connections connections;
   private final Holds holds = new Holds();
   private final StartupHold startupHold;
@@ -114,10 +114,11 @@ final class ServerParts implements Port, AutoCloseable {
             host,
             OpenFiles.mostClients(settings.ofSentinelPort().isPresent() ? 2 : 1),
             () -> replica.status().resources().maxMemory());
-    this.memory = MemoryBudget.of(settings.limits());
+    this.memory = replica.accounts();
+    loop.await(() -> memory.serve(loop::post, settings.limits().maxMemoryBytes()));
     this.connections = new Connections(settings.limits(), stats);
     running.follow(connections::apply);
-    this.events = new StoreEvents(loop, memory.max(), stats);
+    this.events = new StoreEvents(loop, memory, stats);
     this.startupHold = new StartupHold(replica, events, this::triedToCatchUp);
     holds.add(startupHold);
     this.pause = new Pause(holds, loop, this::wakeAll);
@@ -138,7 +139,7 @@ final class ServerParts implements Port, AutoCloseable {
     this.subscribers = new SubscriberCounts(replica, replica, events);
     PubSub pubSub = new PubSub(replica.changes(), subscribers);
     this.blocked = new BlockedClients(replica, loop, events);
-    this.tracking = new Tracking(replica, memory.max());
+    this.tracking = new Tracking(replica, memory);
     this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub);
     this.costs = new Costs(replica.self(), System::nanoTime);
     this.shared =
@@ -152,7 +153,8 @@ final class ServerParts implements Port, AutoCloseable {
             stats,
             store::requestLimits,
             new Worker("slow-reads"),
-            new PipelineLimits(replica));
+            new PipelineLimits(replica),
+            memory);
     List.of(users, blocked, pubSub, tracking).forEach(events::add);
   }
 
@@ -186,7 +188,7 @@ final class ServerParts implements Port, AutoCloseable {
     events.add(new ScriptMonitor(replica.self(), commands, monitor));
     running.follow(monitor::apply);
     var locks = new LockHolders(replica);
-    var transactions = new TransactionCommands(replica, store, memory, events);
+    var transactions = new TransactionCommands(replica, store, events);
     var subscriptions = new PubSubCommands(pubSub, subscribers, store);
     commands.add(store.specs());
     commands.add(store.waitingSpecs(blocked));
@@ -256,11 +258,6 @@ final class ServerParts implements Port, AutoCloseable {
 
   ServerStats stats() {
     return stats;
-  }
-
-  @Override
-  public MemoryBudget memory() {
-    return memory;
   }
 
   Connections connections() {

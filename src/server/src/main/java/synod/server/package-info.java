@@ -3,7 +3,7 @@
  * It does not depend on Akka or on the consensus protocol.
  *
  * <pre>{@code
- * bytes -> RequestDecoder, RequestReader -> ConnectionHandler -> RequestQueue
+ * bytes -> ConnectionHandler -> Input -> RequestDecoder -> RequestQueue
  *                                                                      |
  *                            CommandSpec.handler <- CommandExecutor <--+
  *                                    | Call.answer
@@ -37,8 +37,8 @@
  * docs/internals/architecture.md} lists these threads and the few classes that they share.
  *
  * <p>Invariants: 1. a client receives its replies in the order of its requests; 2. a read sees the
- * writes that its client has sent before it, and no later ones; 3. every buffer has a bound ({@link
- * synod.server.call.ServerSettings.Limits}); 4. an unknown outcome is never reported as a failure.
+ * writes that its client has sent before it, and no later ones; 3. all that clients hold counts in
+ * {@link synod.heap.Accounts}; 4. an unknown outcome is never reported as a failure.
  */
 @NullMarked
 package synod.server;

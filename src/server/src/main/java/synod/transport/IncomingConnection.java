@@ -13,6 +13,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.heap.HeapPlan;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
@@ -64,7 +65,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
    * proposed. So only the heap bounds a message of a peer. It takes memory as its bytes arrive.
    */
   private static final int LARGEST_FRAME =
-      (int) Math.min(Runtime.getRuntime().maxMemory() / 3, 1 << 30);
+      (int) Math.min(HeapPlan.largestMessage(Runtime.getRuntime().maxMemory()), 1 << 30);
 
   /** Splits a stream into frames of at most {@code maxLength} bytes. */
   static LengthFieldBasedFrameDecoder framing(int maxLength) {

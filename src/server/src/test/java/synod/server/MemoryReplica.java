@@ -31,6 +31,7 @@ import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
 import synod.gateway.Confirmation;
 import synod.gateway.Riders;
+import synod.heap.Accounts;
 import synod.memory.MemoryState;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
@@ -94,6 +95,8 @@ public final class MemoryReplica implements Replica {
   private Optional<Outcome> outcome = Optional.empty();
   private Optional<ReplicaId> leader = Optional.of(new ReplicaId(1));
 
+  private long clientMemory = 256 << 20;
+  private final Accounts accounts = new Accounts(() -> clientMemory);
   private final Executor thread;
 
   /** Applies commands on the thread of the caller. */
@@ -154,6 +157,20 @@ public final class MemoryReplica implements Replica {
   private Outcome confirmBySlot() {
     apply(Command.Call.of("ping"));
     return Confirmation.BY_SLOT;
+  }
+
+  /** The plan leaves so many bytes to the clients from now on. */
+  public void planForClients(long bytes) {
+    inTurn(
+        () -> {
+          clientMemory = bytes;
+          accounts.sweep();
+        });
+  }
+
+  @Override
+  public Accounts accounts() {
+    return accounts;
   }
 
   @Override

@@ -26,7 +26,6 @@ public abstract class ServerFixture {
   }
 
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(
-        64, MIB, 4 * MIB, 16 * MIB, 64, 64, Duration.ofSeconds(20), Duration.ZERO);
+    return new ServerSettings.Limits(64, MIB, 4 * MIB, 16 * MIB, 64, 64, Duration.ZERO);
   }
 }

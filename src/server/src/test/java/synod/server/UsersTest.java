@@ -26,8 +26,8 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
+import synod.heap.Share;
 import synod.server.call.Client;
-import synod.server.call.MemoryBudget;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Access;
 import synod.server.call.ServerSettings.Monitoring;
@@ -182,7 +182,7 @@ final class UsersTest extends ServerFixture {
   void withoutAPasswordOnlyThisMachineIsServed() throws IOException {
     ServerParts parts = new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop);
     loop.await(() -> parts.start(replica));
-    MemoryBudget.Share memory = parts.memory().share();
+    Share memory = replica.accounts().share();
     Client loopback = new Client(1, address(127, 1), address(10, 1), memory);
     Client same = new Client(2, address(10, 1), address(10, 1), memory);
     Client other = new Client(3, address(10, 2), address(10, 1), memory);

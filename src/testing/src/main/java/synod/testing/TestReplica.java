@@ -18,6 +18,8 @@ import synod.diagnostics.Subscription;
 import synod.diagnostics.TakeoverOutcome;
 import synod.gateway.ChangeOutcome;
 import synod.gateway.Riders;
+import synod.heap.Accounts;
+import synod.heap.HeapPlan;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
@@ -42,6 +44,7 @@ final class TestReplica implements Replica {
   private final ReplicaProcess process;
   private final TestNetwork network;
   private final AppliedLog log;
+  private final Accounts accounts;
   private final long startedAt = System.nanoTime();
 
   TestReplica(ReplicaId self, ReplicaProcess process, TestNetwork network) {
@@ -49,6 +52,11 @@ final class TestReplica implements Replica {
     this.process = process;
     this.network = network;
     this.log = new AppliedLog(process.journal(), process.machine());
+    this.accounts =
+        new Accounts(
+            () ->
+                new HeapPlan(Runtime.getRuntime().maxMemory(), process.machine().memory())
+                    .clients());
   }
 
   @Override
@@ -98,6 +106,11 @@ final class TestReplica implements Replica {
   @Override
   public long age(StateSummary state) {
     return process.logClock().since(state.time(), state.timeOfDay());
+  }
+
+  @Override
+  public Accounts accounts() {
+    return accounts;
   }
 
   @Override

@@ -52,10 +52,7 @@ public final class AgreedLimit {
   public void begin(StoredCapacities stored) {
     capacities = stored;
     long heap = agreed().heap();
-    // A snapshot that is being written keeps a copy of the records that change meanwhile.
-    long left =
-        heap - heap / 4 - rules.prices().heap().leftForQueues() - usedBefore - usedBefore / 2;
-    budget.limitTo(Math.max(rules.prices().heap().leastRoom(), Math.min(heap / 2, left)));
+    budget.limitTo(rules.prices().heap().roomOfSlot(heap, usedBefore));
     budget.reserveForRemovals(heap / 10);
     if (rules.takesLargeCommands()) {
       undo.limitTo(commands().maxMemory());

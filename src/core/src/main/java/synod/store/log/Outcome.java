@@ -89,7 +89,7 @@ public sealed interface Outcome {
         Code.BUSY, "this replica is no member of the cluster and only learns: ask another one"),
     DIVERGED(Code.BUSY, "the state of this replica differs from the others: ask another one"),
     /** Amount: the bytes that all requests and replies may take. */
-    CLIENT_MEMORY(Code.BUSY, "requests and replies take all %d bytes of clients.max-memory"),
+    CLIENT_MEMORY(Code.BUSY, "requests and replies take all %d bytes that the heap has for them"),
     DISK_FULL(Code.BUSY, "the disk of this replica is full: it makes room, try again"),
     /** Amounts: the free and the needed MiB. */
     DISK_SHORT(Code.MISCONF, "the disk of this replica is almost full: " + Cause.SPACE_LEFT),

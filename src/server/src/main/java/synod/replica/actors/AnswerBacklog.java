@@ -1,8 +1,10 @@
 package synod.replica.actors;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import synod.base.Bytes;
+import synod.heap.Account;
+import synod.heap.Accounts;
+import synod.heap.Share;
 import synod.paxos.CommandResult;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.AnswerCodec;
@@ -11,7 +13,7 @@ import synod.store.log.SessionId;
 /**
  * Bounds the large answers on their way from the learner to the gateway. A learner that catches up
  * applies thousands of slots in one step, and a command of 20 bytes can have an answer of
- * megabytes. Safe for use by several threads.
+ * megabytes.
  */
 public final class AnswerBacklog {
   private static final int LARGE = 512;
@@ -20,13 +22,12 @@ public final class AnswerBacklog {
       AnswerCodec.encode(new SessionAnswer.Refusal(SessionAnswer.Reason.ANSWER_NOT_SAVED));
 
   private final SessionId first;
-  private final long maxBytes;
-  private final AtomicLong bytes = new AtomicLong();
+  private final Share memory;
 
   /** {@code first} is the first session of the gateway. */
-  public AnswerBacklog(SessionId first, long maxBytes) {
+  public AnswerBacklog(SessionId first, Accounts accounts) {
     this.first = first;
-    this.maxBytes = maxBytes;
+    this.memory = accounts.share();
   }
 
   /** Drops a large answer if it is for another gateway, or if too many wait. */
@@ -38,26 +39,26 @@ public final class AnswerBacklog {
     SessionId session = SessionId.of(result.session());
     boolean isOwn =
         session.replica().equals(first.replica()) && session.incarnation() >= first.incarnation();
-    if (!isOwn || bytes.get() > maxBytes) {
+    if (!isOwn || !memory.accounts().hasRoom(Account.RESULTS, size)) {
       return new CommandResult(
           result.session(), result.number(), LOST, result.cost(), result.clearings());
     }
-    bytes.addAndGet(size);
+    memory.add(Account.RESULTS, size);
     return result;
   }
 
   /** The gateway has these results. */
   void taken(List<CommandResult> results) {
-    for (int i = 0; i < results.size() && bytes.get() > 0; i++) {
+    for (int i = 0; i < results.size() && memory.held(Account.RESULTS) > 0; i++) {
       int size = results.get(i).answer().size();
       if (size > LARGE) {
-        bytes.updateAndGet(before -> Math.max(0, before - size));
+        memory.set(Account.RESULTS, Math.max(0, memory.held(Account.RESULTS) - size));
       }
     }
   }
 
   /** Forgets what is counted now and then: results are lost if their learner crashes. */
   void reset() {
-    bytes.set(0);
+    memory.set(Account.RESULTS, 0);
   }
 }

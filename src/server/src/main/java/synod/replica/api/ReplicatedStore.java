@@ -5,6 +5,7 @@ import java.util.function.LongPredicate;
 import synod.diagnostics.Subscription;
 import synod.gateway.Confirmation;
 import synod.gateway.Riders;
+import synod.heap.Accounts;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
@@ -62,6 +63,9 @@ public interface ReplicatedStore {
 
   /** The local state, which may be stale without a {@link #read} before. */
   StoreReader state();
+
+  /** The memory that the clients of this replica hold. */
+  Accounts accounts();
 
   /** Whether memory and disk space suffice here for commands that add data. */
   boolean hasRoomForData();

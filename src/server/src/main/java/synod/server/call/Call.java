@@ -20,6 +20,7 @@ import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
+import synod.heap.Account;
 import synod.store.log.Command;
 import synod.store.log.CommandId;
 
@@ -66,6 +67,8 @@ public final class Call {
   private List<Clearing> clearings = List.of();
   private String note = "";
   private long cost;
+  private long commandBytes;
+  private long answerBytes;
   private long readNanos;
   private Optional<Reply.Failure> readFailure = Optional.empty();
 
@@ -239,6 +242,22 @@ public final class Call {
     return reply instanceof Reply.Failure failure ? Optional.of(failure) : readFailure;
   }
 
+  /** So many bytes of the request wait for the replica until the call is answered. */
+  public void countAsCommand(long bytes) {
+    client().memory().move(Account.REQUESTS, Account.COMMANDS, bytes - commandBytes);
+    commandBytes = bytes;
+  }
+
+  /** So many bytes of its reply are in memory until it is written. */
+  public void countAnswer(long bytes) {
+    client().memory().add(Account.ANSWERS, bytes);
+    whole.answerBytes += bytes;
+  }
+
+  public boolean isAnswerCounted() {
+    return answerBytes > 0;
+  }
+
   /** Adds an action that runs once the reply has been written. */
   public void afterAnswer(Runnable action) {
     Runnable before = whole.afterAnswer;
@@ -252,6 +271,9 @@ public final class Call {
   }
 
   public void runAfterAnswer() {
+    if (answerBytes > 0) {
+      countAnswer(-answerBytes);
+    }
     if (afterAnswer != null) {
       afterAnswer.run();
     }
@@ -317,6 +339,9 @@ public final class Call {
       next.step().accept(answer);
     } else if (reply == null) {
       reply = answer;
+      if (commandBytes > 0) {
+        countAsCommand(0);
+      }
       connection.wake();
     }
   }

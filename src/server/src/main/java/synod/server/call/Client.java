@@ -12,6 +12,7 @@ import synod.acl.User;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.CommandError;
+import synod.heap.Share;
 
 /** The state of a client's connection that commands read and set, such as its name and protocol. */
 public final class Client {
@@ -26,7 +27,7 @@ public final class Client {
   private final String localAddress;
   private final String host;
   private final boolean isLocal;
-  private final MemoryBudget.Share memory;
+  private final Share memory;
   private final Transaction transaction;
   private final ModeProbe modeProbe = new ModeProbe();
   private final long connectedAt = System.nanoTime();
@@ -46,8 +47,7 @@ public final class Client {
   private Optional<ClientTracker> tracker = Optional.empty();
   private Optional<Feed> invalidations = Optional.empty();
 
-  public Client(
-      long id, SocketAddress address, SocketAddress localAddress, MemoryBudget.Share memory) {
+  public Client(long id, SocketAddress address, SocketAddress localAddress, Share memory) {
     this.memory = memory;
     this.transaction = new Transaction(memory);
     this.id = id;
@@ -112,7 +112,7 @@ public final class Client {
         name.isEmpty() ? "" : " name=" + name);
   }
 
-  public MemoryBudget.Share memory() {
+  public Share memory() {
     return memory;
   }
 
@@ -287,6 +287,7 @@ public final class Client {
     database = 0;
     session = 0;
     name = "";
+    memory.payLast(false);
     transaction.end();
     transaction.release();
   }
@@ -296,7 +297,7 @@ public final class Client {
    *
    * @param idle for so many seconds
    * @param channels subscriptions besides those to patterns and sharded channels
-   * @param unread bytes of a request that is incomplete
+   * @param unread bytes that are not parsed, or of a request that is incomplete
    * @param unsent bytes of replies and messages
    * @param memory for all of these
    */
@@ -348,7 +349,8 @@ public final class Client {
             + (waiting ? "b" : "")
             + (traffic.channels() + traffic.patterns() + traffic.shards() > 0 ? "P" : "")
             + (transaction.isOpen() ? "x" : "")
-            + tracker.map(ClientTracker::flags).orElse("");
+            + tracker.map(ClientTracker::flags).orElse("")
+            + (memory.paysLast() ? "e" : "");
     return flags.isEmpty() ? "N" : flags;
   }
 }

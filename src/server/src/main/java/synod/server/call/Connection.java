@@ -68,7 +68,7 @@ public interface Connection {
    */
   void rightsChanged();
 
-  /** Closes the connection if it has stalled or been idle for too long. */
+  /** Closes the connection if it has been idle for too long. */
   void sweep();
 
   /**

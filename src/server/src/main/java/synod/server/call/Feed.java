@@ -8,6 +8,9 @@ public interface Feed extends AutoCloseable {
 
   Reply next();
 
+  /** The last message is encoded to its end. */
+  default void written() {}
+
   @Override
   void close();
 }

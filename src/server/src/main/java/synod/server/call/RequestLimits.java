@@ -2,6 +2,7 @@ package synod.server.call;
 
 import java.util.Optional;
 import synod.base.Level;
+import synod.heap.HeapPlan;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
@@ -22,9 +23,6 @@ public record RequestLimits(
   private static final int OLD_MAX_ARGUMENTS = 16 << 10;
   private static final int OLD_MAX_QUEUED = 128 << 10;
 
-  /** A request is in the memory of each replica several times. */
-  private static final int PART_OF_HEAP = 10;
-
   /**
    * Derives the limits from the settings and the cluster.
    *
@@ -34,7 +32,7 @@ public record RequestLimits(
   public static RequestLimits of(ServerSettings.Limits limits, int level, long heap) {
     int inFlight = Math.min(limits.maxPipelinedBytes(), limits.maxRequestBytes());
     if (level == 0 || level >= Level.APPLIED_LIMITS) {
-      long memory = Math.max(2L * inFlight, heap / PART_OF_HEAP);
+      long memory = Math.max(2L * inFlight, HeapPlan.largestRequest(heap));
       return new RequestLimits(
           limits.maxValueBytes(), limits.maxElements(), limits.maxRequestBytes(), memory, false);
     }

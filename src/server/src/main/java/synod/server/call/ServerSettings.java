@@ -40,11 +40,9 @@ public record ServerSettings(
    * @param maxValueBytes the server refuses longer arguments, and keeps the connection
    * @param maxPipelinedBytes bytes of unanswered requests on one connection; beyond it the server
    *     stops reading from the connection. A larger request runs alone
-   * @param maxMemoryBytes bytes of unanswered requests and unsent replies of all connections; see
-   *     {@link MemoryBudget}
+   * @param maxMemoryBytes see {@link synod.heap.Accounts#ceiling}
    * @param maxElements arguments of one request; the server refuses longer requests
    * @param maxConnections beyond it a new connection receives an error and is closed
-   * @param stallLimit how long a connection may leave a request incomplete or its replies unread
    * @param idleLimit how long a connection may send nothing. Zero means for ever, as in Redis,
    *     because clients keep idle connections in pools
    * @param maxRequestBytes of one request, or of the commands of a transaction
@@ -56,7 +54,6 @@ public record ServerSettings(
       long maxMemoryBytes,
       int maxElements,
       int maxConnections,
-      Duration stallLimit,
       Duration idleLimit,
       int maxRequestBytes) {
     public static final Limits DEFAULTS =
@@ -67,7 +64,6 @@ public record ServerSettings(
             48L * KIB * KIB,
             KIB * KIB,
             KIB,
-            Duration.ofMinutes(1),
             Duration.ZERO,
             64 * KIB * KIB);
 
@@ -79,7 +75,6 @@ public record ServerSettings(
         long maxMemoryBytes,
         int maxElements,
         int maxConnections,
-        Duration stallLimit,
         Duration idleLimit) {
       this(
           maxKeyBytes,
@@ -88,7 +83,6 @@ public record ServerSettings(
           maxMemoryBytes,
           maxElements,
           maxConnections,
-          stallLimit,
           idleLimit,
           maxPipelinedBytes);
     }
@@ -101,14 +95,12 @@ public record ServerSettings(
       check("max memory bytes", maxMemoryBytes, maxPipelinedBytes, Long.MAX_VALUE);
       check("max elements", maxElements, 3, 16 * KIB * KIB);
       check("max connections", maxConnections, 1, KIB * KIB);
-      check("stall limit (ms)", stallLimit.toMillis(), 100, Integer.MAX_VALUE);
       check("idle limit (ms)", idleLimit.toMillis(), 0, Integer.MAX_VALUE);
     }
 
     /** Clients of a sentinel need no password, and send only short requests. */
     private Limits ofSentinel() {
-      return new Limits(
-          KIB, 4 * KIB, 16 * KIB, 8L * KIB * KIB, 64, maxConnections, stallLimit, idleLimit);
+      return new Limits(KIB, 4 * KIB, 16 * KIB, 8L * KIB * KIB, 64, maxConnections, idleLimit);
     }
   }
 

@@ -11,6 +11,7 @@ public final class ServerStats {
   public final Count connections = new Count();
   public final Count rejectedConnections = new Count();
   public final Count stalledConnections = new Count();
+  public final Count evictedClients = new Count();
   public final Count commands = new Count();
   public final Count protocolErrors = new Count();
   public final Count eventsDropped = new Count();
@@ -55,6 +56,7 @@ public final class ServerStats {
         .forEach(Count::reset);
     List.of(eventsDropped, monitorDropped, bytesIn, bytesOut, hits, misses, expiredKeys)
         .forEach(Count::reset);
+    evictedClients.reset();
     errors.clear();
     peakHeap = 0;
   }

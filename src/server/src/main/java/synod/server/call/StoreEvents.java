@@ -11,6 +11,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.CalledCommands;
+import synod.heap.Account;
+import synod.heap.Accounts;
 import synod.store.KvStateMachine;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
@@ -41,7 +43,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
   private static final long MAX_VALUE_BYTES = 4 << 20;
 
   private final EventLoopThread loop;
-  private final long maxBytes;
+  private final Accounts accounts;
   private final ServerStats stats;
   private final List<Listener> listeners = new ArrayList<>();
   private final Queue<Runnable> queue = new ArrayDeque<>();
@@ -97,11 +99,10 @@ public final class StoreEvents implements KvStateMachine.Follower {
     }
   }
 
-  /** {@code maxBytes}: of the keys and messages in the queue. */
-  public StoreEvents(EventLoopThread loop, long maxBytes, ServerStats stats) {
+  public StoreEvents(EventLoopThread loop, Accounts accounts, ServerStats stats) {
     this.stats = stats;
     this.loop = loop;
-    this.maxBytes = maxBytes;
+    this.accounts = accounts;
   }
 
   public EventLoopThread loop() {
@@ -155,7 +156,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
     }
     if (queuedBytes <= MAX_VALUE_BYTES) {
       post(events, Listener::applied);
-    } else if (queuedBytes <= MAX_VALUE_BYTES + maxBytes) {
+    } else if (accounts.hasRoom(Account.RESULTS, 0)) {
       post(events.withoutValues(), Listener::appliedWithoutValues);
     } else if (!hasOverflowed) {
       hasOverflowed = true;
@@ -197,9 +198,11 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
   private void post(long bytes, Consumer<Listener> event) {
     queuedBytes += bytes;
+    accounts.add(Account.RESULTS, bytes);
     post(
         () -> {
           queuedBytes -= bytes;
+          accounts.add(Account.RESULTS, -bytes);
           tell(event);
         });
   }

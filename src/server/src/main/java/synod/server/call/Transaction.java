@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
+import synod.heap.Account;
+import synod.heap.Share;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 
@@ -24,13 +26,10 @@ public final class Transaction {
   /** The same for a watched key. */
   private static final int WATCH_OVERHEAD = 96;
 
-  /** So many bytes of keys can be watched under any load. */
-  private static final int SMALL_WATCH = 16 << 10;
-
   /** With many more, a transaction would push its own keys out of the table of the state. */
   private static final int MOST_MISSING = 1024;
 
-  private final MemoryBudget.Share memory;
+  private final Share memory;
   private final Map<DatabaseKey, Long> watched = new LinkedHashMap<>();
   private List<List<Bytes>> calls = new ArrayList<>();
   private List<OfServer> ofServer = new ArrayList<>();
@@ -58,7 +57,7 @@ public final class Transaction {
   /** A command that the server answers itself. {@code place} is that of its reply. */
   public record OfServer(int place, Request request, Optional<CommandSpec> spec) {}
 
-  Transaction(MemoryBudget.Share memory) {
+  Transaction(Share memory) {
     this.memory = memory;
   }
 
@@ -99,7 +98,7 @@ public final class Transaction {
   private void count(Request request) {
     bytes += request.bytes();
     arguments += request.arguments().size();
-    memory.charge(OVERHEAD + request.bytes());
+    memory.add(Account.REQUESTS, OVERHEAD + request.bytes());
     held += OVERHEAD + request.bytes();
     size = calls.size() + ofServer.size();
   }
@@ -115,7 +114,7 @@ public final class Transaction {
 
   /**
    * Counts the memory for keys that are about to be watched. If there is none, the next transaction
-   * is refused. A connection can have a third of the memory of all.
+   * is refused.
    */
   public boolean reserveWatch(int database, List<Bytes> keys) {
     long bytes = 0;
@@ -123,13 +122,11 @@ public final class Transaction {
       bytes +=
           watched.containsKey(new DatabaseKey(database, key)) ? 0 : WATCH_OVERHEAD + key.size();
     }
-    boolean isSmall = watching + bytes <= SMALL_WATCH;
-    boolean room = watching + bytes <= memory.budget().max() / 3 && !memory.budget().isFull();
-    if (!isSmall && !room) {
+    if (!memory.mayTake(Account.REQUESTS, bytes)) {
       lacksWatch = true;
       return false;
     }
-    memory.charge(bytes);
+    memory.add(Account.REQUESTS, bytes);
     watching += bytes;
     return true;
   }
@@ -150,7 +147,7 @@ public final class Transaction {
   public void unwatch() {
     watched.clear();
     missing = 0;
-    memory.release(watching);
+    memory.add(Account.REQUESTS, -watching);
     watching = 0;
     lacksWatch = false;
   }
@@ -190,7 +187,7 @@ public final class Transaction {
   public Runnable takeMemory() {
     long taken = held;
     held = 0;
-    return () -> memory.release(taken);
+    return () -> memory.add(Account.REQUESTS, -taken);
   }
 
   /** The queued commands are no longer in memory. */

@@ -17,11 +17,11 @@ import synod.commands.usage.Category;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
+import synod.heap.Account;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
-import synod.server.call.MemoryBudget;
 import synod.server.call.Outcomes;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
@@ -228,11 +228,10 @@ public final class StoreAccess {
     if (size.size() <= LARGE_REPLY) {
       return reply;
     }
-    MemoryBudget.Share memory = call.client().memory();
-    if (!memory.tryHoldReply(size.size())) {
+    if (!call.client().memory().mayTake(Account.ANSWERS, size.size())) {
       return DROPPED;
     }
-    call.afterAnswer(() -> memory.releaseReply(size.size()));
+    call.countAnswer(size.size());
     return reply;
   }
 }

@@ -72,7 +72,7 @@ final class StoreRead {
   private Reply counted(Reply reply, long nanos) {
     call.hasRead(reply, nanos);
     if (reply instanceof Reply.Slow slow) {
-      return new Reply.Slow(() -> readSlowly(slow), slow.isOutdated());
+      return new Reply.Slow(() -> readSlowly(slow), slow.frozenBytes());
     }
     if (reply instanceof Reply.NeedsSlot) {
       call.withdrawAnswer();

@@ -18,10 +18,10 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.gateway.Confirmation;
+import synod.heap.Account;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
-import synod.server.call.MemoryBudget;
 import synod.server.call.Outcomes;
 import synod.server.call.StoreEvents;
 import synod.server.call.Transaction;
@@ -46,15 +46,12 @@ public final class TransactionCommands {
 
   private final ReplicatedStore replica;
   private final StoreAccess store;
-  private final MemoryBudget memory;
   private final StoreEvents events;
 
-  public TransactionCommands(
-      ReplicatedStore replica, StoreAccess store, MemoryBudget memory, StoreEvents events) {
+  public TransactionCommands(ReplicatedStore replica, StoreAccess store, StoreEvents events) {
     this.events = events;
     this.replica = replica;
     this.store = store;
-    this.memory = memory;
   }
 
   public List<CommandSpec> specs() {
@@ -133,7 +130,7 @@ public final class TransactionCommands {
     } catch (CommandError tooNew) {
       return Optional.of(tooNew.reply());
     }
-    if (memory.isFull()) {
+    if (!call.client().memory().mayTake(Account.REQUESTS, call.request().bytes())) {
       return Optional.of(
           new Reply.Failure("BUSY requests and replies take all memory that they may: try again"));
     }
@@ -201,8 +198,7 @@ public final class TransactionCommands {
     List<Bytes> keys = call.afterName();
     store.databases().requireLevel(call.database());
     if (!transaction.reserveWatch(call.database(), keys)) {
-      throw CommandError.of(
-          "the watched keys take too much memory (clients.max-memory); EXEC is refused until UNWATCH");
+      throw CommandError.of("the watched keys take too much memory; EXEC is refused until UNWATCH");
     }
     replica.read(thenWatch(call));
   }

@@ -45,7 +45,7 @@ public final class ClientCommands {
             List.of(
                 own("reply", 3, "ON, OFF or SKIP: which requests get a reply", this::reply)
                     .with(Trait.NOT_IN_TRANSACTION),
-                ofAll("no-evict", 3, "ON or OFF: no client is ever evicted", this::onOrOff),
+                ofAll("no-evict", 3, "ON or OFF: is closed last if memory runs out", this::noEvict),
                 own("no-touch", 3, "ON or OFF: reads never touch a key", this::onOrOff),
                 own(
                     "capa",
@@ -159,6 +159,11 @@ public final class ClientCommands {
       throw CommandError.of("syntax error");
     }
     call.answer(Reply.OK);
+  }
+
+  private void noEvict(Call call) {
+    onOrOff(call);
+    call.client().memory().payLast(call.is(2, "ON"));
   }
 
   // ---------------------------------------------------------------- all connections

@@ -6,10 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import synod.commands.Topic;
+import synod.heap.Account;
+import synod.heap.Accounts;
 import synod.server.auth.AccessLog;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
-import synod.server.call.MemoryBudget;
 import synod.server.call.ServerStats;
 import synod.server.pubsub.PubSub;
 import synod.server.tracking.Tracking;
@@ -17,7 +18,7 @@ import synod.server.tracking.Tracking;
 /** The sections of INFO about the clients of this server. */
 public final class ClientInfo {
   private final Connections connections;
-  private final MemoryBudget memory;
+  private final Accounts memory;
   private final ServerStats stats;
   private final AccessLog refusals;
   private final Tracking tracking;
@@ -26,7 +27,7 @@ public final class ClientInfo {
 
   public ClientInfo(
       Connections connections,
-      MemoryBudget memory,
+      Accounts memory,
       ServerStats stats,
       AccessLog refusals,
       Tracking tracking,
@@ -61,9 +62,14 @@ public final class ClientInfo {
   Map<String, Object> memory() {
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("clients_memory", memory.used());
-    lines.put("clients_maxmemory", memory.max());
+    lines.put("clients_maxmemory", memory.ceiling());
     lines.put("door_memory", memory.used());
-    lines.put("door_maxmemory", memory.max());
+    lines.put("door_maxmemory", memory.ceiling());
+    lines.put("accounts_size", memory.size());
+    for (Account each : Account.values()) {
+      lines.put(
+          "account_" + each.label(), "used=" + memory.used(each) + ",own=" + memory.own(each));
+    }
     return lines;
   }
 
@@ -82,6 +88,7 @@ public final class ClientInfo {
     lines.put("keyspace_misses", stats.misses);
     lines.put("expired_keys", stats.expiredKeys);
     lines.put("evicted_keys", 0);
+    lines.put("evicted_clients", stats.evictedClients);
     lines.put("pubsub_channels", pubSub.count(Topic.Kind.CHANNEL));
     lines.put("pubsub_patterns", pubSub.count(Topic.Kind.PATTERN));
     lines.put("pubsubshard_channels", pubSub.count(Topic.Kind.SHARD));

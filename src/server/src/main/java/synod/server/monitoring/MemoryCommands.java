@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.diagnostics.Status;
+import synod.heap.Accounts;
 import synod.replica.api.Diagnostics;
 import synod.server.call.CommandSpec;
-import synod.server.call.MemoryBudget;
 import synod.server.call.ServerStats;
 
 /** The subcommands of {@code MEMORY} about the whole replica. */
@@ -20,9 +20,9 @@ public final class MemoryCommands {
 
   private final Diagnostics replica;
   private final ServerStats stats;
-  private final MemoryBudget clients;
+  private final Accounts clients;
 
-  public MemoryCommands(Diagnostics replica, ServerStats stats, MemoryBudget clients) {
+  public MemoryCommands(Diagnostics replica, ServerStats stats, Accounts clients) {
     this.replica = replica;
     this.stats = stats;
     this.clients = clients;
@@ -66,11 +66,11 @@ public final class MemoryCommands {
             Locale.ROOT,
             """
             The data takes %s of %s (store.max-memory). Beyond that, adding data gets OOM.
-            Requests and replies take %s of %s (clients.max-memory).
+            Requests and replies take %s of the %s that the heap has for them.
             """,
             ReplicaInfo.forHumans(resources.memory()),
             ReplicaInfo.forHumans(resources.maxMemory()),
             ReplicaInfo.forHumans(clients.used()),
-            ReplicaInfo.forHumans(clients.max())));
+            ReplicaInfo.forHumans(clients.size())));
   }
 }

@@ -23,6 +23,7 @@ import synod.diagnostics.Durations;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
+import synod.heap.Accounts;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
 import synod.replica.api.Diagnostics;
@@ -30,7 +31,6 @@ import synod.server.call.CommandSpec;
 import synod.server.call.CommandStats;
 import synod.server.call.CommandTable;
 import synod.server.call.Connections;
-import synod.server.call.MemoryBudget;
 import synod.server.call.ServerStats;
 
 /**
@@ -53,7 +53,7 @@ public final class Metrics {
   private final Diagnostics replica;
   private final ServerStats stats;
   private final Connections connections;
-  private final MemoryBudget memory;
+  private final Accounts memory;
   private final CommandTable commands;
 
   public Metrics(
@@ -61,7 +61,7 @@ public final class Metrics {
       Diagnostics replica,
       ServerStats stats,
       Connections connections,
-      MemoryBudget memory,
+      Accounts memory,
       CommandTable commands) {
     this.cluster = cluster;
     this.replica = replica;
@@ -243,8 +243,8 @@ public final class Metrics {
               now -> now.of.memory.used()),
           gauge(
               "synod_request_memory_limit_bytes",
-              "What they may take. From half of it on clients are slowed down",
-              now -> now.of.memory.max()),
+              "The setting clients.max-memory. Beyond it they borrow from the free heap",
+              now -> now.of.memory.ceiling()),
           gauge(
               "synod_data_memory_bytes",
               "Memory that all keys take",

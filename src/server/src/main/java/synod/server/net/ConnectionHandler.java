@@ -1,5 +1,6 @@
 package synod.server.net;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -20,12 +21,14 @@ import org.slf4j.LoggerFactory;
 import synod.commands.Reply;
 import synod.commands.Topic;
 import synod.gateway.Pipeline;
+import synod.heap.Account;
+import synod.heap.Accounts;
+import synod.heap.Share;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Feed;
-import synod.server.call.MemoryBudget;
 import synod.server.call.Request;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
@@ -42,25 +45,25 @@ import synod.transport.EventLoopThread;
  * Reacts to the events of one client's channel: passes its requests to the {@link RequestQueue},
  * and has the {@link ConnectionWriter} write what is ready.
  *
- * <p>Invariants: 1. the server reads from the client only while no request waits and the client
- * takes its replies; 2. one flush covers all replies that are ready.
+ * <p>Invariants: 1. the server reads from the client while no request waits, or while its requests
+ * wait for the client itself, which may be stuck in sending them; 2. one flush covers all replies
+ * that are ready.
  */
-@SuppressWarnings("FutureReturnValueIgnored")
-public // a channel whose write fails becomes inactive
-final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Connection {
+@SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
+public final class ConnectionHandler extends ChannelInboundHandlerAdapter
+    implements Connection, Share.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
-
-  /** A large reply that finds no memory asks again after this time. */
-  private static final long ROOM_RETRY_MS = 10;
 
   private static final Reply NOTHING = new Reply.Several(List.of());
 
   private final Channel channel;
   private final Shared shared;
   private final Client client;
+  private final Input input;
   private final RequestReader reader;
+  private final RequestDecoder decoder;
   private final RequestQueue requests;
-  private final MemoryBudget.Share memory;
+  private final Share memory;
   private final ConnectionWriter writer;
   private final ConnectionTimeouts timeouts;
   private final KeepAlive keepAlive;
@@ -76,6 +79,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   /** The server ignores all further input. */
   private boolean inputEnded;
 
+  /** Follows the requests that have arrived, and closes the connection. */
+  private @Nullable Call last;
+
   private long readAt = System.nanoTime();
 
   /** What all connections of a server share. */
@@ -89,24 +95,23 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
       ServerStats stats,
       Supplier<RequestLimits> requestLimits,
       Executor slowReads,
-      PipelineLimits pipelines) {}
+      PipelineLimits pipelines,
+      Accounts accounts) {}
 
-  public ConnectionHandler(
-      Channel channel, Shared shared, RequestReader reader, MemoryBudget.Share memory) {
+  public ConnectionHandler(Channel channel, Shared shared) {
     this.channel = channel;
     this.shared = shared;
-    this.reader = reader;
-    this.memory = memory;
-    this.writer =
-        new ConnectionWriter(channel, memory, shared.stats().bytesOut, shared.slowReads());
-    this.requests = new RequestQueue(shared, memory);
+    this.memory = shared.accounts().share();
+    this.input = new Input(channel.alloc(), memory);
+    this.reader = new RequestReader(shared.requestLimits(), memory);
+    this.decoder = new RequestDecoder(reader);
+    this.writer = new ConnectionWriter(channel, memory, shared, this::processLater);
+    this.requests = new RequestQueue(shared, memory, this::nextCall);
     this.client =
         new Client(
             shared.connections().nextId(), channel.remoteAddress(), channel.localAddress(), memory);
     this.keepAlive = KeepAlive.start(channel, shared.settings().keepAlive());
-    var parts = new ConnectionTimeouts.Parts(client, reader, requests, writer);
-    this.timeouts =
-        new ConnectionTimeouts(channel, shared.settings().limits(), memory.budget(), parts);
+    this.timeouts = new ConnectionTimeouts(channel, client, requests, writer);
   }
 
   // ---------------------------------------------------------------- what commands see
@@ -129,7 +134,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   @Override
   public Subscriptions subscriptions() {
     if (subscriptions == null) {
-      subscriptions = new Subscriptions(shared.pubSub(), memory.budget(), this);
+      subscriptions = new Subscriptions(shared.pubSub(), this);
     }
     return subscriptions;
   }
@@ -150,11 +155,11 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     int shards = subscriptions == null ? 0 : subscriptions.count(Topic.Kind.SHARD);
     return client.fields(
         new Client.Traffic(
-            timeouts.idleSeconds(),
+            TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - timeouts.lastReadAt()),
             subscriptions == null ? 0 : subscriptions.count() - patterns - shards,
             patterns,
             shards,
-            reader.unfinishedBytes(),
+            memory.held(Account.INPUT) + reader.unfinishedBytes(),
             writer.unsentBytes(),
             memory.held()));
   }
@@ -181,26 +186,48 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   // ---------------------------------------------------------------- events of the channel
 
   @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    memory.belongTo(this);
+  }
+
+  @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (!inBatch) {
       inBatch = true;
       readAt = System.nanoTime();
+      timeouts.hasRead(readAt);
     }
-    receive((Request) message);
-  }
-
-  private void receive(Request request) {
-    if (!inputEnded) {
-      shared.stats().commands.increment();
-      requests.add(new Call(this, request, shared.executor().find(request.arguments().get(0))));
+    ByteBuf bytes = (ByteBuf) message;
+    shared.stats().bytesIn.add(bytes.readableBytes());
+    if (inputEnded) {
+      bytes.release();
+    } else {
+      input.add(bytes, requests.hasRoom());
       startRequests();
       updateAutoRead();
     }
   }
 
+  /** Null if no further request has arrived whole. */
+  private @Nullable Call nextCall() {
+    shared.events().deliver();
+    try {
+      Request request = decoder.decode(input.current());
+      if (request != null) {
+        shared.stats().commands.increment();
+        return new Call(this, request, shared.executor().find(request.arguments().get(0)));
+      }
+    } catch (ProtocolError error) {
+      input.clear();
+      endWithError(error);
+    }
+    Call end = input.hasBacklog() ? null : last;
+    last = end == null ? last : null;
+    return end;
+  }
+
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    timeouts.hasRead(readAt);
     process();
   }
 
@@ -215,18 +242,19 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (writer.isWritable() && writer.isInLargeReply()) {
-      processLater(0);
-    } else if (writer.isWritable()) {
+    if (channel.isWritable() && writer.isInPieces()) {
+      processLater();
+    } else if (channel.isWritable()) {
       wake();
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    inputEnded = true;
+    dropInput();
     writer.end();
     requests.clear();
+    client.transaction().end();
     stopListening();
     shared.tracking().closed(client);
     memory.close();
@@ -237,10 +265,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof IOException) {
       channel.close();
-    } else if (cause instanceof CodecException) {
-      endWithError(cause.getCause() instanceof CodecException inner ? inner : cause);
-    } else {
+    } else if (!(cause instanceof CodecException)) {
       closeAfterFault(cause);
+    } else if (!inputEnded) {
+      endWithError(cause);
     }
   }
 
@@ -250,21 +278,18 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   }
 
   private void endWithError(Throwable cause) {
-    if (!inputEnded) {
-      shared.stats().protocolErrors.increment();
-      LOG.debug("protocol error of {}: {}", describe(), cause.getMessage());
-      if (cause instanceof ProtocolError error && error.isHttp()) {
-        shared.connections().warnOfHttp(client);
-      }
-      endAfter(Reply.error("Protocol error: " + cause.getMessage()), this::beginClose);
+    shared.stats().protocolErrors.increment();
+    LOG.debug("protocol error of {}: {}", describe(), cause.getMessage());
+    if (cause instanceof ProtocolError error && error.isHttp()) {
+      shared.connections().warnOfHttp(client);
     }
+    endAfter(Reply.error("Protocol error: " + cause.getMessage()), this::beginClose);
   }
 
   /** Queues a reply after all unanswered requests, as the last one, and what follows it. */
   private void endAfter(Reply reply, Runnable then) {
     inputEnded = true;
-    Call last = new Call(this, new Request(List.of(), 0, Optional.empty()), Optional.empty());
-    requests.add(last);
+    last = new Call(this, new Request(List.of(), 0, Optional.empty()), Optional.empty());
     last.afterAnswer(then);
     last.answer(reply);
   }
@@ -296,6 +321,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
   private void process() {
     wakeupPending = false;
     inBatch = true;
+    if (input.hasBacklog() && requests.hasRoom()) {
+      input.advance();
+      readAt = System.nanoTime();
+    }
     writer.beginTurn();
     do {
       startRequests();
@@ -311,15 +340,14 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     inBatch = false;
     channel.flush();
     updateAutoRead();
-    if (writer.hasHadTurn() && requests.isReady()) {
-      processLater(0);
-    } else if (writer.waitsForRoom() && writer.isWritable()) {
-      processLater(ROOM_RETRY_MS);
+    boolean hasMoreInput = input.hasBacklog() && requests.hasRoom();
+    if (hasMoreInput || (writer.hasHadTurn() && requests.isReady())) {
+      processLater();
     }
   }
 
   /** A task runs before the requests that have arrived, and a scheduled one after them. */
-  private void processLater(long ms) {
+  private void processLater() {
     if (!isScheduled) {
       isScheduled = true;
       Runnable task =
@@ -327,7 +355,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
             isScheduled = false;
             guard(this::process);
           };
-      channel.eventLoop().schedule(task, ms, TimeUnit.MILLISECONDS);
+      channel.eventLoop().schedule(task, 0, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -344,31 +372,66 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
     shared.events().deliver();
     if (!writer.hasEnded()) {
       requests.start();
+      input.trim();
       shared.events().deliver();
     }
   }
 
-  /** Whether changes of watched keys wait for memory. */
-  private boolean isBehind() {
-    return subscriptions != null && subscriptions.isBehind();
-  }
-
   private void updateAutoRead() {
-    // A client that catches up with its watches still renews its locks.
-    boolean takesReplies = writer.isWritable() || isBehind();
-    boolean on = requests.hasRoom() && takesReplies && !inputEnded;
+    boolean on = !inputEnded && ((requests.hasRoom() && !input.hasBacklog()) || readsAhead());
     if (!writer.hasEnded() && channel.config().isAutoRead() != on) {
       channel.config().setAutoRead(on);
     }
+  }
+
+  /** It leaves room for the requests that start when the client reads again. */
+  private boolean readsAhead() {
+    return (writer.isBlocked() || client.isWaiting())
+        && memory.takeTurn(Account.INPUT, shared.settings().limits().maxPipelinedBytes());
+  }
+
+  // ---------------------------------------------------------------- memory
+
+  @Override
+  public void resume() {
+    guard(this::process);
+  }
+
+  @Override
+  public boolean isStalled() {
+    return timeouts.isStalled(System.nanoTime(), isListening());
+  }
+
+  @Override
+  public long frozenBytes() {
+    return Math.max(writer.frozenBytes(), pipeline().frozenBytes());
+  }
+
+  @Override
+  public void evict() {
+    shared.stats().evictedClients.increment();
+    LOG.warn(
+        "closed a connection to free the memory for clients: {} held {} KiB, mostly as {}",
+        client.label(),
+        memory.held() >> 10,
+        memory.mostlyIn().label());
+    channel.close();
+    stopListening();
   }
 
   // ---------------------------------------------------------------- the end
 
   @Override
   public Runnable endInput() {
-    inputEnded = true;
-    requests.dropWaiting();
+    dropInput();
     return this::beginClose;
+  }
+
+  private void dropInput() {
+    inputEnded = true;
+    last = null;
+    input.clear();
+    requests.dropWaiting();
   }
 
   @Override
@@ -391,7 +454,6 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
 
   private void beginClose() {
     writer.end();
-    timeouts.beginClose();
     stopListening();
   }
 
@@ -423,17 +485,17 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
           if (client.user().isEmpty() || isListening()) {
             requests
                 .lastStarted()
-                .ifPresentOrElse(last -> last.afterAnswer(endInput()), channel::close);
+                .ifPresentOrElse(call -> call.afterAnswer(endInput()), channel::close);
           }
         });
   }
 
   @Override
   public void sweep() {
-    execute(this::closeIfStalled);
+    execute(this::closeIfExpired);
   }
 
-  private void closeIfStalled() {
+  private void closeIfExpired() {
     boolean waitsForMessages = isListening() || client.invalidations().isPresent();
     long idleLimit = shared.connections().idleLimit().toNanos();
     Optional<Timeout> timeout = timeouts.expired(System.nanoTime(), idleLimit, waitsForMessages);
@@ -441,12 +503,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
       shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
       LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());
       channel.close();
-    } else if (writer.isOutdated() || pipeline().isOutdated()) {
-      shared.stats().stalledConnections.increment();
-      LOG.warn("closed a connection that takes a large reply too slowly: {}", describe());
-      channel.close();
-    } else if (writer.hasPostponed() || isBehind()) {
-      process();
+    } else if (client.isWaiting()) {
+      updateAutoRead();
     }
   }
 
@@ -462,7 +520,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Co
 
   @Override
   public boolean isSilent() {
-    return keepAlive.isSilent(readAt);
+    return keepAlive.isSilent(timeouts.lastReadAt());
   }
 
   @Override

@@ -2,86 +2,107 @@ package synod.server.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import java.util.concurrent.Executor;
+import io.netty.channel.ChannelFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.Reply;
+import synod.heap.Account;
+import synod.heap.Share;
 import synod.server.call.Call;
 import synod.server.call.Client;
-import synod.server.call.Count;
 import synod.server.call.Feed;
-import synod.server.call.MemoryBudget;
 
 /**
- * Writes the replies and events of one connection. It charges the bytes that the network has not
- * taken yet to the connection's share of the memory budget. Only the connection's event loop uses
- * it.
+ * Writes the replies and messages of one connection, as fast as its client takes them.
+ *
+ * <ol>
+ *   <li>Nothing else is written between the start of a slow read and the end of its reply, or
+ *       between the pieces of a reply or message.
+ *   <li>A large reply of a read is kept only if it has room. Otherwise it is read again later.
+ *   <li>A client that does not read gets further replies as long as they are smaller than their
+ *       requests. So its writes take effect, and the smaller of the two waits in memory.
+ * </ol>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 final class ConnectionWriter {
   /** Replies are written in buffers of about this size. */
   private static final int BUFFER_BYTES = 64 * 1024;
 
-  /** Other clients have their turn after so many bytes of a large reply. */
-  private static final int PIECE_BYTES = 128 * 1024;
+  /** The same while the memory for such buffers is short. Then a connection has only one. */
+  private static final int SHORT_BYTES = 8 * 1024;
 
-  /** After a read that took longer, other clients have their turn. */
-  private static final long LONG_READ_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-
-  /** Replies of at most this size are sent even when the memory budget is full. */
-  private static final int SMALL_REPLY = 16 * 1024;
+  /** The memory of a buffer besides its bytes. */
+  private static final int OVERHEAD = 256;
 
   /** A buffer has room for so many bytes more than the last one took. */
   private static final int SPARE_BYTES = 128;
+
+  /** After a read that took longer, other clients have their turn. */
+  private static final long LONG_READ_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionWriter.class);
   private static final Reply FAULT = Reply.error("a fault of Synod, see its log file");
 
   private final Channel channel;
-  private final MemoryBudget.Share memory;
-  private final Count bytesOut;
-  private final Executor slowReads;
+  private final Share memory;
+  private final ConnectionHandler.Shared shared;
+  private final Runnable goOn;
   private long unsentBytes;
   private long lastProgressAt = System.nanoTime();
+
+  /** The bytes of requests less those of their replies, since the channel was last writable. */
+  private long credit;
 
   /** The size of the next buffer for replies. A buffer that grows is copied at each doubling. */
   private int expectedBytes = SPARE_BYTES;
 
-  /** A large reply waits until the memory budget has room. */
-  private boolean hasPostponed;
-
   /** The last reply took long to make. */
   private boolean hasHadTurn;
 
-  /** The reply that has begun. Nothing else may be written before its end. */
-  private @Nullable LargeReply large;
+  /** The next short buffer waits until the last one is sent. */
+  private boolean waitsForNetwork;
 
-  /** The memory that a postponed reply in pieces needs. */
+  /** The memory for which the next reply waits. */
   private long wantedBytes;
+
+  /** Present from the start of a slow read until the end of its reply. */
+  private @Nullable LongSupplier frozenBytes;
+
+  /** The result of that read, until it is written. */
+  private @Nullable Reply slowReply;
+
+  /** The reply or message that has begun. */
+  private @Nullable ReplyPieces pieces;
+
+  /** Present if the pieces are of a message. */
+  private @Nullable Feed source;
 
   /** The last reply has been written. */
   private boolean hasEnded;
 
-  /** {@code bytesOut} counts the bytes of all connections. */
-  ConnectionWriter(Channel channel, MemoryBudget.Share memory, Count bytesOut, Executor slowReads) {
-    this.slowReads = slowReads;
-    this.bytesOut = bytesOut;
+  /** {@code goOn} gives the connection another turn. */
+  ConnectionWriter(Channel channel, Share memory, ConnectionHandler.Shared shared, Runnable goOn) {
     this.channel = channel;
     this.memory = memory;
+    this.shared = shared;
+    this.goOn = goOn;
   }
 
   long unsentBytes() {
     return unsentBytes;
   }
 
-  boolean isWritable() {
-    return !hasEnded && channel.isWritable();
+  /** When the network last took or was given bytes, by {@link System#nanoTime}. */
+  long lastProgressAt() {
+    return lastProgressAt;
   }
 
-  boolean hasPostponed() {
-    return hasPostponed;
+  /** Whether nothing more is written until the client reads. */
+  boolean isBlocked() {
+    return unsentBytes > 0 && room() == 0;
   }
 
   /** Whether other clients come first now. */
@@ -89,121 +110,168 @@ final class ConnectionWriter {
     return hasHadTurn;
   }
 
-  boolean isInLargeReply() {
-    return large != null;
+  boolean isInPieces() {
+    return pieces != null;
   }
 
-  /** Whether a large reply waits for others to be sent. */
-  boolean waitsForRoom() {
-    return hasPostponed && wantedBytes > 0;
-  }
-
-  /** See {@link LargeReply#isOutdated}. */
-  boolean isOutdated() {
-    return large != null && large.isOutdated();
+  /** See {@link Reply.Slow}. */
+  long frozenBytes() {
+    return frozenBytes == null ? 0 : frozenBytes.getAsLong();
   }
 
   void beginTurn() {
     hasHadTurn = false;
+    continueMessage();
   }
 
-  /** Whether unsent bytes have made no progress for so many nanoseconds. */
-  boolean isStalled(long now, long nanos) {
-    return unsentBytes > 0 && now - lastProgressAt > nanos;
+  /** The size of the next buffer; 0 if none may be written now. */
+  private int room() {
+    if (hasEnded || !channel.isActive()) {
+      return 0;
+    }
+    if (memory.accounts().hasRoom(Account.OUTPUT, BUFFER_BYTES)) {
+      return channel.isWritable() || credit >= 0 ? BUFFER_BYTES : 0;
+    }
+    waitsForNetwork = unsentBytes > 0;
+    return waitsForNetwork ? 0 : SHORT_BYTES;
   }
 
-  // ---------------------------------------------------------------- replies and events
+  // ---------------------------------------------------------------- replies
 
   /** Writes the replies that are ready. Returns whether there were any. */
   boolean writeReplies(RequestQueue requests) {
-    if (!isWritable() || !requests.isReady() || hasHadTurn) {
+    int room = requests.isReady() && source == null && !hasHadTurn ? room() : 0;
+    if (room == 0) {
       return false;
     }
     ByteBuf out = channel.alloc().ioBuffer(expectedBytes);
-    hasPostponed = false;
+    credit = channel.isWritable() ? 0 : credit;
     boolean any = false;
     Client client = requests.next().client();
-    while (out.readableBytes() < BUFFER_BYTES
+    while (out.readableBytes() < room
         && !(any && client.hasInvalidationsDue())
-        && isWritable()
-        && !hasPostponed
+        && !hasEnded
         && !hasHadTurn
-        && requests.isReady()) {
-      if (large == null) {
-        writeReply(out, requests);
-      }
-      if (large != null && !writePiece(out, large, requests)) {
-        break;
-      }
-      any |= !hasPostponed;
+        && requests.isReady()
+        && writeReply(out, requests, room)) {
+      any = true;
     }
-    expectedBytes = Math.min(out.readableBytes() + SPARE_BYTES, SMALL_REPLY);
-    if (out.isReadable() || hasEnded) { // the last reply may be empty
-      write(out);
-    } else {
-      out.release();
-    }
+    expectedBytes = Math.min(out.readableBytes() + SPARE_BYTES, Share.SMALL);
+    write(out);
     return any;
   }
 
-  /**
-   * Drops a large encoded reply while the memory budget is full; a later sweep encodes it again.
-   */
-  private void writeReply(ByteBuf out, RequestQueue requests) {
-    if (!memory.budget().maySend(wantedBytes)) {
-      hasPostponed = true;
-      return;
-    }
-    wantedBytes = 0;
+  /** Returns false if the next reply has to wait. */
+  private boolean writeReply(ByteBuf out, RequestQueue requests, int room) {
     Call call = requests.next();
+    if (pieces == null && !call.isSilent()) {
+      boolean isReading = frozenBytes != null && slowReply == null;
+      if (isReading || (wantedBytes > 0 && !reserve(wantedBytes))) {
+        return false;
+      }
+      if (!begin(out, call)) {
+        return true;
+      }
+    }
+    if (pieces != null && !pieces.write(out, 2 * room)) {
+      hasHadTurn = true;
+      return true;
+    }
+    hasHadTurn = pieces == null && call.readNanos() > LONG_READ_NANOS;
+    pieces = null;
+    frozenBytes = null;
+    memory.set(Account.REPLIES, 0);
+    credit += call.request().bytes();
+    requests.finish();
+    return true;
+  }
+
+  /** Writes a reply, or prepares its pieces. Returns false if it is not there yet. */
+  private boolean begin(ByteBuf out, Call call) {
     int before = out.writerIndex();
+    Reply answer = call.reply().orElseThrow();
     try {
-      if (!call.isSilent()) {
-        Reply answer = call.reply().orElseThrow();
-        Reply reply = answer instanceof Reply.Deferred deferred ? deferred.read().get() : answer;
-        if (reply instanceof Reply.NeedsSlot) {
-          return; // the call gets another answer
-        }
-        if (reply instanceof Reply.Slow || ReplyPieces.isLarge(reply)) {
-          large = new LargeReply(reply, call, slowReads);
-          return;
+      Reply next = slowReply == null ? answer : slowReply;
+      slowReply = null;
+      Reply reply = next instanceof Reply.Deferred deferred ? deferred.read().get() : next;
+      if (reply instanceof Reply.Slow slow) {
+        readSlowly(call, slow);
+        return false;
+      }
+      long bytes = ReplyPieces.memoryOf(reply);
+      boolean isWhole =
+          !ReplyPieces.isLarge(reply, bytes)
+              && (bytes <= Share.SMALL || memory.accounts().hasRoom(Account.OUTPUT, bytes));
+      // After NEEDS_SLOT the call gets another answer. The reply of a write is counted already.
+      if (reply instanceof Reply.NeedsSlot
+          || (!isWhole && answer instanceof Reply.Deferred && !reserve(bytes))) {
+        frozenBytes = null;
+        return false;
+      }
+      if (isWhole) {
+        if (bytes > BUFFER_BYTES) { // it would double
+          out.capacity(Math.max(out.capacity(), before + (int) bytes + SPARE_BYTES));
         }
         ReplyEncoder.write(out, reply, call.protocol());
+      } else {
+        pieces = new ReplyPieces(reply, call.protocol());
       }
     } catch (RuntimeException fault) { // reads run here, and the other replies must not be lost
       LOG.error("a fault of Synod, please report it", fault);
       out.writerIndex(before);
       ReplyEncoder.write(out, FAULT, call.protocol());
     }
-    hasPostponed = out.writerIndex() - before > SMALL_REPLY && memory.budget().isFull();
-    hasHadTurn = !hasPostponed && call.readNanos() > LONG_READ_NANOS;
-    if (hasPostponed) {
-      out.writerIndex(before);
-    } else {
-      requests.finish();
-    }
+    return true;
   }
 
-  /** Returns whether the writer is through with the reply, for now or for good. */
-  private boolean writePiece(ByteBuf out, LargeReply reply, RequestQueue requests) {
-    LargeReply.State state = reply.write(out, PIECE_BYTES);
-    hasHadTurn = state == LargeReply.State.WRITING;
-    hasPostponed = state == LargeReply.State.NO_ROOM;
-    wantedBytes = hasPostponed ? reply.bytes() : 0;
-    boolean isDone = state == LargeReply.State.DONE;
-    boolean isDropped = state == LargeReply.State.NEEDS_SLOT;
-    large = isDone || isDropped || hasPostponed ? null : reply;
-    if (isDone) {
-      requests.finish();
-    }
-    return isDone || isDropped;
+  /** A reply that has had to wait keeps its room, although it may differ when it is read again. */
+  private boolean reserve(long bytes) {
+    boolean hasRoom = memory.held(Account.REPLIES) > 0 || memory.takeTurn(Account.REPLIES, bytes);
+    memory.set(Account.REPLIES, hasRoom ? bytes : 0);
+    wantedBytes = hasRoom ? 0 : bytes;
+    return hasRoom;
   }
+
+  private void readSlowly(Call call, Reply.Slow slow) {
+    frozenBytes = slow.frozenBytes();
+    call.compute(
+        shared.slowReads(),
+        () -> call.connection().isOpen() ? slow.read().get() : Reply.NIL,
+        read -> {
+          slowReply = read;
+          call.connection().wake();
+        });
+  }
+
+  // ---------------------------------------------------------------- messages
 
   void writeEvents(Feed events, int protocol) {
-    while (large == null && isWritable() && events.hasNext()) {
+    while (pieces == null && frozenBytes == null && room() > 0 && events.hasNext()) {
+      int room = room();
       ByteBuf out = channel.alloc().ioBuffer();
-      while (out.readableBytes() < BUFFER_BYTES && events.hasNext()) {
-        ReplyEncoder.write(out, events.next(), protocol);
+      while (pieces == null && out.readableBytes() < room && events.hasNext()) {
+        Reply message = events.next();
+        if (ReplyPieces.memoryOf(message) <= room) {
+          ReplyEncoder.write(out, message, protocol);
+          events.written();
+        } else { // a copy for each of its subscribers could be larger than the heap
+          pieces = new ReplyPieces(message, protocol);
+          source = events;
+        }
+      }
+      write(out);
+      continueMessage();
+    }
+  }
+
+  private void continueMessage() {
+    while (source != null && pieces != null && room() > 0) {
+      int room = room();
+      ByteBuf out = channel.alloc().ioBuffer(room);
+      if (pieces.write(out, room)) {
+        source.written();
+        source = null;
+        pieces = null;
       }
       write(out);
     }
@@ -213,21 +281,30 @@ final class ConnectionWriter {
 
   private void write(ByteBuf out) {
     long bytes = out.readableBytes();
-    bytesOut.add(bytes);
+    long held = (long) out.capacity() + OVERHEAD;
+    shared.stats().bytesOut.add(bytes);
+    if (bytes == 0 && !hasEnded) { // the last reply may be empty
+      out.release();
+      return;
+    }
+    lastProgressAt = System.nanoTime();
+    memory.add(Account.OUTPUT, held);
+    unsentBytes += bytes;
+    credit -= bytes;
+    ChannelFuture written = channel.write(out).addListener(done -> sent(bytes, held));
     if (hasEnded) {
-      channel.writeAndFlush(out).addListener(done -> LingeringClose.begin(channel));
-    } else {
-      lastProgressAt = System.nanoTime();
-      memory.charge(bytes);
-      unsentBytes += bytes;
-      channel.write(out).addListener(done -> sent(bytes));
+      written.addListener(done -> LingeringClose.begin(channel));
     }
   }
 
-  private void sent(long bytes) {
+  private void sent(long bytes, long held) {
     lastProgressAt = System.nanoTime();
     unsentBytes -= bytes;
-    memory.release(bytes);
+    memory.add(Account.OUTPUT, -held);
+    if (waitsForNetwork && unsentBytes == 0) {
+      waitsForNetwork = false;
+      goOn.run();
+    }
   }
 
   /** The reply that is being written is the last one: the connection closes after it. */

@@ -42,6 +42,11 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     LONG
   }
 
+  /** Whether it waits for the log or a quorum, and for nothing else. */
+  boolean isForReplica() {
+    return order == Order.WRITE || order == Order.READ || order == Order.RIDING_READ;
+  }
+
   static Demand of(Call call) {
     Transaction open = call.client().transaction();
     if (call.has(Trait.RUNS_QUEUED) && open.concernsOnlyTheStore()) {

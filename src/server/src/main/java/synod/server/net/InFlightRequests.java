@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 import synod.gateway.Pipeline;
+import synod.heap.Account;
+import synod.heap.Share;
 import synod.server.call.Call;
 import synod.server.call.ServerSettings;
 import synod.server.net.Demand.Effort;
@@ -14,6 +16,10 @@ final class InFlightRequests {
   /** Each argument may return a value of the maximum size. */
   private static final int MAX_ARGUMENTS = 1024;
 
+  /** A request of this size starts under any load if it is the only one of its connection. */
+  private static final int SMALL_REQUEST = 2048;
+
+  private final Share memory;
   private final ServerSettings.Limits limits;
   private final PipelineLimits shared;
   private final Pipeline pipeline;
@@ -32,10 +38,11 @@ final class InFlightRequests {
   /** {@code expected}: the cost for {@link LongCommands}, or 0. */
   private record Started(Demand demand, long expected) {}
 
-  InFlightRequests(ServerSettings.Limits limits, PipelineLimits shared) {
+  InFlightRequests(ServerSettings.Limits limits, PipelineLimits shared, Share memory) {
+    this.memory = memory;
     this.limits = limits;
     this.shared = shared;
-    this.pipeline = shared.newPipeline();
+    this.pipeline = new Pipeline(memory);
     this.longCommands = new LongCommands(shared);
   }
 
@@ -48,13 +55,17 @@ final class InFlightRequests {
     next = null;
   }
 
-  /** Whether the next call may start now. A single request always has room. */
+  /** Whether the next call may start now. */
   boolean admits(Call call) {
-    if (started.isEmpty()) {
-      return true;
-    }
     Demand demand = demandOf(call);
-    return bytes + demand.bytes() <= limits.maxPipelinedBytes()
+    if (started.isEmpty()) {
+      return demand.bytes() <= SMALL_REQUEST
+          || !demand.isForReplica()
+          || memory.takeTurn(Account.COMMANDS, demand.bytes());
+    }
+    return bytes + demand.bytes() + memory.held(Account.ANSWERS) <= limits.maxPipelinedBytes()
+        && memory.hasTurn(Account.COMMANDS, 0)
+        && memory.accounts().hasRoom(Account.REQUESTS, 0)
         && arguments + demand.arguments() <= MAX_ARGUMENTS
         && longCommands.hasRoom(expectedCost(demand))
         && mayOverlap(call, demand.order());
@@ -109,6 +120,9 @@ final class InFlightRequests {
     started.add(new Started(demand, expected));
     longCommands.begin(expected);
     count(demand, 1);
+    if (demand.isForReplica()) {
+      call.countAsCommand(RequestQueue.CALL_OVERHEAD + demand.bytes());
+    }
   }
 
   /** Requests end in the order in which they have started. */

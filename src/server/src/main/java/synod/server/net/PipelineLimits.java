@@ -3,8 +3,6 @@ package synod.server.net;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import synod.base.Rules;
-import synod.gateway.Pipeline;
-import synod.gateway.RidingBudget;
 import synod.replica.api.ReplicatedStore;
 import synod.store.StoreReader;
 
@@ -13,7 +11,6 @@ public final class PipelineLimits {
   private static final int KINDS = 4096;
 
   private final ReplicatedStore replica;
-  private final RidingBudget riding = new RidingBudget(Runtime.getRuntime().maxMemory() / 12);
 
   /** A cache by the hash of a kind. A collision forgets the older one. */
   private final @Nullable Cost[] costs = new Cost[KINDS];
@@ -22,10 +19,6 @@ public final class PipelineLimits {
 
   public PipelineLimits(ReplicatedStore replica) {
     this.replica = replica;
-  }
-
-  Pipeline newPipeline() {
-    return new Pipeline(riding);
   }
 
   StoreReader state() {

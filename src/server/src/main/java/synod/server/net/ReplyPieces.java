@@ -29,14 +29,17 @@ final class ReplyPieces {
     open.push(List.of(reply).iterator());
   }
 
-  static boolean isLarge(Reply reply) {
-    return ReplyEncoder.itemsOf(reply) instanceof Listing || memoryOf(reply) > LARGE;
+  static boolean isLarge(Reply reply, long memory) {
+    return ReplyEncoder.itemsOf(reply) instanceof Listing || memory > LARGE;
   }
 
   /** About how many bytes a reply keeps in memory until it is written. */
   static long memoryOf(Reply reply) {
     if (reply instanceof Reply.Bulk bulk) {
       return (long) Rules.NEWEST.prices().heap().replyItem() + bulk.bytes().size();
+    }
+    if (reply instanceof Reply.Verbatim verbatim) {
+      return verbatim.text().size();
     }
     List<Reply> items = ReplyEncoder.itemsOf(reply);
     if (items instanceof Listing listing) {
@@ -76,7 +79,7 @@ final class ReplyPieces {
   }
 
   private void continueString(ByteBuf out, int bytes) {
-    int part = Math.min(bytes, string.length - written);
+    int part = Math.min(bytes - out.readableBytes(), string.length - written);
     out.writeBytes(string, written, part);
     written += part;
     if (written == string.length) {

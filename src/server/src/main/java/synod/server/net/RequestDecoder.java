@@ -1,22 +1,18 @@
 package synod.server.net;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import synod.server.call.Count;
+import org.jspecify.annotations.Nullable;
+import synod.server.call.Request;
 
 /**
- * Finds the pieces of requests in the bytes of a client, as Redis does (networking.c), and passes
- * on each request that the {@link RequestReader} makes of them. The decoder of netty-codec-redis is
+ * Finds the pieces of requests in the bytes of a client, as Redis does (networking.c), and returns
+ * each request that the {@link RequestReader} makes of them. The decoder of netty-codec-redis is
  * stricter: it refuses arrays of less than -1 elements, which Redis ignores, and lines that end
  * with LF alone, which nc sends.
- *
- * <p>After a {@link ProtocolError} it ignores all input.
  */
-public final class RequestDecoder extends ByteToMessageDecoder {
+final class RequestDecoder {
   private static final int MAX_INLINE = 64 * 1024;
 
   /** The type, a sign, 18 digits and CRLF. */
@@ -56,50 +52,25 @@ public final class RequestDecoder extends ByteToMessageDecoder {
   }
 
   private final RequestReader reader;
-  private final Count bytesIn;
 
   /** Bytes of the open string that have not arrived, or {@link #NONE} between strings. */
   private int missing = NONE;
 
-  private boolean failed;
-
-  /** {@code bytesIn} counts the bytes of all connections. */
-  public RequestDecoder(RequestReader reader, Count bytesIn) {
+  RequestDecoder(RequestReader reader) {
     this.reader = reader;
-    this.bytesIn = bytesIn;
   }
 
-  @Override
-  public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
-    bytesIn.add(((ByteBuf) bytes).readableBytes());
-    super.channelRead(context, bytes);
-  }
-
-  /** The superclass would read on until a request is complete, even if the server has no room. */
-  @Override
-  public void channelReadComplete(ChannelHandlerContext context) {
-    discardSomeReadBytes();
-    context.fireChannelReadComplete();
-  }
-
-  @Override
-  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    if (failed) {
-      in.skipBytes(in.readableBytes());
-      return;
+  /**
+   * Reads until a request is complete. Null if the bytes end before that.
+   *
+   * @throws ProtocolError after which no further request can be found
+   */
+  @Nullable Request decode(ByteBuf in) {
+    boolean goesOn = true;
+    while (goesOn && in.isReadable() && !reader.isComplete()) {
+      goesOn = missing == NONE ? decodeLine(in) : decodeString(in);
     }
-    try {
-      boolean goesOn = true;
-      while (goesOn && in.isReadable() && !reader.isComplete()) {
-        goesOn = missing == NONE ? decodeLine(in) : decodeString(in);
-      }
-      if (reader.isComplete()) {
-        out.add(reader.take());
-      }
-    } catch (ProtocolError error) {
-      failed = true;
-      throw error;
-    }
+    return reader.isComplete() ? reader.take() : null;
   }
 
   /** Returns whether the string has arrived whole. */

@@ -2,16 +2,21 @@ package synod.server.net;
 
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage.Kind;
 import synod.gateway.Pipeline;
+import synod.heap.Account;
+import synod.heap.Share;
 import synod.server.call.Call;
-import synod.server.call.MemoryBudget;
 
 /**
  * The requests of one client that have no reply yet. Only the event loop of its connection uses it.
  *
  * <pre>
- *   add --> waiting --(start: admitted)--> started --(answered, at the head)--> finish
+ *   source --> waiting --(start: admitted)--> started --(answered, at the head)--> finish
  * </pre>
  *
  * Invariants: 1. requests finish in the order in which they came, in whatever order the replica
@@ -20,27 +25,26 @@ import synod.server.call.MemoryBudget;
  */
 final class RequestQueue {
   /** The memory of a call besides its arguments. */
-  private static final int CALL_OVERHEAD = 256;
+  static final int CALL_OVERHEAD = 512;
 
   private final Dispatcher executor;
-  private final MemoryBudget.Share memory;
+  private final Share memory;
   private final InFlightRequests inFlight;
-  private final ArrayDeque<Call> waiting = new ArrayDeque<>();
+  private final Supplier<@Nullable Call> source;
   private final ArrayDeque<Call> started = new ArrayDeque<>();
 
-  RequestQueue(ConnectionHandler.Shared shared, MemoryBudget.Share memory) {
+  /** The next request is parsed only when this one has started. */
+  private @Nullable Call waiting;
+
+  RequestQueue(ConnectionHandler.Shared shared, Share memory, Supplier<@Nullable Call> source) {
+    this.source = source;
     this.executor = shared.executor();
     this.memory = memory;
-    this.inFlight = new InFlightRequests(shared.settings().limits(), shared.pipelines());
+    this.inFlight = new InFlightRequests(shared.settings().limits(), shared.pipelines(), memory);
   }
 
   Pipeline pipeline() {
     return inFlight.pipeline();
-  }
-
-  void add(Call call) {
-    waiting.add(call);
-    memory.charge(memoryOf(call));
   }
 
   private static long memoryOf(Call call) {
@@ -49,11 +53,10 @@ final class RequestQueue {
 
   /** Starts the requests that may start now. */
   void start() {
-    while (!waiting.isEmpty()
-        && !mustWaitForMemory()
-        && inFlight.admits(waiting.element())
-        && executor.admits(waiting.element())) {
-      Call call = waiting.remove();
+    for (Call call = peek();
+        call != null && inFlight.admits(call) && executor.admits(call);
+        call = peek()) {
+      waiting = null;
       started.add(call);
       inFlight.add(call);
       call.useProtocol(call.client().protocol());
@@ -62,26 +65,42 @@ final class RequestQueue {
       if (!call.answered()) {
         executor.execute(call);
       }
+      countReply(call);
+    }
+    if (!started.isEmpty()) {
+      countReply(started.element()); // such as the element for which it has waited
     }
   }
 
-  /** While the memory budget is crowded, a connection runs one request at a time. */
-  private boolean mustWaitForMemory() {
-    return !started.isEmpty() && memory.budget().isCrowded();
+  /** Reads keep no reply, and those of writes and subscriptions are counted where they arise. */
+  private static void countReply(Call call) {
+    boolean isOther =
+        call.kind() == Kind.LOCAL || (call.kind() == Kind.EXCLUSIVE && !call.has(Trait.SUBSCRIBES));
+    if (isOther && call.answered() && !call.isAnswerCounted()) {
+      call.countAnswer(ReplyPieces.memoryOf(call.reply().orElseThrow()));
+    }
   }
 
-  /** Whether the server should read further requests. */
+  private @Nullable Call peek() {
+    if (waiting == null) {
+      waiting = source.get();
+      memory.add(Account.REQUESTS, waiting == null ? 0 : memoryOf(waiting));
+    }
+    return waiting;
+  }
+
+  /** Whether a further request could be parsed. */
   boolean hasRoom() {
-    return waiting.isEmpty() && !mustWaitForMemory();
+    return waiting == null;
   }
 
-  /** Whether nothing runs. */
+  /** Whether nothing runs or waits. */
   boolean isIdle() {
-    return started.isEmpty();
+    return started.isEmpty() && waiting == null;
   }
 
   Stream<Call> all() {
-    return Stream.concat(started.stream(), waiting.stream());
+    return Stream.concat(started.stream(), Stream.ofNullable(waiting));
   }
 
   Optional<Call> lastStarted() {
@@ -102,14 +121,14 @@ final class RequestQueue {
   void finish() {
     Call call = started.remove();
     inFlight.remove(call);
-    memory.release(memoryOf(call));
+    memory.add(Account.REQUESTS, -memoryOf(call));
     executor.answered(call);
     call.runAfterAnswer();
   }
 
   /** Forgets the requests that have not started. */
   void dropWaiting() {
-    waiting.clear();
+    waiting = null;
     inFlight.forgetNext();
   }
 

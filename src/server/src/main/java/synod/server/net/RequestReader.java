@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.commands.Arguments;
-import synod.server.call.MemoryBudget;
+import synod.heap.Account;
+import synod.heap.Share;
 import synod.server.call.Request;
 import synod.server.call.RequestLimits;
 import synod.server.net.RequestDecoder.ProtocolError;
@@ -23,20 +24,17 @@ import synod.store.log.Outcome.NotDone;
  *
  * <p>Invariants: 1. an announced length takes no memory before its bytes arrive; 2. the arguments
  * of an open request stay within the {@link RequestLimits}; 3. a request that is too large is read
- * and discarded, and the connection stays open; 4. an open request is charged to the memory budget,
- * except for its first bytes.
+ * and discarded, and the connection stays open; 4. an open request counts in {@link
+ * Account#REQUESTS}.
  */
-public final class RequestReader {
-  /** The first bytes of each request are not charged, so small requests work under any load. */
-  private static final int FREE_BYTES = 16 * 1024;
-
+final class RequestReader {
   private static final Bytes RESTORE = Bytes.utf8("restore");
 
   /** A refused request keeps so many arguments, for {@code SYNOD DO}. */
   private static final int KEPT_IF_REFUSED = 16;
 
   private final Supplier<RequestLimits> presentLimits;
-  private final MemoryBudget.Share memory;
+  private final Share memory;
   private final Argument argument = new Argument();
   private RequestLimits limits;
   private List<Bytes> arguments = new ArrayList<>();
@@ -46,15 +44,10 @@ public final class RequestReader {
   private Optional<NotDone> refusal = Optional.empty();
   private boolean isComplete;
 
-  public RequestReader(Supplier<RequestLimits> limits, MemoryBudget.Share memory) {
+  RequestReader(Supplier<RequestLimits> limits, Share memory) {
     this.presentLimits = limits;
     this.limits = limits.get();
     this.memory = memory;
-  }
-
-  /** Whether a request has begun and some of its arguments are missing. */
-  boolean isIncomplete() {
-    return missingArguments > 0;
   }
 
   /** Of the arguments that have arrived. */
@@ -83,6 +76,7 @@ public final class RequestReader {
     }
     refuse(limits.refusalOfSize(arguments.size() + 1L, (long) bytes + length + ARGUMENT_OVERHEAD));
     argument.begin(length, refusal.isEmpty());
+    reserve(argument.array.length);
   }
 
   /** The payload of RESTORE holds many values, or one with a header. */
@@ -100,21 +94,25 @@ public final class RequestReader {
 
   /** Takes so many more bytes of the open argument from the buffer. */
   void readContent(ByteBuf content, int length) {
-    charge((long) bytes + argument.memoryWith(length));
+    reserve(argument.memoryWith(length));
     argument.add(content, length);
   }
 
-  private void charge(long size) {
-    long more = size - FREE_BYTES - charged;
-    if (more <= 0) {
-      return;
-    }
-    if (memory.tryReserve(more)) {
-      charged += more;
-    } else {
-      refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.budget().max())));
+  /** Counts the array of the open argument, unless the whole argument would not fit. */
+  private void reserve(long arrayBytes) {
+    long whole = (long) bytes + argument.length;
+    boolean grows = argument.kept && bytes + arrayBytes > charged;
+    if (grows && whole > Share.SMALL && !memory.mayTake(Account.REQUESTS, whole - charged)) {
+      refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.accounts().size())));
       argument.discard();
+    } else {
+      charge(bytes + arrayBytes);
     }
+  }
+
+  private void charge(long size) {
+    memory.add(Account.REQUESTS, size - charged);
+    charged = size;
   }
 
   void endArgument() {
@@ -164,8 +162,7 @@ public final class RequestReader {
     Request request = new Request(arguments, bytes, refusal);
     arguments = new ArrayList<>(4);
     bytes = 0;
-    memory.release(charged);
-    charged = 0;
+    charge(0);
     refusal = Optional.empty();
     isComplete = false;
     return request;

@@ -15,7 +15,9 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.Topic;
+import synod.heap.SharedBytes;
 import synod.server.call.StoreEvents;
+import synod.server.pubsub.MessageQueue.Message;
 import synod.store.keys.ChangeHistory;
 import synod.store.keys.SlotEvents;
 import synod.store.keys.SlotEvents.KeyChange;
@@ -73,7 +75,7 @@ public final class PubSub implements StoreEvents.Listener {
 
   /** A client that receives messages. */
   interface Subscriber {
-    void deliver(Reply message);
+    void deliver(Message message);
 
     /** Whether the client may know of this key. */
     boolean mayRead(int database, Bytes key);
@@ -84,9 +86,9 @@ public final class PubSub implements StoreEvents.Listener {
 
   // ---------------------------------------------------------------- subscriptions
 
-  /** Whether all subscriptions would take at most {@code max} bytes with these further ones. */
-  boolean hasRoomFor(List<Bytes> names, long max) {
-    return topics.memoryWith(names) <= max;
+  /** The memory of all subscriptions. */
+  long bytes() {
+    return topics.bytes();
   }
 
   void subscribe(Topic topic, Subscriber client) {
@@ -240,37 +242,41 @@ public final class PubSub implements StoreEvents.Listener {
     return new Topic(Topic.Kind.CHANNEL, Bytes.of(all));
   }
 
-  private void publishWithoutPatterns(Topic channel, Bytes message, Predicate<Subscriber> mayKnow) {
+  /** Returns the memory of the message, for further subscribers. */
+  private SharedBytes publishWithoutPatterns(
+      Topic channel, Bytes message, Predicate<Subscriber> mayKnow) {
+    var bytes = new SharedBytes((long) channel.name().size() + message.size());
     Collection<Subscriber> clients = topics.of(channel);
     if (!clients.isEmpty()) {
       String kind = channel.kind() == Topic.Kind.SHARD ? "smessage" : "message";
-      Reply reply = message(kind, channel.name(), message);
+      Message reply = message(bytes, kind, channel.name(), message);
       clients.stream().filter(mayKnow).forEach(client -> client.deliver(reply));
     }
+    return bytes;
   }
 
   private void publish(
       Topic channel, Bytes message, boolean toAllPatterns, Predicate<Subscriber> mayKnow) {
-    publishWithoutPatterns(channel, message, mayKnow);
+    SharedBytes bytes = publishWithoutPatterns(channel, message, mayKnow);
     topics.forEachPattern(
         channel.name(),
         toAllPatterns,
         (pattern, subscribers) -> {
-          Reply reply = message("pmessage", pattern, channel.name(), message);
+          Message reply = message(bytes, "pmessage", pattern, channel.name(), message);
           subscribers.stream().filter(mayKnow).forEach(client -> client.deliver(reply));
         });
   }
 
-  private static Reply message(String kind, Bytes... arguments) {
+  private static Message message(SharedBytes bytes, String kind, Bytes... arguments) {
     List<Reply> items = new ArrayList<>(List.of(Reply.text(kind)));
     for (Bytes argument : arguments) {
       items.add(new Reply.Bulk(argument));
     }
-    return new Reply.Message(items);
+    return new Message(new Reply.Message(items), bytes.within(MessageQueue.OVERHEAD), 0);
   }
 
   private void passToWatchers(KeyChange change) {
-    Reply reply = WatchStream.reply(change);
+    Message reply = WatchStream.message(change);
     prefixWatchers.forEach(client -> client.changed(change, reply));
     Collection<WatchStream> others =
         change.isOfAllKeys() ? allWatchers() : watchers.getOrDefault(change.key(), Set.of());

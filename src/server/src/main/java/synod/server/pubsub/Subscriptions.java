@@ -1,8 +1,6 @@
 package synod.server.pubsub;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,11 +10,13 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.Topic;
+import synod.heap.Account;
+import synod.heap.Share;
 import synod.server.call.Call;
 import synod.server.call.ClientSubscriptions;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
-import synod.server.call.MemoryBudget;
+import synod.server.pubsub.MessageQueue.Message;
 
 /**
  * The subscriptions of one client, and the messages that wait until the client can receive them. A
@@ -26,15 +26,12 @@ import synod.server.call.MemoryBudget;
 public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Subscriber {
   private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
-  /** The memory of a message besides its bytes. */
-  static final int OVERHEAD = 128;
-
   private final PubSub pubSub;
-  private final MemoryBudget.Share memory;
+  private final Share memory;
   private final Connection connection;
   private final Set<Topic> topics = new LinkedHashSet<>();
   private final WatchStream watches;
-  private final Deque<Reply> messages = new ArrayDeque<>();
+  private final MessageQueue messages;
   private boolean isClosed;
 
   /** The subscriptions to each kind of topic. */
@@ -43,11 +40,12 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   /** The calls whose confirmations are not written yet. Messages wait for them. */
   private int unconfirmed;
 
-  public Subscriptions(PubSub pubSub, MemoryBudget budget, Connection connection) {
+  public Subscriptions(PubSub pubSub, Connection connection) {
     this.pubSub = pubSub;
-    this.memory = budget.share();
+    this.memory = connection.client().memory();
+    this.messages = new MessageQueue(memory);
     this.connection = connection;
-    this.watches = new WatchStream(pubSub.history(), budget.share(), connection);
+    this.watches = new WatchStream(pubSub.history(), connection);
   }
 
   @Override
@@ -58,41 +56,31 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   // ---------------------------------------------------------------- messages
 
   @Override
-  public void deliver(Reply message) {
-    if (isClosed) {
-      return;
-    }
-    if (memory.tryReserve(bytes(message))) {
+  public void deliver(Message message) {
+    if (messages.bytes() > memory.accounts().ceiling()) {
+      disconnect("it reads too slowly, and its messages take more than clients.max-memory");
+    } else if (!isClosed) {
       messages.add(message);
       connection.wake();
-    } else {
-      hasMissedMessages();
     }
   }
 
   @Override
   public void hasMissedMessages() {
+    disconnect("the replica has applied more messages at once than its memory holds");
+  }
+
+  private void disconnect(String why) {
     if (!isClosed) {
       isClosed = true;
-      LOG.warn(
-          "closing a connection: its messages wait for a slow reader, and the memory for requests"
-              + " and replies is full: {}",
-          connection.client().address());
+      LOG.warn("closed the connection of the subscriber {}: {}", connection.client().label(), why);
       connection.close();
     }
   }
 
-  private static long bytes(Reply message) {
-    long bytes = OVERHEAD;
-    for (Reply item : ((Reply.Message) message).items()) {
-      bytes += item instanceof Reply.Bulk bulk ? bulk.bytes().size() : 0;
-    }
-    return bytes;
-  }
-
   @Override
   public boolean hasNext() {
-    return isConfirmed() && (hasMessage() || watches.hasNext());
+    return isConfirmed() && (!messages.isEmpty() || watches.hasNext());
   }
 
   /** Whether the client has got the replies to all changes of its subscriptions. */
@@ -100,24 +88,15 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     return unconfirmed == 0;
   }
 
-  private boolean hasMessage() {
-    return !messages.isEmpty();
+  @Override
+  public Reply next() {
+    return messages.isEmpty() ? watches.next() : messages.take();
   }
 
   @Override
-  public Reply next() {
-    return hasMessage() ? nextMessage() : watches.next();
-  }
-
-  private Reply nextMessage() {
-    Reply message = messages.remove();
-    memory.release(bytes(message));
-    return message;
-  }
-
-  /** Changes of watched keys wait for memory. */
-  public boolean isBehind() {
-    return watches.isBehind();
+  public void written() {
+    messages.written();
+    watches.written();
   }
 
   // ---------------------------------------------------------------- subscriptions
@@ -133,13 +112,16 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
 
   @Override
   public boolean hasRoomFor(List<Bytes> names) {
-    return pubSub.hasRoomFor(names, memory.budget().max());
+    long bytes = names.stream().mapToLong(Topics::memoryOf).sum();
+    return pubSub.bytes() + bytes <= memory.accounts().ceiling()
+        && memory.mayTake(Account.SUBSCRIPTIONS, bytes);
   }
 
   @Override
   public void subscribe(Topic topic) {
     if (topics.add(topic)) {
       counts[topic.kind().code()]++;
+      memory.add(Account.SUBSCRIPTIONS, Topics.memoryOf(topic.name()));
       pubSub.subscribe(topic, this);
     }
   }
@@ -148,6 +130,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   public void unsubscribe(Topic topic) {
     if (topics.remove(topic)) {
       counts[topic.kind().code()]--;
+      memory.add(Account.SUBSCRIPTIONS, -Topics.memoryOf(topic.name()));
       pubSub.unsubscribe(topic, this);
     }
   }
@@ -161,17 +144,16 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   public void confirm(Call call, List<Reply> confirmations) {
     List<Reply> replies = new ArrayList<>();
     call.setSilent(false); // as in Redis, CLIENT REPLY OFF does not concern messages
-    while (hasMessage()) {
-      replies.add(nextMessage());
+    while (!messages.isEmpty()) {
+      replies.add(messages.take());
     }
-    long bytes = replies.stream().mapToLong(Subscriptions::bytes).sum();
-    call.client().memory().charge(bytes);
     replies.addAll(confirmations);
     unconfirmed++;
     call.afterAnswer(
         () -> {
-          call.client().memory().release(bytes);
-          unconfirmed--;
+          if (--unconfirmed == 0) {
+            messages.written();
+          }
         });
     Runnable answer = () -> call.answer(new Reply.Several(replies));
     if (call.afterName().equals(List.of(Topic.NEW_LEADER.name()))) {
@@ -198,8 +180,6 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     watches.all(false).forEach(key -> unwatch(key, false));
     watches.all(true).forEach(prefix -> unwatch(prefix, true));
     watches.close();
-    while (hasMessage()) {
-      nextMessage();
-    }
+    messages.clear();
   }
 }

@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -104,12 +103,12 @@ final class Topics implements Topic.Subscribers {
     return bytes == 0;
   }
 
-  /** The memory of all subscriptions, with further ones to these names. */
-  long memoryWith(List<Bytes> names) {
-    return bytes + names.stream().mapToLong(Topics::memoryOf).sum();
+  /** The memory of all subscriptions. */
+  long bytes() {
+    return bytes;
   }
 
-  private static long memoryOf(Bytes name) {
+  static long memoryOf(Bytes name) {
     return (long) OVERHEAD + name.size();
   }
 

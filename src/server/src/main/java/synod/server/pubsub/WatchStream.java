@@ -1,8 +1,6 @@
 package synod.server.pubsub;
 
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +9,12 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.CommandError;
 import synod.commands.Reply;
+import synod.heap.Account;
+import synod.heap.Share;
+import synod.heap.SharedBytes;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
-import synod.server.call.MemoryBudget;
+import synod.server.pubsub.MessageQueue.Message;
 import synod.store.keys.ChangeHistory;
 import synod.store.keys.ChangeHistory.Page;
 import synod.store.keys.ChangeHistory.Place;
@@ -35,14 +36,14 @@ final class WatchStream implements Feed {
   private static final int MAX_READY_BYTES = 256 << 10;
 
   private final ChangeHistory history;
-  private final MemoryBudget.Share memory;
+  private final Share memory;
   private final Connection connection;
 
   /** Watched keys and prefixes, each with the first version that concerns the client. */
   private final Map<Bytes, Long> keys = new TreeMap<>();
 
   private final Map<Bytes, Long> prefixes = new TreeMap<>();
-  private final Deque<Message> ready = new ArrayDeque<>();
+  private final MessageQueue ready;
 
   private int database;
 
@@ -52,14 +53,10 @@ final class WatchStream implements Feed {
   /** Earlier changes were read from the history. */
   private long next;
 
-  private record Message(long version, Reply reply, long bytes) {}
-
-  /**
-   * @param memory a share for the messages alone
-   */
-  WatchStream(ChangeHistory history, MemoryBudget.Share memory, Connection connection) {
+  WatchStream(ChangeHistory history, Connection connection) {
     this.history = history;
-    this.memory = memory;
+    this.memory = connection.client().memory();
+    this.ready = new MessageQueue(memory);
     this.connection = connection;
   }
 
@@ -100,7 +97,7 @@ final class WatchStream implements Feed {
     keys.replaceAll((other, first) -> Math.max(first, reached));
     prefixes.replaceAll((other, first) -> Math.max(first, reached));
     watched(isPrefix).merge(key.name(), from, Math::min);
-    dropMessages();
+    ready.clear();
     behind = Optional.of(Place.of(Math.min(from, reached)));
     connection.wake();
     return true;
@@ -110,7 +107,7 @@ final class WatchStream implements Feed {
   private long reached(long passed) {
     return ready.isEmpty()
         ? behind.map(Place::version).orElse(Math.max(next, passed))
-        : ready.element().version();
+        : ready.first().version();
   }
 
   /** Returns whether there was such a watch. */
@@ -149,14 +146,14 @@ final class WatchStream implements Feed {
   /**
    * A slot has changed a key, which the client may watch.
    *
-   * @param reply what a client is told of this change
+   * @param message what a client is told of this change
    */
-  void changed(KeyChange change, Reply reply) {
+  void changed(KeyChange change, Message message) {
     if (behind.isPresent() || change.version() < next || !wants(change)) {
       return;
     }
-    Message message = message(change, reply);
-    if (memory.held() < MAX_READY_BYTES && memory.tryReserve(message.bytes())) {
+    if (ready.bytes() < MAX_READY_BYTES
+        && memory.accounts().hasRoom(Account.MESSAGES, message.bytes().size())) {
       ready.add(message);
     } else {
       behind = Optional.of(Place.of(change.version()));
@@ -164,10 +161,10 @@ final class WatchStream implements Feed {
     connection.wake();
   }
 
-  private static Message message(KeyChange change, Reply reply) {
-    long value = change.record().map(Bytes::size).orElse(0);
+  static Message message(KeyChange change) {
+    long bytes = (long) change.key().size() + change.record().map(Bytes::size).orElse(0);
     return new Message(
-        change.version(), reply, Subscriptions.OVERHEAD + change.key().size() + value);
+        reply(change), new SharedBytes(MessageQueue.OVERHEAD + bytes), change.version());
   }
 
   /** The changes from the version {@code passed} on come from the history. */
@@ -184,30 +181,18 @@ final class WatchStream implements Feed {
     connection.wake();
   }
 
-  /** The client waits for changes from the history. */
-  boolean isBehind() {
-    return behind.isPresent();
-  }
-
   private void readHistory(Place from) {
     Optional<Page> found = history.read(from, key -> wants(key, Long.MAX_VALUE - 1));
     if (found.isEmpty()) {
       long version = history.next();
-      add(new Message(version, lost(version), Subscriptions.OVERHEAD));
+      ready.add(new Message(lost(version), new SharedBytes(MessageQueue.OVERHEAD), version));
       behind = Optional.of(Place.of(version));
       return;
     }
     Page page = found.get();
-    page.changes().stream()
-        .filter(this::wants)
-        .forEach(change -> add(message(change, reply(change))));
+    page.changes().stream().filter(this::wants).forEach(change -> ready.add(message(change)));
     next = page.next().version();
     behind = Optional.of(page.next()).filter(place -> !page.isLast());
-  }
-
-  private void add(Message message) {
-    memory.charge(message.bytes());
-    ready.add(message);
   }
 
   // ---------------------------------------------------------------- messages
@@ -215,7 +200,9 @@ final class WatchStream implements Feed {
   /** While the memory for all clients is full, those that are behind wait. */
   @Override
   public boolean hasNext() {
-    while (ready.isEmpty() && behind.isPresent() && !memory.budget().isFull()) {
+    while (ready.isEmpty()
+        && behind.isPresent()
+        && memory.takeTurn(Account.MESSAGES, MAX_READY_BYTES)) {
       readHistory(behind.get());
     }
     return !ready.isEmpty();
@@ -223,14 +210,12 @@ final class WatchStream implements Feed {
 
   @Override
   public Reply next() {
-    Message message = ready.remove();
-    memory.release(message.bytes());
-    return message.reply();
+    return ready.take();
   }
 
-  private void dropMessages() {
-    ready.forEach(message -> memory.release(message.bytes()));
-    ready.clear();
+  @Override
+  public void written() {
+    ready.written();
   }
 
   @Override
@@ -238,7 +223,7 @@ final class WatchStream implements Feed {
     keys.clear();
     prefixes.clear();
     behind = Optional.empty();
-    dropMessages();
+    ready.clear();
   }
 
   /**
@@ -246,7 +231,7 @@ final class WatchStream implements Feed {
    * all-gone version}. The value is nil unless it is a string. A swap of the database is {@code
    * lost}.
    */
-  static Reply reply(KeyChange change) {
+  private static Reply reply(KeyChange change) {
     if (change.event().equals(KeyChange.SWAPPED)) {
       return lost(change.version() + 1);
     }

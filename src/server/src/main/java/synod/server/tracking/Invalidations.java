@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Set;
 import synod.base.Bytes;
 import synod.commands.Reply;
+import synod.heap.Account;
+import synod.heap.Share;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
-import synod.server.call.MemoryBudget;
 
 /**
  * The messages about cached keys that wait until a connection can receive them. A key waits once,
@@ -23,27 +24,39 @@ final class Invalidations implements Feed {
   private static final Reply NOTHING = new Reply.Several(List.of());
 
   private final Connection connection;
-  private final MemoryBudget.Share memory;
+  private final Share memory;
+  private long bytes;
   private Set<Bytes> keys = new LinkedHashSet<>();
   private boolean isOfAllKeys;
 
   /** The id of a connection that got the messages of this one and has closed, or 0. */
   private long brokenRedirect;
 
-  Invalidations(Connection connection, MemoryBudget.Share memory) {
+  Invalidations(Connection connection) {
     this.connection = connection;
-    this.memory = memory;
+    this.memory = connection.client().memory();
   }
 
   long bytes() {
-    return memory.held();
+    return bytes;
   }
 
+  /** If too many wait, one message for the whole cache replaces those for keys. */
   void add(Bytes key) {
     if (keys.add(key)) {
-      memory.charge(memoryOf(key));
+      count(memoryOf(key));
       connection.wake();
     }
+    if (bytes > memory.accounts().ceiling() / 4
+        || (bytes > Share.SMALL && !memory.accounts().hasRoom(Account.MESSAGES, 0))) {
+      dropKeys();
+      addAllKeys();
+    }
+  }
+
+  private void count(long more) {
+    bytes += more;
+    memory.add(Account.MESSAGES, more);
   }
 
   private static long memoryOf(Bytes key) {
@@ -54,12 +67,6 @@ final class Invalidations implements Feed {
   void addAllKeys() {
     isOfAllKeys = true;
     connection.wake();
-  }
-
-  /** Frees the memory: one message for the whole cache replaces those for keys. */
-  void collapse() {
-    dropKeys();
-    addAllKeys();
   }
 
   void addBrokenRedirect(long id) {
@@ -86,7 +93,7 @@ final class Invalidations implements Feed {
     }
     Bytes key = keys.iterator().next();
     keys.remove(key);
-    memory.release(memoryOf(key));
+    count(-memoryOf(key));
     if (keys.isEmpty()) {
       dropKeys();
     }
@@ -106,12 +113,11 @@ final class Invalidations implements Feed {
   /** A hash table that is merely cleared keeps its size. */
   private void dropKeys() {
     keys = new LinkedHashSet<>();
-    memory.release(memory.held());
+    count(-bytes);
   }
 
   @Override
   public void close() {
     dropKeys();
-    memory.close();
   }
 }

@@ -14,10 +14,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import synod.commands.CommandError;
 import synod.commands.Reply;
+import synod.heap.Account;
+import synod.heap.Accounts;
+import synod.heap.Share;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Client;
 import synod.server.call.Connection;
-import synod.server.call.MemoryBudget;
 import synod.server.call.StoreEvents;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
@@ -36,9 +38,8 @@ public final class Tracking implements StoreEvents.Listener {
   private static final int EVICTED_PART = 16;
 
   private final MajorityCheck majority;
-  private final long maxKeyBytes;
-  private final long maxPrefixBytes;
-  private final MemoryBudget messages;
+  private final Accounts accounts;
+  private final Share memory;
   private final Map<Long, Tracker> trackers = new LinkedHashMap<>();
   private final Map<Long, Invalidations> receivers = new LinkedHashMap<>();
   private final Set<Long> redirectedTo = new LinkedHashSet<>();
@@ -56,7 +57,7 @@ public final class Tracking implements StoreEvents.Listener {
    * @param keys that clients have read
    * @param written keys that unanswered writes name
    * @param noLoop the unanswered writes of clients with {@code NOLOOP}
-   * @param enforceLimits a tracker runs it after it has added keys or messages
+   * @param enforceLimits a tracker runs it after it has added keys
    */
   record Tables(
       KeyIndex keys,
@@ -65,12 +66,10 @@ public final class Tracking implements StoreEvents.Listener {
       Map<Command, Set<TrackedWrite>> noLoop,
       Runnable enforceLimits) {}
 
-  /** The limits are parts of {@code memoryBytes}, the memory for requests and replies. */
-  public Tracking(ReplicatedStore replica, long memoryBytes) {
+  public Tracking(ReplicatedStore replica, Accounts accounts) {
     this.majority = new MajorityCheck(replica);
-    this.maxKeyBytes = memoryBytes / 4;
-    this.maxPrefixBytes = memoryBytes / 16;
-    this.messages = new MemoryBudget(memoryBytes / 4);
+    this.accounts = accounts;
+    this.memory = accounts.share();
   }
 
   // ---------------------------------------------------------------- clients
@@ -80,7 +79,7 @@ public final class Tracking implements StoreEvents.Listener {
     Client client = connection.client();
     TrackingOptions options = asked.after(trackerOf(client).map(Tracker::options));
     long added = asked.prefixes().stream().mapToLong(KeyIndex::memoryOf).sum();
-    if (added > 0 && tables.prefixes().bytes() + added > maxPrefixBytes) {
+    if (added > 0 && tables.prefixes().bytes() + added > accounts.ceiling() / 16) {
       throw CommandError.of("the clients of this replica track too many prefixes");
     }
     if (trackers.isEmpty()) {
@@ -102,8 +101,7 @@ public final class Tracking implements StoreEvents.Listener {
 
   private Invalidations invalidationsOf(Connection connection) {
     Invalidations queue =
-        receivers.computeIfAbsent(
-            connection.client().id(), id -> new Invalidations(connection, messages.share()));
+        receivers.computeIfAbsent(connection.client().id(), id -> new Invalidations(connection));
     connection.client().setInvalidations(queue);
     return queue;
   }
@@ -203,6 +201,7 @@ public final class Tracking implements StoreEvents.Listener {
     if (!trackers.isEmpty() && majority.isOverdue(now)) {
       tellAll(Tracker::distrust);
     }
+    enforceLimits();
   }
 
   private void tellAll(Consumer<Tracker> news) {
@@ -214,18 +213,21 @@ public final class Tracking implements StoreEvents.Listener {
 
   /** Takes memory from the clients that have the most, so that one cannot empty other caches. */
   private void enforceLimits() {
-    while (tables.keys().bytes() > maxKeyBytes) {
+    long ofOthers = accounts.used(Account.SUBSCRIPTIONS) - memory.held(Account.SUBSCRIPTIONS);
+    long room =
+        Math.max(
+            accounts.own(Account.SUBSCRIPTIONS),
+            accounts.capacity(Account.SUBSCRIPTIONS) - ofOthers);
+    while (tables.keys().bytes() > Math.min(room, accounts.ceiling() / 4)) {
       Tracker largest =
           Collections.max(trackers.values(), Comparator.comparingLong(Tracker::bytes));
       largest.shrinkTo(largest.bytes() - largest.bytes() / EVICTED_PART);
     }
-    if (messages.isFull()) {
-      long fairShare =
-          messages.max() / 2 / receivers.values().stream().filter(Invalidations::hasNext).count();
-      receivers.values().stream()
-          .filter(queue -> queue.bytes() > fairShare)
-          .forEach(Invalidations::collapse);
-    }
+    memory.set(Account.SUBSCRIPTIONS, bytesOfTables());
+  }
+
+  private long bytesOfTables() {
+    return tables.keys().bytes() + tables.prefixes().bytes() + tables.written().bytes();
   }
 
   public int clients() {
@@ -239,10 +241,7 @@ public final class Tracking implements StoreEvents.Listener {
     lines.put("tracking_total_prefixes", tables.prefixes().size());
     lines.put(
         "tracking_memory",
-        tables.keys().bytes()
-            + tables.prefixes().bytes()
-            + tables.written().bytes()
-            + messages.used());
+        bytesOfTables() + receivers.values().stream().mapToLong(Invalidations::bytes).sum());
     return lines;
   }
 }

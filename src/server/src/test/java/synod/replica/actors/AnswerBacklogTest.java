@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
+import synod.heap.Accounts;
 import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;
 import synod.store.log.Answer;
@@ -17,7 +18,8 @@ class AnswerBacklogTest {
   private static final Answer LOST =
       new SessionAnswer.Refusal(SessionAnswer.Reason.ANSWER_NOT_SAVED);
 
-  private final AnswerBacklog backlog = new AnswerBacklog(new SessionId(new ReplicaId(1), 5), 1500);
+  private final AnswerBacklog backlog =
+      new AnswerBacklog(new SessionId(new ReplicaId(1), 5), new Accounts(() -> 2500));
 
   private static CommandResult large(int replica, int incarnation) {
     long session = new SessionId(new ReplicaId(replica), incarnation).value();

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Reply;
+import synod.heap.Accounts;
 import synod.paxos.Invariant;
 import synod.server.MemoryReplica;
 import synod.store.log.Command;
@@ -52,7 +53,7 @@ final class CallTest {
   @Test
   void noOtherThreadMayApplyASlotThatTheServerFollows() {
     MemoryReplica onThisThread = new MemoryReplica();
-    onThisThread.followStore(new StoreEvents(loop, 1 << 20, new ServerStats()));
+    onThisThread.followStore(new StoreEvents(loop, new Accounts(() -> 1 << 20), new ServerStats()));
 
     assertThrows(
         Invariant.Violation.class,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import synod.heap.Accounts;
 import synod.server.RawClient;
 import synod.server.WaitingFixture;
 import synod.store.keys.SlotEvents;
@@ -36,7 +37,7 @@ final class StoreEventsTest extends WaitingFixture {
   @Test
   void listenersRunAfterApplyAndDespiteOneThatThrows() {
     List<String> seen = new ArrayList<>();
-    StoreEvents events = new StoreEvents(loop, MIB, new ServerStats());
+    StoreEvents events = new StoreEvents(loop, new Accounts(() -> 5 * MIB), new ServerStats());
     events.add(new Recorder(seen, true));
     events.add(new Recorder(seen, false));
     replica.followStore(events);
@@ -78,6 +79,7 @@ final class StoreEventsTest extends WaitingFixture {
 
   @Test
   void aFullQueueDisconnectsSubscribersAndStillServesWaits() throws Exception {
+    replica.planForClients(16 * MIB);
     try (RawClient worker = waiting("BLPOP", "jobs", "0");
         RawClient subscriber = connect()) {
       subscriber.call("SUBSCRIBE", "news").reply();

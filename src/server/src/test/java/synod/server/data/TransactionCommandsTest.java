@@ -57,7 +57,8 @@ final class TransactionCommandsTest extends ServerFixture {
 
   /** A client that pipelines has not seen the error, and must not write without its guard. */
   @Test
-  void aWatchBeyondTheMemoryOfAConnectionRefusesItsTransaction() throws IOException {
+  void aWatchBeyondTheMemoryForClientsRefusesItsTransaction() throws IOException {
+    replica.planForClients(4 * MIB);
     try (RawClient client = new RawClient(server)) {
       String reply = "+OK";
       for (int i = 0; i < 6 && reply.equals("+OK"); i++) {

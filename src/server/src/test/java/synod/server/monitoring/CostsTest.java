@@ -9,10 +9,10 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import synod.heap.Share;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
 import synod.server.call.Client;
-import synod.server.call.MemoryBudget;
 
 /** Which client costs the most, and who has a lock. */
 final class CostsTest extends ServerFixture {
@@ -54,7 +54,7 @@ final class CostsTest extends ServerFixture {
     long[] now = {0};
     Costs costs = new Costs(replica.self(), () -> now[0]);
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-    MemoryBudget.Share memory = new MemoryBudget(MIB).share();
+    Share memory = replica.accounts().share();
     List<Costs.Subject> busy =
         List.of(new Costs.Subject("client", new Client(1, address, address, memory)));
     List<Costs.Subject> slow =

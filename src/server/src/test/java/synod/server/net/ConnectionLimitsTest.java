@@ -16,8 +16,7 @@ final class ConnectionLimitsTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(
-        64, 64, 4096, MIB, 64, 2, Duration.ofMillis(100), Duration.ZERO);
+    return new ServerSettings.Limits(64, 64, 4096, MIB, 64, 2, Duration.ZERO);
   }
 
   @Test
@@ -31,15 +30,6 @@ final class ConnectionLimitsTest extends ServerFixture {
         assertTrue(third.isClosedByServer());
       }
       assertEquals("+PONG", first.call("PING").reply());
-    }
-  }
-
-  @Test
-  void closesAConnectionWithAnIncompleteRequest() throws IOException {
-    try (RawClient client = new RawClient(server)) {
-      client.send("*2\r\n$4\r\nECHO\r\n$10\r\nab");
-
-      assertTrue(client.isClosedByServer());
     }
   }
 
@@ -61,8 +51,6 @@ final class ConnectionLimitsTest extends ServerFixture {
     assertThrows(IllegalArgumentException.class, () -> ServerSettings.of(" ", 0));
     assertThrows(
         IllegalArgumentException.class,
-        () ->
-            new ServerSettings.Limits(
-                64, 64, 64, MIB, 64, 2, Duration.ofSeconds(1), Duration.ZERO));
+        () -> new ServerSettings.Limits(64, 64, 64, MIB, 64, 2, Duration.ZERO));
   }
 }

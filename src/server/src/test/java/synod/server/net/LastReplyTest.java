@@ -20,8 +20,7 @@ final class LastReplyTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(
-        64, MIB, 4 * MIB, 16 * MIB, 16 * 1024, 64, Duration.ofSeconds(20), Duration.ZERO);
+    return new ServerSettings.Limits(64, MIB, 4 * MIB, 16 * MIB, 16 * 1024, 64, Duration.ZERO);
   }
 
   @Test

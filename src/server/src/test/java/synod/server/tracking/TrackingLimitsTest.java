@@ -21,8 +21,7 @@ final class TrackingLimitsTest extends TrackingFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(
-        4096, 4096, MIB, MIB, 64, 64, Duration.ofSeconds(20), Duration.ZERO);
+    return new ServerSettings.Limits(4096, 4096, MIB, MIB, 64, 64, Duration.ZERO);
   }
 
   private static String key(int number) {

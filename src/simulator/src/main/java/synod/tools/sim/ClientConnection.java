@@ -43,7 +43,7 @@ final class ClientConnection {
   ClientConnection(SimulatedReplica replica) {
     this.replica = replica;
     this.process = replica.process().orElseThrow();
-    this.pipeline = new Pipeline(process.ridingBudget());
+    this.pipeline = new Pipeline(process.accounts().share());
   }
 
   SimulatedReplica replica() {

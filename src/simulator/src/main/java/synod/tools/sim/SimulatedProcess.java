@@ -15,7 +15,7 @@ import synod.gateway.Capacities;
 import synod.gateway.ChangeOutcome;
 import synod.gateway.Gateway;
 import synod.gateway.Riders;
-import synod.gateway.RidingBudget;
+import synod.heap.Accounts;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
@@ -48,7 +48,7 @@ final class SimulatedProcess {
   private final Gateway gateway;
 
   private final Outbox gatewayOutbox;
-  private final RidingBudget ridingBudget = new RidingBudget(RIDING_BYTES);
+  private final Accounts accounts = new Accounts(() -> RIDING_BYTES * 8 / 7);
   private final Map<RoleName, Host> hosts = new LinkedHashMap<>();
   private final TreeSet<RoleName> flushing = new TreeSet<>();
   private final TreeSet<CrashPoint> crashPoints = new TreeSet<>();
@@ -274,8 +274,8 @@ final class SimulatedProcess {
     flushGateway();
   }
 
-  RidingBudget ridingBudget() {
-    return ridingBudget;
+  Accounts accounts() {
+    return accounts;
   }
 
   /** An operator wants other members. */

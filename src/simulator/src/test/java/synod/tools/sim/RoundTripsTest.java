@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Level;
 import synod.gateway.Pipeline;
-import synod.gateway.RidingBudget;
+import synod.heap.Accounts;
 import synod.paxos.Epoch;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
@@ -164,7 +164,7 @@ class RoundTripsTest {
   private final class Client {
     private final SimulatedReplica at;
     private final List<String> requests;
-    private final Pipeline pipeline = new Pipeline(new RidingBudget(1 << 20));
+    private final Pipeline pipeline = new Pipeline(new Accounts(() -> 1 << 20).share());
     private int turns;
     private int unanswered;
     private long sentAt;

@@ -1,29 +1,32 @@
 package synod.server.call;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongPredicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
+import synod.server.net.ConnectionHandler;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
-/** The memory budget that all connections share. */
-final class MemoryBudgetTest extends ServerFixture {
+/** The memory that all connections share. */
+final class ClientMemoryTest extends ServerFixture {
   private static final int LARGE = MIB / 2;
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(
-        64, MIB, 2 * MIB, 2 * MIB, 64, 64, Duration.ofMinutes(1), Duration.ZERO);
+    return new ServerSettings.Limits(64, MIB, 2 * MIB, 2 * MIB, 64, 64, Duration.ZERO);
   }
 
   /** Sends a SET of one MiB without its last byte. */
@@ -79,12 +82,13 @@ final class MemoryBudgetTest extends ServerFixture {
     try (RawClient one = new RawClient(server);
         RawClient two = new RawClient(server);
         RawClient three = new RawClient(server)) {
+      replica.planForClients(5 * MIB / 2);
       sendAllButTheLastByte(one);
       sendAllButTheLastByte(two);
       awaitMemory(three, taken -> taken > 2L * MIB - 64 * 1024);
 
-      String refused = three.call("SET", "large", "x".repeat(LARGE)).reply();
-      assertEquals("-" + NotDone.of(Cause.CLIENT_MEMORY, 2L * MIB).error(), refused);
+      String refused = three.call("SET", "large", "x".repeat(MIB)).reply();
+      assertEquals("-" + NotDone.of(Cause.CLIENT_MEMORY, 5 * MIB / 2).error(), refused);
       assertEquals("+OK", three.call("SET", "small", "1").reply());
       assertEquals("1", three.call("GET", "small").reply());
       assertEquals("nil", three.call("GET", "large").reply());
@@ -107,19 +111,65 @@ final class MemoryBudgetTest extends ServerFixture {
   }
 
   @Test
-  void aClientThatDoesNotReadLeavesRoomForTheRepliesOfOthers() {
-    MemoryBudget budget = new MemoryBudget(MIB, 4 * MIB);
-    MemoryBudget.Share deaf = budget.new Share();
-    assertTrue(deaf.tryHoldReply(4 * MIB));
+  void theClientThatHoldsTheMostPaysAndTheLogNamesIt() throws IOException {
+    Logger logger = (Logger) LoggerFactory.getLogger(ConnectionHandler.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    Level before = logger.getLevel();
+    logger.setLevel(Level.WARN);
+    logger.addAppender(log);
+    replica.planForClients(2 * MIB);
+    try (RawClient hoarder = new RawClient(server);
+        RawClient modest = new RawClient(server)) {
+      hoarder.call("CLIENT", "SETNAME", "hoarder").reply();
+      for (int i = 0; i < 3000; i++) {
+        assertEquals(
+            "[subscribe, " + i + ", :" + (i + 1) + "]", hoarder.call("SUBSCRIBE", "" + i).reply());
+      }
 
-    long workers =
-        Stream.generate(() -> budget.new Share())
-            .limit(100)
-            .filter(worker -> worker.tryHoldReply(MIB / 8))
-            .count();
+      assertEquals("+OK", modest.call("MULTI").reply());
+      assertEquals("+QUEUED", modest.call("SET", "k", "x".repeat(600_000)).reply());
 
-    assertEquals(16, workers);
-    assertFalse(deaf.tryHoldReply(3000));
+      assertTrue(hoarder.isClosedByServer());
+      assertEquals("[+OK]", modest.call("EXEC").reply());
+      assertTrue(modest.call("INFO", "stats").reply().contains("evicted_clients:1\r"));
+    } finally {
+      logger.setLevel(before);
+      logger.detachAppender(log);
+    }
+    assertEquals(1, log.list.size());
+    String line = log.list.get(0).getFormattedMessage();
+    assertTrue(line.matches(".* name=hoarder held 15\\d\\d KiB, mostly as subscriptions"), line);
+  }
+
+  @Test
+  void countsAnElementUntilItsWorkerHasTakenIt() throws IOException {
+    try (RawClient other = new RawClient(server);
+        RawClient worker = new RawClient(server)) {
+      for (int i = 0; i < 7; i++) {
+        other.call("RPUSH", "jobs", "x".repeat(MIB)).reply();
+      }
+
+      worker.call("BLMPOP", "0", "1", "jobs", "LEFT", "COUNT", "7");
+
+      awaitMemory(other, taken -> taken > 7L * MIB);
+      worker.reply();
+      awaitMemory(other, taken -> taken < LARGE);
+    }
+  }
+
+  @Test
+  void infoShowsEachAccount() throws IOException {
+    replica.planForClients(16 * MIB);
+    try (RawClient subscriber = new RawClient(server);
+        RawClient client = new RawClient(server)) {
+      subscriber.call("SUBSCRIBE", "news").reply();
+
+      List<String> lines = client.call("INFO", "memory").reply().lines().toList();
+
+      assertTrue(lines.contains("accounts_size:" + 16 * MIB), lines::toString);
+      assertTrue(lines.contains("account_subscriptions:used=516,own=" + MIB), lines::toString);
+    }
   }
 
   @Test

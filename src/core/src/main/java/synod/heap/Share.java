@@ -1,0 +1,175 @@
+package synod.heap;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What one client holds in the {@link Accounts}. */
+@SuppressWarnings("EnumOrdinal") // the order is not stored
+public final class Share {
+  /** A client may hold so many bytes under any load. */
+  public static final int SMALL = 16 << 10;
+
+  /** A place in a queue of shared messages. */
+  private static final int REFERENCE = 8;
+
+  private final Accounts accounts;
+  private final long[] held = new long[Accounts.COUNT];
+
+  private long sum;
+
+  /** The full size of the messages that it holds together with others. */
+  private long shared;
+
+  /** The last result of {@link Owner#frozenBytes}. */
+  private long frozen;
+
+  private @Nullable Owner owner;
+  private boolean paysLast;
+  private boolean isClosed;
+
+  /** The connection of the client. It is never called from within a method of its share. */
+  public interface Owner {
+    /** It has its turn: see {@link #takeTurn}. */
+    void resume();
+
+    /**
+     * Whether it will release nothing until its client acts, which has not happened for a while.
+     */
+    boolean isStalled();
+
+    /** The old records that its slow reads keep. Those of a newer read are among them. */
+    long frozenBytes();
+
+    /** Closes the connection, and lets go of its {@link SharedBytes}. */
+    void evict();
+  }
+
+  Share(Accounts accounts) {
+    this.accounts = accounts;
+  }
+
+  public Accounts accounts() {
+    return accounts;
+  }
+
+  /** From now on the client can wait for its turn, and may have to pay. */
+  public void belongTo(Owner connection) {
+    owner = connection;
+    accounts.enter(this);
+  }
+
+  /** An operator can ask for that, in order to stay connected while memory is short. */
+  public void payLast(boolean on) {
+    paysLast = on;
+  }
+
+  public boolean paysLast() {
+    return paysLast;
+  }
+
+  Owner owner() {
+    if (owner == null) {
+      throw new IllegalStateException("the share has no owner");
+    }
+    return owner;
+  }
+
+  // ---------------------------------------------------------------- what it holds
+
+  /** With the full size of what it shares with others. */
+  public long held(Account account) {
+    long common = account == Account.MESSAGES ? shared : account == Account.FROZEN ? frozen : 0;
+    return held[account.ordinal()] + common;
+  }
+
+  public long held() {
+    return sum + shared + frozen;
+  }
+
+  /** The account in which it holds the most. */
+  public Account mostlyIn() {
+    return Collections.max(List.of(Account.values()), Comparator.comparingLong(this::held));
+  }
+
+  /** What it can be made to give up. The gateway keeps a command also after its client has left. */
+  long claim() {
+    return held() - held(Account.COMMANDS);
+  }
+
+  /** Counts memory that is in use, also beyond the room. Negative bytes are released. */
+  public void add(Account account, long bytes) {
+    if (!isClosed && bytes != 0) {
+      held[account.ordinal()] += bytes;
+      sum += bytes;
+      accounts.add(account, bytes);
+    }
+  }
+
+  public void set(Account account, long bytes) {
+    add(account, bytes - held[account.ordinal()]);
+  }
+
+  public void move(Account from, Account to, long bytes) {
+    add(from, -bytes);
+    add(to, bytes);
+  }
+
+  /** Holds a message. The caller has to {@link #leave} it, also after {@link #close}. */
+  public void join(SharedBytes message) {
+    count(message, 1);
+  }
+
+  public void leave(SharedBytes message) {
+    count(message, -1);
+  }
+
+  private void count(SharedBytes message, int sign) {
+    shared += sign * message.size();
+    accounts.add(Account.MESSAGES, (long) sign * REFERENCE + message.count(sign));
+  }
+
+  long frozen() {
+    return frozen;
+  }
+
+  void measureFrozen() {
+    frozen = owner().frozenBytes();
+  }
+
+  // ---------------------------------------------------------------- room
+
+  /**
+   * For memory that cannot wait: whether the client may have it, or has to be refused. A client
+   * that holds far less than another one may, and the other one pays if that becomes necessary.
+   */
+  public boolean mayTake(Account account, long bytes) {
+    return accounts.hasRoom(account, bytes) || accounts.grantsAtExpense(claim() + bytes, bytes);
+  }
+
+  /** Whether the account has room, and no other client has waited for it. */
+  public boolean hasTurn(Account account, long bytes) {
+    return accounts.isNext(this, account) && accounts.hasRoom(account, bytes);
+  }
+
+  /** The same. If not, the client joins the line, and is resumed when it has its turn. */
+  public boolean takeTurn(Account account, long bytes) {
+    boolean hasTurn = hasTurn(account, bytes);
+    if (!hasTurn && !isClosed) {
+      accounts.queue(this, account, bytes);
+    }
+    return hasTurn;
+  }
+
+  /** Releases all but the shared messages. Later additions have no effect. */
+  public void close() {
+    for (Account account : Account.values()) {
+      set(account, 0);
+    }
+    isClosed = true;
+    accounts.leave(this);
+    frozen = 0;
+    owner = null; // statistics keep a client for a while, and must not keep its buffers
+  }
+}

@@ -1,0 +1,98 @@
+package synod.heap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The parts of the heap fit, and the manual shows them. {@code -Dbounds.write=true} renews it. */
+final class HeapPlanTest {
+  private static final long MIB = 1 << 20;
+
+  /** What {@code -Xmx256m} leaves to objects: one survivor space is always empty. */
+  private static final long SMALLEST = 249 * MIB;
+
+  private static final Path PAGE = Path.of("docs/internals/bounds.md");
+
+  @Test
+  void thePartsFitIntoEachHeapUpToTheDefaultLimitOfTheState() {
+    for (long heap = SMALLEST; heap < 256 * 1024 * MIB; heap += heap / 16) {
+      for (int percent = 0; percent <= 40; percent++) {
+        HeapPlan plan = new HeapPlan(heap, heap / 100 * percent);
+        long ofStore = plan.state() + plan.snapshot() + plan.slot();
+        long all = plan.process() + ofStore + plan.replication() + plan.clients();
+
+        assertTrue(all <= heap, () -> plan + " takes " + all);
+      }
+    }
+  }
+
+  @Test
+  void theLargestRequestFitsHoweverFullTheHeapIs() {
+    for (long heap = 64 * MIB; heap < 256 * 1024 * MIB; heap *= 2) {
+      Accounts accounts = new Accounts(new HeapPlan(heap, heap)::clients);
+
+      assertTrue(accounts.capacity(Account.REQUESTS) > HeapPlan.largestRequest(heap));
+    }
+  }
+
+  @Test
+  void theOwnPartsOfTheAccountsAddUp() {
+    assertEquals(Account.PARTS, Arrays.stream(Account.values()).mapToInt(Account::parts).sum());
+  }
+
+  @Test
+  void theManualShowsThePlan() throws IOException {
+    assertTable(
+        "| part, in MiB | 256 MiB, empty | 256 MiB, full | 1 GiB, empty | 1 GiB, full | 8 GiB, full |\n",
+        "| --- | --- | --- | --- | --- | --- |\n"
+            + row("the process: libraries, idle connections, diagnostics", HeapPlan::process)
+            + row("the state", HeapPlan::state)
+            + row("records that change while a snapshot is written", HeapPlan::snapshot)
+            + row("the slot that is being applied", HeapPlan::slot)
+            + row("copies of commands on their way through the log", HeapPlan::replication)
+            + row("clients", HeapPlan::clients));
+  }
+
+  private static String row(String name, ToLongFunction<HeapPlan> part) {
+    return List.of(plan(256, 0), plan(256, 40), plan(1024, 0), plan(1024, 40), plan(8192, 40))
+        .stream()
+        .map(plan -> Long.toString(Math.round((double) part.applyAsLong(plan) / MIB)))
+        .collect(Collectors.joining(" | ", "| " + name + " | ", " |\n"));
+  }
+
+  private static HeapPlan plan(long mebibytes, int percent) {
+    return new HeapPlan(mebibytes * MIB, mebibytes * MIB * percent / 100);
+  }
+
+  @Test
+  void theManualShowsTheAccounts() throws IOException {
+    StringBuilder rows = new StringBuilder("| --- | --- | --- | --- |\n");
+    for (Account each : Account.values()) {
+      String part = each.parts() + "/" + Account.PARTS;
+      List<String> cells = List.of("`" + each.label() + "`", each.content(), part, each.whenFull());
+      rows.append("| ").append(String.join(" | ", cells)).append(" |\n");
+    }
+
+    assertTable("| account | holds | own part | while it has no room |\n", rows.toString());
+  }
+
+  private static void assertTable(String head, String rows) throws IOException {
+    String page = Files.readString(PAGE);
+    assertTrue(page.contains(head), head);
+    int start = page.indexOf(head) + head.length();
+    int end = page.indexOf("\n\n", start - 1) + 1;
+    if (Boolean.getBoolean("bounds.write")) {
+      Files.writeString(PAGE, page.substring(0, start) + rows + page.substring(end));
+    } else {
+      assertEquals(rows, page.substring(start, end), "renew it with -Dbounds.write=true");
+    }
+  }
+}

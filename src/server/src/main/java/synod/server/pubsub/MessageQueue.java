@@ -1,0 +1,71 @@
+package synod.server.pubsub;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import synod.commands.Reply;
+import synod.heap.Share;
+import synod.heap.SharedBytes;
+
+/** The messages for one client. Each counts until it is written, and once for all clients. */
+final class MessageQueue {
+  /** The memory of a message besides its bytes. */
+  static final int OVERHEAD = 256;
+
+  /** A queue keeps its size when it is emptied, so one that has been longer is replaced. */
+  private static final int SHORT = 256;
+
+  private final Share memory;
+  private final Deque<Message> taken = new ArrayDeque<>(1);
+  private Deque<Message> waiting = new ArrayDeque<>(1);
+  private boolean hasGrown;
+  private long bytes;
+
+  /** {@code version}: of the change that the message reports, or 0. */
+  record Message(Reply reply, SharedBytes bytes, long version) {}
+
+  MessageQueue(Share memory) {
+    this.memory = memory;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
+  Message first() {
+    return waiting.element();
+  }
+
+  void add(Message message) {
+    waiting.add(message);
+    hasGrown |= waiting.size() > SHORT;
+    bytes += message.bytes().size();
+    memory.join(message.bytes());
+  }
+
+  Reply take() {
+    taken.add(waiting.remove());
+    if (hasGrown && waiting.isEmpty()) {
+      waiting = new ArrayDeque<>(1);
+      hasGrown = false;
+    }
+    return taken.getLast().reply();
+  }
+
+  /** The messages that were taken are no longer in memory. */
+  void written() {
+    for (Message message = taken.poll(); message != null; message = taken.poll()) {
+      bytes -= message.bytes().size();
+      memory.leave(message.bytes());
+    }
+  }
+
+  void clear() {
+    for (written(); !isEmpty(); written()) {
+      take();
+    }
+  }
+}
