@@ -133,7 +133,7 @@ final class ServerParts implements Port, AutoCloseable {
     Passwords passwords = new Passwords();
     Users users = new Users(replica, passwords, settings.access(), this::updateRights);
     this.access = new AccessControl(users, commands, settings.access().isProtected());
-    this.logins = new Logins(replica, events, access, passwords);
+    this.logins = new Logins(replica, events, access, passwords, connections);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
     this.store = new StoreAccess(replica, access, settings.limits(), stats, databases);
     this.subscribers = new SubscriberCounts(replica, replica, events);

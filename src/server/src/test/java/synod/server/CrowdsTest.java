@@ -10,6 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,5 +104,57 @@ final class CrowdsTest extends ServerFixture {
     for (RawClient client : crowd) {
       assertEquals("+OK", client.reply());
     }
+  }
+
+  /** A new server has not seen the password yet, as after a restart. */
+  private void restartWithUser() throws IOException {
+    try (RawClient admin = new RawClient(server)) {
+      assertEquals("+OK", admin.call("ACL", "SETUSER", "app", "on", ">right", "+@all").reply());
+    }
+    server.close();
+    server = Server.open(new ServerSettings("127.0.0.1", 0, limits()), loop, replica);
+  }
+
+  @Test
+  void threeThousandClientsLogInAtOnceAlthoughANeighbourHasFailed() throws IOException {
+    restartWithUser();
+    connect(3000);
+    assertTrue(crowd.get(0).call("AUTH", "app", "typo").reply().startsWith("-WRONGPASS"));
+
+    whileTheServerWaits(client -> "right");
+
+    for (RawClient client : crowd) {
+      assertEquals("+OK", client.reply());
+    }
+  }
+
+  /** A check for each of them would take longer than the client waits. */
+  @Test
+  void aCrowdWithAnOldPasswordHoldsUpNobody() throws IOException {
+    restartWithUser();
+    connect(1000);
+    RawClient last = crowd.get(999);
+
+    whileTheServerWaits(client -> client == last ? "right" : "old");
+
+    assertEquals("+OK", last.reply());
+    for (RawClient client : crowd.subList(0, 999)) {
+      assertTrue(client.reply().startsWith("-WRONGPASS"));
+    }
+  }
+
+  /** All log-ins have arrived before the server sees the first. */
+  private void whileTheServerWaits(Function<RawClient, String> password) throws IOException {
+    crowd.get(crowd.size() - 1).call("PING").reply();
+    loop.await(
+        () -> {
+          try {
+            for (RawClient client : crowd) {
+              client.call("AUTH", "app", password.apply(client));
+            }
+          } catch (IOException e) {
+            throw new AssertionError(e);
+          }
+        });
   }
 }

@@ -1,6 +1,8 @@
 package synod.server.auth;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,11 +11,11 @@ import java.util.function.Supplier;
 import synod.acl.User;
 import synod.base.Bytes;
 import synod.commands.CommandError;
-import synod.commands.Reply;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.FailedLogins.Origin;
 import synod.server.call.Call;
 import synod.server.call.Connection;
+import synod.server.call.Connections;
 import synod.server.call.StoreEvents;
 import synod.server.call.Worker;
 
@@ -21,29 +23,36 @@ import synod.server.call.Worker;
  * Checks the passwords of clients that log in.
  *
  * <p>Invariants: 1. the event loop computes no hash of a password; 2. no password leaves this class
- * and {@link Passwords}.
+ * and {@link Passwords}; 3. clients that wait with the same guess share one pause and one check, so
+ * thousands may log in at once, and thousands with an old password hold up nobody.
  */
 public final class Logins implements AutoCloseable {
   /** A request with a name and a password has at most this many bytes. */
   private static final int MAX_BYTES = 2048;
-
-  /** Log-ins that wait for their check. */
-  private static final int MAX_WAITING = 1000;
 
   private final ReplicatedStore replica;
   private final StoreEvents events;
   private final AccessControl access;
   private final Users users;
   private final Passwords passwords;
+  private final Connections connections;
   private final FailedLogins failures = new FailedLogins();
 
   /** Passwords are checked one after the other. Each connection has one at most that waits. */
   private final Worker worker = new Worker("passwords");
 
-  private int waiting;
+  /** The attempts whose check has not ended. */
+  private final Map<Guess, List<Attempt>> waiting = new HashMap<>();
+
+  private int attempts;
 
   public Logins(
-      ReplicatedStore replica, StoreEvents events, AccessControl access, Passwords passwords) {
+      ReplicatedStore replica,
+      StoreEvents events,
+      AccessControl access,
+      Passwords passwords,
+      Connections connections) {
+    this.connections = connections;
     this.replica = replica;
     this.events = events;
     this.access = access;
@@ -65,14 +74,16 @@ public final class Logins implements AutoCloseable {
     worker.close();
   }
 
-  /** A client that tries to log in. */
-  private record Attempt(Call call, String user, String digest, Consumer<Boolean> then) {
+  private record Guess(Origin origin, boolean isLocal, String digest) {
     /** The digest is as good as the password. */
     @Override
     public String toString() {
-      return user;
+      return origin.toString();
     }
   }
+
+  /** A client that tries to log in. */
+  private record Attempt(Call call, Consumer<Boolean> then) {}
 
   /**
    * Logs a client in.
@@ -83,106 +94,107 @@ public final class Logins implements AutoCloseable {
     if (call.request().bytes() > MAX_BYTES) {
       throw CommandError.of("a log-in has at most " + MAX_BYTES + " bytes");
     }
-    if (waiting > MAX_WAITING) {
+    Guess guess =
+        new Guess(
+            new Origin(call.client().host(), user),
+            call.client().isLocal(),
+            Passwords.digest(password));
+    if (failures.isTrusted(guess.origin()) && isKnown(guess) && enter(call, userOf(guess))) {
+      then.accept(true);
+      return;
+    }
+    // A connection has one attempt at most, so half of these are of clients that have left.
+    if (attempts > 2L * connections.max()) {
       throw new CommandError("BUSY too many clients log in at once: try again");
     }
-    Origin origin = new Origin(call.client().host(), user);
-    Consumer<Boolean> settle =
-        succeeded -> {
-          failures.end(origin, succeeded);
-          then.accept(succeeded);
-        };
-    Attempt attempt = new Attempt(call, user, Passwords.digest(password), settle);
-    if (failures.isTrusted(origin) && enterAtOnce(attempt)) {
-      then.accept(true);
-    } else {
-      failures.begin(origin);
-      verifyInTime(attempt, origin);
+    attempts++;
+    failures.begin(guess.origin());
+    List<Attempt> same = waiting.computeIfAbsent(guess, first -> new ArrayList<>());
+    same.add(new Attempt(call, then));
+    if (same.size() == 1) {
+      verifyInTime(guess, same);
     }
   }
 
   /** After failures, an origin may try one password after the other, with pauses. */
-  private void verifyInTime(Attempt attempt, Origin origin) {
-    Call call = attempt.call();
-    long delay = failures.reserve(origin);
+  private void verifyInTime(Guess guess, List<Attempt> same) {
+    Call call = same.get(0).call();
+    long delay = failures.reserve(guess.origin());
     if (delay > FailedLogins.MAX_WAIT_MS) {
-      failures.end(origin, false);
-      call.answer(new Reply.Failure("BUSY too many of your log-ins fail: try later"));
-    } else if (delay > 0) {
-      call.after(Duration.ofMillis(delay), () -> verify(attempt));
-    } else {
-      verify(attempt);
+      waiting.remove(guess);
+      forget(guess, false);
+      throw new CommandError("BUSY too many of your log-ins fail: try later");
     }
+    call.after(Duration.ofMillis(delay), () -> verify(guess, same, true));
   }
 
-  /** A user that seems to be wrong may be newer than the state of this replica. */
-  private void verify(Attempt attempt) {
-    Call call = attempt.call();
+  /** The check is skipped if the newest client has left by then. It is repeated for the others. */
+  private void verify(Guess guess, List<Attempt> same, boolean isFirst) {
     Map<String, User> known = users.all();
-    enterSlowly(
-        attempt,
-        entered -> {
-          if (entered || !call.connection().isOpen()) {
-            attempt.then().accept(entered);
-          } else {
-            replica.read(
-                events.after(read -> call.run(() -> tryAgain(attempt, known != users.all()))));
+    Optional<User> user = userOf(guess);
+    Call newest = same.get(same.size() - 1).call();
+    hash(
+        newest,
+        () ->
+            newest.connection().isOpen()
+                && (needsNoPassword(user)
+                    || passwords.find(hashesOf(user), guess.digest()).isPresent()),
+        isRight -> {
+          waiting.remove(guess, same);
+          boolean wasChecked = isRight || newest.connection().isOpen();
+          List<Attempt> rest = new ArrayList<>();
+          for (Attempt each : same) {
+            boolean entered = isRight && enter(each.call(), user);
+            if (entered || !each.call().connection().isOpen() || (wasChecked && !isFirst)) {
+              end(guess, each, entered);
+            } else {
+              rest.add(each);
+            }
+          }
+          if (!rest.isEmpty() && wasChecked) {
+            replica.read(events.after(read -> tryAgain(guess, rest, known != users.all())));
+          } else if (!rest.isEmpty()) {
+            verify(guess, rest, isFirst);
           }
         });
   }
 
-  private void tryAgain(Attempt attempt, boolean haveUsersChanged) {
+  /** A user that seems to be wrong may be newer than the state of this replica. */
+  private void tryAgain(Guess guess, List<Attempt> same, boolean haveUsersChanged) {
     if (haveUsersChanged) {
-      enterSlowly(attempt, entered -> end(attempt, entered));
+      verify(guess, same, false);
     } else {
-      end(attempt, false);
+      same.forEach(attempt -> end(guess, attempt, false));
     }
   }
 
-  private void end(Attempt attempt, boolean entered) {
-    if (!entered) {
-      access
-          .log()
-          .add(
-              new AccessLog.Refusal("auth", "toplevel", "AUTH", attempt.user()),
-              attempt.call().connection().describe());
-    }
-    attempt.then().accept(entered);
-  }
-
-  /** Logs the client in if its user needs no password, or if this one has matched before. */
-  private boolean enterAtOnce(Attempt attempt) {
-    Optional<User> user = userOf(attempt);
-    return (needsNoPassword(user)
-            || passwords.findKnown(hashesOf(user), attempt.digest()).isPresent())
-        && enter(attempt, user);
-  }
-
-  /** Logs the client in if its password is right. {@code then} hears whether it was. */
-  private void enterSlowly(Attempt attempt, Consumer<Boolean> then) {
-    Optional<User> user = userOf(attempt);
+  private void end(Guess guess, Attempt attempt, boolean entered) {
     Connection connection = attempt.call().connection();
-    waiting++;
-    hash(
-        attempt.call(),
-        () ->
-            connection.isOpen()
-                && (needsNoPassword(user)
-                    || passwords.find(hashesOf(user), attempt.digest()).isPresent()),
-        isRight -> {
-          waiting--;
-          then.accept(isRight && enter(attempt, user));
-        });
+    if (!entered && connection.isOpen()) {
+      var refusal = new AccessLog.Refusal("auth", "toplevel", "AUTH", guess.origin().user());
+      access.log().add(refusal, connection.describe());
+    }
+    forget(guess, entered);
+    attempt.call().run(() -> attempt.then().accept(entered));
   }
 
-  private boolean enter(Attempt attempt, Optional<User> user) {
-    return user.isPresent() && access.enter(attempt.call().client(), user.get());
+  private void forget(Guess guess, boolean entered) {
+    attempts--;
+    failures.end(guess.origin(), entered);
   }
 
-  private Optional<User> userOf(Attempt attempt) {
-    return users
-        .find(attempt.user(), attempt.call().client().isLocal())
-        .filter(found -> found.login().isOn());
+  /** Whether the user needs no password, or this one has matched before. */
+  private boolean isKnown(Guess guess) {
+    Optional<User> user = userOf(guess);
+    return needsNoPassword(user) || passwords.findKnown(hashesOf(user), guess.digest()).isPresent();
+  }
+
+  private boolean enter(Call call, Optional<User> user) {
+    return user.isPresent() && access.enter(call.client(), user.get());
+  }
+
+  private Optional<User> userOf(Guess guess) {
+    return users.find(guess.origin().user(), guess.isLocal()).filter(found -> found.login().isOn());
   }
 
   private static boolean needsNoPassword(Optional<User> user) {
