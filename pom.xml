@@ -62,6 +62,8 @@
     <!-- How long SoakIT makes trouble, and each how many-th step EveryStepIT spoils. -->
     <soak.seconds>30</soak.seconds>
     <steps.each>20</steps.each>
+    <!-- HabitsIT sends so many times the usual volume. -->
+    <habits.scale>1</habits.scale>
     <!-- The seed of the tests with the tag "fresh", and how many simulations begin at it. -->
     <tests.seed>sources</tests.seed>
     <sim.fresh>50</sim.fresh>
@@ -263,6 +265,7 @@
             <synod.home>${top}</synod.home>
             <soak.seconds>${soak.seconds}</soak.seconds>
             <steps.each>${steps.each}</steps.each>
+            <habits.scale>${habits.scale}</habits.scale>
           </systemPropertyVariables>
           <argLine>-XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>
@@ -364,6 +367,7 @@
         <tests.compilers/>
         <soak.seconds>300</soak.seconds>
         <steps.each>1</steps.each>
+        <habits.scale>10</habits.scale>
       </properties>
     </profile>
     <profile>
