@@ -42,7 +42,7 @@ public final class BackupDirectory {
    * run as another user.
    */
   public static List<History> histories(Path directory, Consumer<StoreException> leftOut) {
-    return read(directory, leftOut).stream()
+    return all(directory, leftOut).stream()
         .filter(history -> !history.snapshots().isEmpty())
         .sorted(Comparator.comparing(BackupDirectory::latestSnapshot))
         .toList();
@@ -54,14 +54,11 @@ public final class BackupDirectory {
    * @throws StoreException if the directory or one of its folders cannot be read
    */
   public static List<History> all(Path directory) {
-    return read(directory, BackupDirectory::fail);
+    return all(directory, BackupDirectory::fail);
   }
 
-  private static void fail(StoreException failure) {
-    throw failure;
-  }
-
-  private static List<History> read(Path directory, Consumer<StoreException> failed) {
+  /** As {@link #all(Path)}, but leaves out a folder that cannot be read. */
+  public static List<History> all(Path directory, Consumer<StoreException> failed) {
     List<History> found = new ArrayList<>();
     for (Path folder : folders(directory)) {
       try {
@@ -73,6 +70,10 @@ public final class BackupDirectory {
     }
     found.removeIf(History::isEmpty);
     return List.copyOf(found);
+  }
+
+  private static void fail(StoreException failure) {
+    throw failure;
   }
 
   private static Instant latestSnapshot(History history) {

@@ -19,6 +19,9 @@ import synod.storage.DurableFiles;
  * them while replicas write. Its methods throw {@link StoreException} if the disk fails.
  */
 public final class History {
+  /** A leader's first slots may have no time of their own. */
+  private static final int MOST_UNDATED_SLOTS = 1_000;
+
   private final long clusterId;
   private final Path path;
   private final BackupFiles files;
@@ -97,6 +100,32 @@ public final class History {
       log.last().ifPresent(last -> runs.add(new Range.Run(log.file().first(), last)));
     }
     return Range.of(snapshots(), runs);
+  }
+
+  /** The highest point of its files, also if a gap or a lost snapshot lies before it. */
+  public Optional<Point> end() {
+    return Stream.concat(
+            snapshots().stream().map(StoredSnapshot::point),
+            extents().stream().flatMap(log -> log.last().stream()))
+        .max(Comparator.comparingLong(Point::slot));
+  }
+
+  /**
+   * When its cluster went on from a point, or the time of that point if the log does not tell. The
+   * first snapshot of a restored cluster has the time of the moment that was restored.
+   */
+  public Instant timeAfter(Point point) {
+    try (SlotReader slots = slotsAfter(point.slot())) {
+      return Stream.generate(slots::next)
+          .limit(MOST_UNDATED_SLOTS)
+          .takeWhile(Optional::isPresent)
+          .map(slot -> slot.orElseThrow().time())
+          .filter(point.time()::isBefore)
+          .findFirst()
+          .orElse(point.time());
+    } catch (StoreException damaged) {
+      return point.time();
+    }
   }
 
   /** The files that are missing or cut, and had slots after this one. */

@@ -67,7 +67,7 @@ public final class WrittenHistory {
   }
 
   /** Writes the snapshot with which a restored cluster begins. It has the time of the old state. */
-  void snapshotOf(Instant restored) throws IOException {
+  public void snapshotOf(Instant restored) throws IOException {
     Instant own = now;
     now = restored;
     snapshot();

@@ -8,15 +8,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import synod.backup.BackupDirectory;
 import synod.backup.History;
+import synod.backup.Point;
 import synod.base.StoreException;
 import synod.config.Settings;
 
 /**
  * The histories in the configured backup directory, and in those of a command line. Those that have
  * the name of another cluster are left out.
+ *
+ * @param directories those that could be read
  */
-public record KnownBackups(List<History> histories) {
-  public static final KnownBackups NONE = new KnownBackups(List.of());
+public record KnownBackups(List<Path> directories, List<History> histories) {
+  public static final KnownBackups NONE = new KnownBackups(List.of(), List.of());
 
   /**
    * Lists the directories. One that cannot be read stops no command: its disk may be the lost one.
@@ -26,6 +29,7 @@ public record KnownBackups(List<History> histories) {
   public static KnownBackups of(Settings settings, List<Path> given, Consumer<String> warn) {
     Consumer<StoreException> leftOut =
         e -> warn.accept("warning: the backups are left out: " + e.getMessage());
+    List<Path> read = new ArrayList<>();
     List<History> found = new ArrayList<>();
     for (Path directory :
         Stream.concat(settings.backup().directory().stream(), given.stream()).distinct().toList()) {
@@ -33,13 +37,14 @@ public record KnownBackups(List<History> histories) {
         if (!Files.isDirectory(directory)) {
           throw new StoreException("there is no directory " + directory);
         }
-        found.addAll(BackupDirectory.histories(directory, leftOut));
+        found.addAll(BackupDirectory.all(directory, leftOut));
+        read.add(directory);
       } catch (StoreException e) {
         leftOut.accept(e);
       }
     }
     found.removeIf(one -> !one.cluster().orElse(settings.cluster()).equals(settings.cluster()));
-    return new KnownBackups(List.copyOf(found));
+    return new KnownBackups(List.copyOf(read), List.copyOf(found));
   }
 
   /** The copies of one history. */
@@ -47,11 +52,11 @@ public record KnownBackups(List<History> histories) {
     return histories.stream().filter(history -> history.clusterId() == clusterId).toList();
   }
 
-  /** The highest slot that a history can restore; 0 if there is no such history. */
+  /** The highest slot in the files of a history; 0 if there is no such history. */
   public long lastSlot(long clusterId) {
     return of(clusterId).stream()
-        .flatMap(history -> history.ranges().stream())
-        .mapToLong(range -> range.last().slot())
+        .flatMap(history -> history.end().stream())
+        .mapToLong(Point::slot)
         .max()
         .orElse(0);
   }

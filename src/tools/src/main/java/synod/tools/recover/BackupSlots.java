@@ -8,7 +8,6 @@ import java.util.Optional;
 import synod.backup.ChosenSlot;
 import synod.backup.History;
 import synod.backup.Point;
-import synod.backup.Range;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
 import synod.base.StoreException;
@@ -39,19 +38,22 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
   public Tables advance(long clusterId, Tables state) {
     Tables newest = state;
     List<History> copies =
-        backups.of(clusterId).stream()
-            .sorted(Comparator.comparingLong(history -> end(history).slot()))
-            .toList();
+        backups.of(clusterId).stream().sorted(Comparator.comparingLong(BackupSlots::end)).toList();
     for (History history : copies) {
       newest = snapshotAbove(StateSummary.read(newest).applied(), history).orElse(newest);
       applyLog(history, BackupReader.open(newest));
-      report.backups(history.path(), end(history).slot());
+      report.backups(history.path(), end(history));
     }
     StateSummary reached = StateSummary.read(newest);
-    for (History other : backups.histories()) {
-      if (other.clusterId() != clusterId) {
-        consider(other, reached);
+    for (History history : backups.histories()) {
+      if (history.clusterId() == clusterId) {
+        history.lossesAfter(reached.applied()).forEach(report::lost);
+      } else {
+        history.end().ifPresent(end -> consider(history, end, reached));
       }
+    }
+    if (copies.isEmpty()) {
+      backups.directories().forEach(report::withoutBackups);
     }
     return newest;
   }
@@ -94,32 +96,29 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
   }
 
   /** Two histories cannot be merged, so the operator chooses if the other one may be the store. */
-  private void consider(History other, StateSummary state) {
-    Point start = other.snapshots().get(0).point();
-    Point end = end(other);
+  private void consider(History other, Point end, StateSummary state) {
     if (state.applied() == 0) {
       throw new StoreException(
           "no directory has a state, but there are backups: 'backups "
               + UserText.quoteForShell(other.path().resolveSibling(".").normalize().toString())
               + "' shows them, and 'restore' takes them");
     }
-    boolean beganLater = !start.time().isBefore(Instant.ofEpochMilli(state.timeOfDay()));
+    Instant time = Instant.ofEpochMilli(state.timeOfDay());
+    Point start = other.snapshots().stream().map(StoredSnapshot::point).findFirst().orElse(end);
+    boolean beganLater = !other.timeAfter(start).isBefore(time);
     if (beganLater && RestoreOffset.liesBetween(state.applied(), start.slot())) {
       throw refusal(
           other,
           "is of a cluster that was restored or recovered after the directories, and reaches "
               + end.time());
     }
-    if (!RestoreOffset.liesBetween(end.slot(), state.applied())) {
+    if (end.time().isAfter(time) || !RestoreOffset.liesBetween(end.slot(), state.applied())) {
       report.otherHistory(other.path(), end.time());
     }
   }
 
-  private static Point end(History history) {
-    return history.ranges().stream()
-        .map(Range::last)
-        .max(Comparator.comparingLong(Point::slot))
-        .orElseGet(() -> history.snapshots().get(0).point());
+  private static long end(History history) {
+    return history.end().map(Point::slot).orElse(0L);
   }
 
   private static StoreException refusal(History history, String difference) {

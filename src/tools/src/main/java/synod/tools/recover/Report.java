@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import synod.backup.Verification;
 import synod.base.StoreException;
 import synod.paxos.ReplicaId;
 import synod.paxos.TimeOfDay;
@@ -53,6 +54,14 @@ record Report(PrintStream out) {
 
   void damaged(StoreException why) {
     line("warning: %s", String.valueOf(why.getMessage()));
+  }
+
+  void lost(Verification.Damage loss) {
+    line("warning: %s", loss.describe());
+  }
+
+  void withoutBackups(Path directory) {
+    line("warning: %s has no backups of this cluster: is its disk mounted?", directory);
   }
 
   void otherHistory(Path history, Instant end) {

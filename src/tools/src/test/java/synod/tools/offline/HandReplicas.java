@@ -30,6 +30,7 @@ import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.storage.BackupReader;
 import synod.storage.DataDirectory;
+import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 
 /**
@@ -103,6 +104,10 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
     for (DataDirectory data : running.values()) {
       data.setClusterId(id);
       data.journal().setDiskStatus(DiskStatus.of(DiskStatus.Kind.VOTING));
+    }
+    StateSummary restored = StateSummary.read(state);
+    if (restored.applied() > 0) {
+      backups.snapshotOf(Instant.ofEpochMilli(restored.timeOfDay()));
     }
     long first = backups.slot();
     backups.snapshot();

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.backup.BackupDirectory;
+import synod.backup.StoredSnapshot;
 import synod.backup.replay.WrittenHistory;
 import synod.tools.offline.HandReplicas;
 import synod.tools.offline.QuickSyncs;
@@ -74,6 +77,30 @@ class RecoverBesideBackupsTest {
     site.type("recover").is(0, "warning: ", backups.log(4).toString(), "all after slot 3");
 
     assertServes("k1", "k2");
+  }
+
+  @Test
+  void aLogWhoseSnapshotsAreLostContinuesASurvivor() throws IOException {
+    for (StoredSnapshot snapshot : BackupDirectory.all(backups.folder()).get(0).snapshots()) {
+      Files.delete(snapshot.file());
+    }
+    site.lose(1, 2);
+
+    site.type("recover").is(0, LOSS + ": all after slot 4");
+
+    assertServes("k1", "k2", "k3");
+  }
+
+  @Test
+  void aCutLogAndAnEmptyDirectoryAreTold() throws Exception {
+    byte[] whole = Files.readAllBytes(backups.log(4));
+    Files.write(backups.log(4), Arrays.copyOf(whole, whole.length - 1));
+    site.lose(1, 2);
+    site.type("recover --dry-run").is(0, "warning: " + backups.log(4), "all after slot 3");
+
+    Files.createDirectory(site.root().resolve("unmounted"));
+    site.configure(HandReplicas.ALL, "backup.directory = unmounted");
+    site.type("recover --dry-run").is(0, "unmounted has no backups of this cluster");
   }
 
   @Test
@@ -142,6 +169,29 @@ class RecoverBesideBackupsTest {
     site.type("recover " + old).is(3, "'restore " + restored.folder(), "--no-backups");
     restored.name("another");
     site.type("recover " + old).is(0, "3 keys");
+  }
+
+  /** The first snapshot of the restored cluster is older than the directory. */
+  @Test
+  void norDoesItAfterARestoreToAnEarlierSlot() throws IOException {
+    replicas.close();
+    String old = site.moveAside(1);
+    site.lose(2, 3);
+    site.type("restore backups --until-slot 2").is(0);
+    site.startAll();
+    replicas.write();
+    WrittenHistory restored = replicas.serving().orElseThrow().backups();
+    site.lose(1, 2, 3);
+
+    site.type("recover " + old).is(3, "'restore " + restored.folder());
+  }
+
+  @Test
+  void backupsThatWereLeftOutAreNamedByTheNextRecovery() throws IOException {
+    site.lose(1, 2);
+    site.type("recover --no-backups").is(0);
+
+    site.type("recover --dry-run").is(0, backups.folder() + ": left out");
   }
 
   @Test
