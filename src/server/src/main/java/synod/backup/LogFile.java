@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 import synod.store.tables.MalformedException;
 
 /**
@@ -141,6 +142,23 @@ public record LogFile(long first, Path path) {
         return LogBlock.decode(header, read(at, header.body().bytes()));
       } catch (MalformedException e) {
         throw damaged(at - BlockHeader.BYTES, e);
+      }
+    }
+
+    /**
+     * Compares the checksum of the block whose header {@link #next} has returned last.
+     *
+     * @throws MalformedException if it is wrong
+     */
+    public void check(BlockHeader header) throws IOException {
+      CRC32C crc = new CRC32C();
+      for (long at = next.offset() - header.body().bytes(); at < next.offset(); ) {
+        byte[] piece = read(at, (int) Math.min(BYTES_PER_CALL, next.offset() - at));
+        crc.update(piece);
+        at += piece.length;
+      }
+      if ((int) crc.getValue() != header.body().crc()) {
+        throw new MalformedException("the checksum of its slots is wrong");
       }
     }
 

@@ -21,7 +21,8 @@ import synod.store.tables.MalformedException;
 
 /**
  * The folder of this cluster's history as it was at the last {@link #look}, whichever replicas
- * write to it. It reads the header of each new block, and the newest snapshot.
+ * write to it. It reads the newest snapshot and each later block once, and of the others the
+ * headers.
  */
 final class Folder {
   /** Of the log files that begin before the newest snapshot, only the last few can still grow. */
@@ -81,7 +82,7 @@ final class Folder {
     }
     scans.keySet().retainAll(Set.copyOf(files.logs()));
     findBase();
-    long snapshot = base.map(one -> one.snapshot().point().slot()).orElse(Long.MAX_VALUE);
+    long snapshot = baseSlot();
     int earlier = (int) files.logs().stream().filter(log -> log.first() <= snapshot).count();
     growing = files.logs().subList(Math.max(0, earlier - EARLIER_FILES), files.logs().size());
     List<Tail> tails = new ArrayList<>();
@@ -89,6 +90,10 @@ final class Folder {
       scan(log).last().ifPresent(block -> tails.add(new Tail(log, block)));
     }
     recent = tails;
+  }
+
+  private long baseSlot() {
+    return base.map(one -> one.snapshot().point().slot()).orElse(Long.MAX_VALUE);
   }
 
   private void findBase() throws IOException {
@@ -144,6 +149,9 @@ final class Folder {
         return scan(log);
       }
       for (var next = blocks.next(); next.isPresent(); next = blocks.next()) {
+        if (next.get().last().slot() > baseSlot()) {
+          blocks.check(next.get());
+        }
         scan = scan.with(next.get(), blocks);
         scans.put(log, scan);
       }

@@ -717,6 +717,19 @@ class BackupWriterTest {
   }
 
   @Test
+  void aBlockWithChangedSlotsIsNoticedByTheNextProcess() throws IOException {
+    start(1, shared);
+    write(6);
+    WrittenHistory.damage(files().logs().get(0).path(), -1);
+
+    BackupWriter watcher = running.get(start(2, shared));
+    watcher.round();
+
+    assertEquals(Optional.of(at(5)), trulyRestorable());
+    assertEquals(trulyRestorable(), watcher.restorable());
+  }
+
+  @Test
   void aDamagedSnapshotDoesNotReplaceAWholeOne() throws IOException {
     schedule = schedule(Duration.ofSeconds(5), Duration.ofSeconds(3));
     Machine machine = start(1, shared);

@@ -29,7 +29,7 @@ record Listing(Times times, PrintStream out) {
   private enum Finding {
     WHOLE("verified: no file is damaged"),
     GAP("no file is damaged, but the log has a gap; the ranges above can be restored"),
-    DAMAGE("files are damaged or missing; the ranges above can be restored all the same");
+    DAMAGE("files are damaged or missing; only the ranges above, if any, can be restored");
 
     private final String summary;
 
