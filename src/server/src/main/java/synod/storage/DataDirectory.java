@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class DataDirectory implements AutoCloseable {
   private final Path path;
   private final CloseStack closing;
   private final FailureLatch latch;
+  private final DirectoryWatch watch;
   private final DurableState state;
   private final KvStateMachine machine;
   private final Log log;
@@ -82,7 +84,11 @@ public final class DataDirectory implements AutoCloseable {
 
   /** What {@link #open} has prepared before the stores are opened. */
   private record Resources(
-      CloseStack closing, FailureLatch latch, Consumer<String> warn, int segmentBytes) {}
+      CloseStack closing,
+      FailureLatch latch,
+      DirectoryWatch watch,
+      Consumer<String> warn,
+      int segmentBytes) {}
 
   /**
    * The order of the steps matters. A new directory gets its identity first, since a store without
@@ -100,6 +106,7 @@ public final class DataDirectory implements AutoCloseable {
       identity.write(path);
     }
     this.latch = resources.latch();
+    this.watch = resources.watch();
     LogBounds bounds = closing.push(LogBounds.open(path, check.bounds()));
     BackgroundThread logThread = closing.push(new BackgroundThread("synod-log", latch));
     BackgroundThread snapshotThread = closing.push(new BackgroundThread("synod-snapshots", latch));
@@ -175,7 +182,10 @@ public final class DataDirectory implements AutoCloseable {
       FailureLatch latch = new FailureLatch(reserve::release, options.fatal(), watch::awaitInPlace);
       DataDirectory directory =
           new DataDirectory(
-              path, check, options, new Resources(closing, latch, options.warn(), segmentBytes));
+              path,
+              check,
+              options,
+              new Resources(closing, latch, watch, options.warn(), segmentBytes));
       repaired.ifPresent(directory.notes::add);
       reserve.create().ifPresent(directory.notes::add);
       return directory;
@@ -304,9 +314,9 @@ public final class DataDirectory implements AutoCloseable {
     log.syncLearned();
   }
 
-  /** How long such a sync has been running; zero if there is none. */
+  /** How long such a sync has been running, or the directory has been missing; else zero. */
   public Duration waitsForDisk() {
-    return log.waitsForDisk();
+    return Collections.max(List.of(log.waitsForDisk(), watch.waits()));
   }
 
   /** Messages for the operator about losses, damage and lack of space that the start has found. */

@@ -23,7 +23,7 @@ final class DirectoryWatch {
   private final Consumer<String> warn;
 
   /** By {@link System#nanoTime}. All threads wait until the same moment. */
-  private OptionalLong missingSince = OptionalLong.empty();
+  private volatile OptionalLong missingSince = OptionalLong.empty();
 
   /** The caller holds the {@link DirectoryLock}. */
   DirectoryWatch(Path data, Duration patience, Consumer<String> warn) {
@@ -42,6 +42,14 @@ final class DirectoryWatch {
     if (lock.find() != OpenFile.Found.SAME) {
       awaitReturn();
     }
+  }
+
+  /** How long a write has been waiting for the directory; zero if none waits. */
+  Duration waits() {
+    OptionalLong since = missingSince;
+    return since.isEmpty()
+        ? Duration.ZERO
+        : Duration.ofNanos(System.nanoTime() - since.getAsLong());
   }
 
   private synchronized void awaitReturn() {

@@ -105,6 +105,22 @@ class MovedDirectoryTest {
   }
 
   @Test
+  void aMissingDirectoryIsReportedAsADiskThatHangs() throws Exception {
+    CompletableFuture<String> warned = new CompletableFuture<>();
+    try (DataDirectory data = open(LONG, warned::complete)) {
+      Files.move(path, aside);
+      CompletableFuture<Long> look = CompletableFuture.supplyAsync(data::free);
+      warned.get(1, TimeUnit.MINUTES);
+      Duration waits = data.waitsForDisk();
+      Files.move(aside, path);
+      look.get(1, TimeUnit.MINUTES);
+
+      assertFalse(waits.isZero());
+      assertEquals(Duration.ZERO, data.waitsForDisk());
+    }
+  }
+
+  @Test
   void aWriteWaitsForADirectoryThatComesBack() throws IOException {
     Consumer<String> operator =
         warning -> {
