@@ -135,13 +135,13 @@ public final class Main {
     if (options.commands().contains("--json")) {
       screen.beginJson();
     }
-    status.printTo(screen);
+    boolean isImporting = status.printTo(screen);
     screen.endJson();
     if (status.areAllDown()) {
       return NONE_RUNS;
     }
     return switch (status.verdict().service()) {
-      case WHOLE -> 0;
+      case WHOLE -> isImporting ? DEGRADED : 0;
       case DEGRADED -> DEGRADED;
       case ELECTING, NO_QUORUM -> NOT_SERVING;
       case UNKNOWN -> CANNOT_LOG_IN;

@@ -150,7 +150,7 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
   }
 
   /** The members, as far as this replica knows them. */
-  List<Integer> peers() {
+  public List<Integer> peers() {
     return fields.keySet().stream()
         .filter(name -> name.matches("peer[.][0-9]{1,9}"))
         .map(name -> Integer.valueOf(name.substring("peer.".length())))

@@ -28,6 +28,7 @@ public final class Verdict {
   private static final long YOUNG_MS = 15_000;
 
   private final Map<Integer, ReplicaStatus> statuses;
+  private final Set<Integer> withoutRoute;
   private final Voters voters;
 
   public enum Service {
@@ -48,8 +49,27 @@ public final class Verdict {
    * @param withoutRoute the replicas for which this console has no address that it can use
    */
   public Verdict(Map<Integer, ReplicaStatus> statuses, Set<Integer> withoutRoute) {
+    this(statuses, withoutRoute, false);
+  }
+
+  private Verdict(
+      Map<Integer, ReplicaStatus> statuses, Set<Integer> withoutRoute, boolean believesPeers) {
     this.statuses = new TreeMap<>(statuses);
-    this.voters = new Voters(this.statuses, withoutRoute);
+    this.withoutRoute = Set.copyOf(withoutRoute);
+    this.voters = new Voters(this.statuses, withoutRoute, believesPeers);
+  }
+
+  /**
+   * The replicas that give this console no answer, although others reach them. They have just
+   * ended, or only their client ports cannot be reached.
+   */
+  public Set<Integer> disputed() {
+    return Set.copyOf(voters.disputed());
+  }
+
+  /** The verdict if the others have had the time to miss the {@link #disputed}, and do not. */
+  public Verdict believingPeers() {
+    return new Verdict(statuses, withoutRoute, true);
   }
 
   private List<ReplicaStatus> up() {
@@ -118,6 +138,7 @@ public final class Verdict {
 
   private boolean isWhole() {
     return statuses.keySet().stream().allMatch(id -> voters.isUp(id) || isElsewhere(id))
+        && voters.disputed().isEmpty()
         && voters.closeKnit() + voters.with(Standing.HIDDEN).size() == voters.size()
         && up().stream().allMatch(ReplicaStatus::isSound);
   }
@@ -149,7 +170,7 @@ public final class Verdict {
   /** The verdict, and below it the reasons and the advice. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>(List.of(headline()));
-    if (service() == Service.NO_QUORUM) {
+    if (service() == Service.NO_QUORUM || needsHiddenVotes()) {
       lines.addAll(outage());
     } else if (service() != Service.UNKNOWN) {
       voters.with(Standing.WAITS, Standing.EXCLUDED).forEach(id -> lines.add(withoutVote(id)));
@@ -162,7 +183,17 @@ public final class Verdict {
     return lines;
   }
 
+  /** Whether only voters that tell nothing could make up the quorum of an election. */
+  private boolean needsHiddenVotes() {
+    return service() == Service.ELECTING
+        && voters.with(Standing.VOTES).size() < voters.quorums().elect();
+  }
+
   private String headline() {
+    if (needsHiddenVotes()) {
+      return "the store does not serve: it has no leader, and needs votes that this console cannot"
+          + " see";
+    }
     return switch (service()) {
       case WHOLE, DEGRADED -> "the store serves, and " + survival();
       case ELECTING -> "the store does not serve: an election runs; 'explain leader' tells more";
@@ -181,7 +212,7 @@ public final class Verdict {
     boolean isExact = voters.closeKnit() == voters.with(Standing.VOTES, Standing.HIDDEN).size();
     int reserve = reserve();
     if (reserve == 0) {
-      return (isExact ? "does" : "may") + " not survive the failure of a voter";
+      return (isExact ? "does" : "might") + " not survive the failure of a voter";
     }
     String count = reserve == 1 ? "1 voter" : reserve + " voters";
     return "survives the failure of " + (isExact ? "" : "at least ") + count;
@@ -232,11 +263,15 @@ public final class Verdict {
     }
   }
 
-  /** If replicas refuse each other, those that answer may be the strangers. */
+  /**
+   * If replicas refuse each other, those that answer may be the strangers. The disputed may run.
+   */
   private Optional<String> lastResort() {
     int left = voters.size() - voters.with(Standing.DOWN, Standing.EXCLUDED).size();
     boolean hasSurvivor = !voters.with(Standing.VOTES, Standing.WAITS).isEmpty();
-    if (!hasSurvivor || up().stream().anyMatch(ReplicaStatus::refusesAny)) {
+    if (!hasSurvivor
+        || !voters.disputed().isEmpty()
+        || up().stream().anyMatch(ReplicaStatus::refusesAny)) {
       return Optional.empty();
     }
     if (left < voters.quorums().elect()) {

@@ -16,6 +16,7 @@ final class Voters {
   private final Map<Integer, ReplicaStatus> statuses;
   private final SortedMap<Integer, Standing> standings = new TreeMap<>();
   private final Set<Integer> elsewhere = new TreeSet<>();
+  private final Set<Integer> disputed = new TreeSet<>();
   private final ReplicaStatus.Quorums quorums;
 
   enum Standing {
@@ -32,12 +33,23 @@ final class Voters {
     DOWN
   }
 
-  /** {@code withoutRoute}: the replicas for which this console has no address that it can use. */
-  Voters(Map<Integer, ReplicaStatus> statuses, Set<Integer> withoutRoute) {
+  /**
+   * Finds the standing of each.
+   *
+   * @param withoutRoute the replicas for which this console has no address that it can use
+   * @param believesPeers whether the {@link #disputed} count as running
+   */
+  Voters(Map<Integer, ReplicaStatus> statuses, Set<Integer> withoutRoute, boolean believesPeers) {
     this.statuses = statuses;
     Optional<ReplicaStatus> informed = bestInformed();
     up().forEach(one -> one.peers().stream().filter(one::reaches).forEach(elsewhere::add));
-    elsewhere.removeIf(id -> isUp(id) || (statuses.containsKey(id) && !withoutRoute.contains(id)));
+    elsewhere.removeIf(id -> !List.of(Standing.DOWN, Standing.SILENT).contains(standing(id)));
+    elsewhere.stream()
+        .filter(id -> statuses.containsKey(id) && !withoutRoute.contains(id))
+        .forEach(disputed::add);
+    if (!believesPeers) {
+      elsewhere.removeAll(disputed);
+    }
     for (int id : informed.map(this::listedBy).orElseGet(this::byTheirOwnWord)) {
       standings.put(id, isElsewhere(id) ? Standing.HIDDEN : standing(id));
     }
@@ -58,6 +70,11 @@ final class Voters {
   /** Whether this console has no route to a replica that one of the others reaches. */
   boolean isElsewhere(int id) {
     return elsewhere.contains(id);
+  }
+
+  /** Those that give no answer at their address, although one of the others reaches them. */
+  Set<Integer> disputed() {
+    return disputed;
   }
 
   ReplicaStatus status(int id) {

@@ -76,7 +76,7 @@ class VerdictTest {
   void replicasWithAllTheirClientsAreNoOutage() {
     are(Presence.FULL, 1, 2);
     assertEquals(Service.DEGRADED, verdict().service());
-    assertTrue(said().contains("may not survive") && said().contains("max-connections"), said());
+    assertTrue(said().contains("might not survive") && said().contains("max-connections"), said());
 
     are(Presence.FULL, 3);
     assertEquals(Service.UNKNOWN, verdict().service());
@@ -85,6 +85,7 @@ class VerdictTest {
 
   @Test
   void namesRecoverOnlyIfTheMissingVotersAreKnownToHaveEnded() {
+    reports(1, "peer.2", "reachable=no", "peer.3", "reachable=no");
     are(Presence.DOWN, 2);
     are(Presence.SILENT, 3);
     assertEquals(Service.NO_QUORUM, verdict().service());
@@ -92,6 +93,25 @@ class VerdictTest {
 
     are(Presence.DOWN, 3);
     assertTrue(said().contains("'recover'"), said());
+  }
+
+  @Test
+  void closedClientPortsOfReplicasThatOthersReachAreNoReasonToRecover() {
+    are(Presence.DOWN, 2, 3);
+
+    assertEquals(Set.of(2, 3), verdict().disputed());
+    assertFalse(said().contains("recover"), said());
+    assertEquals(Service.DEGRADED, verdict().believingPeers().service());
+  }
+
+  @Test
+  void anElectionThatNeedsAHiddenVoteIsAnOutage() {
+    reports(1, "role.proposer", "preparing restarts=0", "leader", "", "peer.2", "reachable=no");
+    are(Presence.DOWN, 2);
+    are(Presence.FULL, 3);
+
+    assertTrue(said().contains("type in the console: start 2"), said());
+    assertFalse(said().contains("election runs") || said().contains("recover"), said());
   }
 
   @Test

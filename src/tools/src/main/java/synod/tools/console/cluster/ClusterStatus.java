@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -40,7 +41,8 @@ public final class ClusterStatus {
   private final ReplicaFields.Refusals refusals;
   private final Verdict verdict;
 
-  private ClusterStatus(List<Address> replicas, Map<Integer, ReplicaStatus> statuses) {
+  private ClusterStatus(
+      List<Address> replicas, Map<Integer, ReplicaStatus> statuses, Verdict verdict) {
     this.replicas = replicas;
     this.statuses = statuses;
     statuses.forEach(
@@ -50,13 +52,7 @@ public final class ClusterStatus {
           }
         });
     this.refusals = new ReplicaFields.Refusals(up.values());
-    this.verdict =
-        new Verdict(
-            statuses,
-            replicas.stream()
-                .filter(one -> !one.hasRoute())
-                .map(Address::id)
-                .collect(Collectors.toSet()));
+    this.verdict = verdict;
   }
 
   /** Asks all replicas at the same time. */
@@ -65,7 +61,13 @@ public final class ClusterStatus {
   }
 
   static ClusterStatus query(List<Address> replicas, int timeoutMs) {
-    return new ClusterStatus(replicas, Poll.status(replicas, timeoutMs));
+    Map<Integer, ReplicaStatus> statuses = Poll.status(replicas, timeoutMs);
+    Set<Integer> withoutRoute =
+        replicas.stream()
+            .filter(one -> !one.hasRoute())
+            .map(Address::id)
+            .collect(Collectors.toSet());
+    return new ClusterStatus(replicas, statuses, new Verdict(statuses, withoutRoute));
   }
 
   /** Asks again for a while if replicas answer and the store does not serve. */
@@ -73,9 +75,21 @@ public final class ClusterStatus {
     return queryWhile(replicas, ELECTION_NS, status -> !status.serves() && !status.up.isEmpty());
   }
 
-  /** Asks again for a moment if a replica has just started, and is not yet a part of the whole. */
+  /**
+   * Asks again for a moment if a replica has just started, and is not yet a part of the whole. It
+   * does the same for one that may have just ended: if the others still reach it then, it runs.
+   */
   public static ClusterStatus querySettled(List<Address> replicas) {
-    return queryWhile(replicas, SETTLING_NS, status -> status.verdict.isSettling());
+    ClusterStatus first = queryWhile(replicas, SETTLING_NS, status -> status.verdict.isSettling());
+    Set<Integer> disputed = first.verdict.disputed();
+    if (disputed.isEmpty()) {
+      return first;
+    }
+    ClusterStatus last =
+        queryWhile(replicas, SETTLING_NS, status -> !status.verdict.disputed().isEmpty());
+    return disputed.containsAll(last.verdict.disputed())
+        ? new ClusterStatus(replicas, last.statuses, last.verdict.believingPeers())
+        : last;
   }
 
   private static ClusterStatus queryWhile(
@@ -145,10 +159,11 @@ public final class ClusterStatus {
 
   // ---------------------------------------------------------------- output
 
-  public void printTo(Screen screen) {
+  /** Returns whether an import holds a database, which then refuses the writes of programs. */
+  public boolean printTo(Screen screen) {
     if (up.isEmpty() && !isForbidden() && replicas.get(0).id() == Address.NO_ID) {
       replicas.forEach(given -> screen.print("no replica answers at " + given));
-      return;
+      return false;
     }
     screen.print(table());
     verdict.lines().forEach(screen::print);
@@ -157,9 +172,9 @@ public final class ClusterStatus {
       screen.print("leases: on");
     }
     BackupLines.of(up.values()).forEach(screen::print);
-    if (serves()) { // else the read would wait for a quorum
-      bestInformed().ifPresent(replica -> UnfinishedImport.printAll(replica, screen));
-    }
+    // Without a quorum the read would wait.
+    return serves()
+        && bestInformed().map(replica -> UnfinishedImport.printAll(replica, screen)).orElse(false);
   }
 
   /** The leader, or another replica that is up if this console has no route to the leader. */
@@ -251,10 +266,12 @@ public final class ClusterStatus {
   private List<String> unreachedPeers() {
     List<String> lines = new ArrayList<>();
     for (ReplicaFields replica : up.values()) {
+      List<Integer> peers =
+          Objects.requireNonNull(statuses.get(replica.id())).peers().stream().sorted().toList();
       List<String> unreached =
-          replicas.stream()
-              .filter(peer -> !replica.has("diverged") && !fields(peer.id()).has("diverged"))
-              .map(peer -> String.valueOf(peer.id()))
+          peers.stream()
+              .filter(peer -> !replica.has("diverged") && !fields(peer).has("diverged"))
+              .map(String::valueOf)
               .filter(peer -> replica.text("peer." + peer).contains("reachable=no"))
               .filter(peer -> replica.text("refused." + peer).isEmpty())
               .toList();
@@ -262,8 +279,8 @@ public final class ClusterStatus {
         lines.add("  " + replica.id() + " does not reach " + String.join(" ", unreached));
       }
       List<String> blocked =
-          replicas.stream()
-              .map(peer -> String.valueOf(peer.id()))
+          peers.stream()
+              .map(String::valueOf)
               .filter(peer -> replica.text("peer." + peer).contains("token=blocked"))
               .toList();
       if (!blocked.isEmpty()) {

@@ -36,8 +36,12 @@ public final class UnfinishedImport {
     this.isOld = isOld;
   }
 
-  /** Prints a line for each that this user may read. A replica that is slow or refuses has none. */
-  public static void printAll(Address replica, Screen screen) {
+  /**
+   * Prints a line for each that this user may read. A replica that is slow or refuses has none.
+   *
+   * @return whether one of them holds a database
+   */
+  public static boolean printAll(Address replica, Screen screen) {
     List<UnfinishedImport> found = find(replica);
     if (!found.isEmpty()) {
       screen.print(
@@ -45,6 +49,7 @@ public final class UnfinishedImport {
           found.stream().map(UnfinishedImport::fields).toList(),
           String.join("\n", found.stream().map(UnfinishedImport::line).toList()));
     }
+    return found.stream().anyMatch(one -> !one.isOld);
   }
 
   private static List<UnfinishedImport> find(Address replica) {

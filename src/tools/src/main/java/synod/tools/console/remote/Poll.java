@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import synod.client.ErrorCode;
 import synod.tools.console.shell.Command;
 import synod.tools.top.ReplicaStatus;
@@ -21,6 +22,7 @@ public final class Poll {
   public static final List<String> STATUS = List.of("SYNOD", "STATUS");
 
   private static final int ADMISSION_MS = 1000;
+  private static final int GREETING_MS = 300;
   private static final Executor EXECUTOR = task -> Daemon.start("poll", task);
 
   private Poll() {}
@@ -67,7 +69,20 @@ public final class Poll {
     try (RespConnection connection = new RespConnection(replica, timeoutMs)) {
       return toStatus(connection.call(STATUS));
     } catch (IOException e) {
-      return toStatus(e);
+      return e.getCause() instanceof SSLException && saysItIsFull(replica)
+          ? ReplicaStatus.withoutAnswer(ReplicaStatus.Presence.FULL, System.nanoTime())
+          : toStatus(e);
+    }
+  }
+
+  /** A full replica says so before any handshake, which TLS takes for garbage. Sends nothing. */
+  private static boolean saysItIsFull(Address replica) {
+    Address plain = new Address(replica.id(), replica.host(), replica.port());
+    try (RespConnection connection = new RespConnection(plain, GREETING_MS)) {
+      return connection.read() instanceof RespReply.Failure failure
+          && failure.is(ErrorCode.MAX_CLIENTS);
+    } catch (IOException e) {
+      return false;
     }
   }
 

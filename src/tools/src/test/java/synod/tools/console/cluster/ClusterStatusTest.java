@@ -1,5 +1,6 @@
 package synod.tools.console.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,15 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import synod.client.Access;
 import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.Address;
+import synod.tools.console.remote.Daemon;
 import synod.tools.top.Verdict;
 
 final class ClusterStatusTest {
@@ -63,6 +67,31 @@ final class ClusterStatusTest {
               "  down: 4 5",
               "  type in the console: heal, start 4, start 5"),
           status.verdict().lines());
+    }
+  }
+
+  @Test
+  void aFullReplicaIsNoProblemOfTls() throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Daemon.start("full", () -> refuseAll(server));
+      Access encrypted = new Access(Optional.empty(), "default", "", true);
+      String host = server.getInetAddress().getHostAddress();
+
+      ClusterStatus status =
+          ClusterStatus.query(List.of(new Address(1, host, server.getLocalPort(), encrypted)));
+
+      assertTrue(String.valueOf(status.verdict().lines()).contains("a full replica"));
+    }
+  }
+
+  private static void refuseAll(ServerSocket server) {
+    while (!server.isClosed()) {
+      try (Socket client = server.accept()) {
+        client.getOutputStream().write("-ERR max number of clients reached\r\n".getBytes(UTF_8));
+        client.getInputStream().readAllBytes();
+      } catch (IOException closed) {
+        // Either side has ended.
+      }
     }
   }
 
