@@ -14,7 +14,7 @@ import synod.base.UserText;
 
 /**
  * Prints the output of commands: as lines, or as one JSON object for each command. State: the JSON
- * object, while a command prints one.
+ * object, while a command prints one, and whether the output has text or data.
  */
 public final class Screen {
   private static final DateTimeFormatter TIME =
@@ -23,9 +23,10 @@ public final class Screen {
   private static final String NO_COLOUR = "\u001b[0m";
   private static final Pattern LINE_END_OR_COLOUR = Pattern.compile("\n|\u001b\\[\\d+m");
 
-  private final PrintStream out;
   private final int width;
   private final Style style;
+  private PrintStream out;
+  private boolean isUsed;
   private Optional<Json.Document> document = Optional.empty();
 
   /** Colours the output, or leaves it plain. */
@@ -123,11 +124,26 @@ public final class Screen {
 
   // ---------------------------------------------------------------- output
 
+  /**
+   * Leaves the output to binary data: all further text goes to the standard error.
+   *
+   * @return false, and changes nothing, if the output is not empty any more
+   */
+  public boolean makeWayForData() {
+    if (isUsed) {
+      return false;
+    }
+    isUsed = true;
+    out = System.err;
+    return true;
+  }
+
   /** Prints text, in which only line ends and the colours of the style reach the terminal. */
   public void print(String line) {
     if (document.isPresent()) {
       document.get().addLine(line);
     } else {
+      isUsed = true;
       out.println(style.harmless(line));
       out.flush();
     }

@@ -67,7 +67,7 @@ public final class BackupCommand {
       toStandardOutput();
     } else {
       Path file = RawText.absolutePath(name);
-      run(screen, (replica, isNew) -> isNew ? download(replica, file) : writeThere(replica, file));
+      run((replica, isNew) -> isNew ? download(replica, file) : writeThere(replica, file));
     }
   }
 
@@ -76,11 +76,12 @@ public final class BackupCommand {
     if (screen.isTerminal() || screen.isJson()) {
       throw new Command.Failed("'backup -' is for a pipe, such as: exec 'backup -' | gzip >FILE");
     }
-    try {
-      run(new Screen(System.err, 0, Screen.Style.PLAIN), this::send);
-    } catch (Command.Failed e) {
-      throw e.besideData();
+    if (!screen.makeWayForData()) {
+      throw new Command.Failed(
+              "'backup -' must be the first command: the output of the others would spoil the backup")
+          .besideData();
     }
+    run(this::send);
   }
 
   private Made send(Address replica, boolean isNew) throws Command.Failed {
@@ -103,7 +104,7 @@ public final class BackupCommand {
     Made copyFrom(Address replica, boolean isOfLevelEight) throws Command.Failed;
   }
 
-  private void run(Screen messages, Destination destination) throws Command.Failed {
+  private void run(Destination destination) throws Command.Failed {
     client.replicas();
     Optional<Address> confirmed = firstConfirmed();
     Address replica = confirmed.isPresent() ? confirmed.get() : mostAdvanced();
@@ -112,17 +113,17 @@ public final class BackupCommand {
     String summary = summary(made);
     // A replica of version 0.1 confirms nothing itself.
     if (isNew ? !made.fields().has("warning") : confirmed.isPresent()) {
-      messages.print("ok: " + summary);
+      screen.print("ok: " + summary);
       return;
     }
-    messages.print(summary);
+    screen.print(summary);
     String warning =
         "THIS BACKUP MAY LACK ACKNOWLEDGED WRITES: no quorum has confirmed the state of replica "
             + replica.id();
     if (client.selected().isEmpty()) {
       throw new Command.Failed(warning + ". 'status' tells why");
     }
-    messages.print("warning", warning, "warning: " + warning);
+    screen.print("warning", warning, "warning: " + warning);
   }
 
   private static String summary(Made made) {

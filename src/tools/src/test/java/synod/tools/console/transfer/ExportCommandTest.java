@@ -35,6 +35,18 @@ final class ExportCommandTest extends ConsoleFixture {
   }
 
   @Test
+  void noBackupFollowsTheOutputOfAnotherCommand() throws IOException {
+    try (FakeReplica replica = new FakeReplica(arguments -> "+OK\r\n")) {
+      screen.print("ok");
+
+      assertFalse(commands(replica.address(1)).run("backup -"));
+
+      assertEquals(List.of(), replica.requests());
+      assertEquals("ok", output());
+    }
+  }
+
+  @Test
   void repeatsNoPasswordOfAUrlInThePlaceOfAFile() throws IOException {
     String url = "redis://user:sesame@127.0.0.1:1";
     for (String command : List.of("export ", "backup ", "export lost.resp ")) {
