@@ -112,6 +112,10 @@ public final class BackupRestore {
    * @throws StoreException if the file is not a backup, or damaged
    */
   public static BackupRestore read(Path file) {
+    if (DirectoryContent.identity(file).isPresent()) {
+      throw new StoreException(
+          file + " is a data directory: start a replica on it, or see 'recover'");
+    }
     if (Files.isDirectory(file)) {
       throw new StoreException(
           file

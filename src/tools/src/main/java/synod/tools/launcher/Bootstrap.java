@@ -1,5 +1,6 @@
 package synod.tools.launcher;
 
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import synod.base.StoreException;
@@ -28,16 +29,18 @@ final class Bootstrap {
     DataDirectory.open(
             data, new DataDirectory.Owner(settings.cluster(), replica, settings.members()))
         .close();
-    if (!KnownBackups.of(settings, List.of(), around.errors()::println).histories().isEmpty()) {
-      around
-          .errors()
-          .println(
-              "warning: the new cluster is empty, and "
-                  + settings.backup().directory().orElseThrow()
-                  + " has backups of an earlier one. To get their keys, move "
-                  + data
-                  + " aside, and use 'restore'");
-    }
+    warnOfBackups(settings, around.errors());
     around.out().println("replica " + replica + " begins a new cluster in " + data + ": start it");
+  }
+
+  /** For a cluster that begins: its operator may expect the keys of an earlier one. */
+  static void warnOfBackups(Settings settings, PrintStream errors) {
+    if (!KnownBackups.of(settings, List.of(), unreadable -> {}).histories().isEmpty()) {
+      errors.println(
+          "warning: the new cluster is empty, and "
+              + settings.backup().directory().orElseThrow()
+              + " has backups of an earlier one. To get their keys, stop the replicas, move their"
+              + " data directories aside, and use 'restore'");
+    }
   }
 }

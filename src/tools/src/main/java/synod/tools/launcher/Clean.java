@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,14 @@ record Clean(Path run) {
     }
     if (!person.get().test("delete " + what)) {
       throw new Refused(Refused.FAILED, "nothing was deleted");
+    }
+  }
+
+  /** From now on a script needs {@link #YES}, until {@code start} has used the data again. */
+  void protect() throws IOException {
+    for (Path output : named(run.resolve("logs"), "replica-[0-9]+\\.out")) {
+      Path earlier = output.resolveSibling(output.getFileName() + ".old");
+      Files.move(output, earlier, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 

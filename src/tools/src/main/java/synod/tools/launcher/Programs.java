@@ -74,6 +74,7 @@ record Programs(Installation installation) {
       options.add(options.indexOf("-cp"), EXPLAINS_FULL_HEAP);
       int exitCode = Jvm.run(installation, options);
       if (exitCode == 0) {
+        new Clean(installation.run()).protect();
         System.out.println(installation.howToStart());
       }
       return exitCode;
@@ -84,9 +85,14 @@ record Programs(Installation installation) {
     Closeable lock = installation.lockData();
     try (lock) {
       needNoReplica("");
-      return Jvm.run(
-          installation,
-          withConfiguration(installation.classPath(), "synod.tools.recover.Main", arguments));
+      int exitCode =
+          Jvm.run(
+              installation,
+              withConfiguration(installation.classPath(), "synod.tools.recover.Main", arguments));
+      if (exitCode == 0 && !arguments.contains("--dry-run")) {
+        new Clean(installation.run()).protect();
+      }
+      return exitCode;
     }
   }
 

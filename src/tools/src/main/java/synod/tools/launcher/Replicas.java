@@ -13,6 +13,7 @@ import java.util.Optional;
 import synod.config.Listen;
 import synod.config.Settings;
 import synod.config.Settings.Member;
+import synod.storage.DataDirectory;
 import synod.tools.offline.Ports;
 
 /** Starts, stops and signals the configured replicas on this machine. */
@@ -79,6 +80,11 @@ final class Replicas {
               .ifPresent(warning -> System.err.println("warning: " + warning));
           fresh.add(id);
         }
+      }
+      if (fresh.containsAll(ids())
+          && settings.replicas().stream()
+              .allMatch(one -> DataDirectory.isGone(settings.dataOf(one.id())))) {
+        Bootstrap.warnOfBackups(settings, System.err);
       }
       for (String id : fresh) {
         started.put(id, launch(id));

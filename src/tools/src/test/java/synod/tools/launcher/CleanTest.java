@@ -69,6 +69,15 @@ class CleanTest {
   }
 
   @Test
+  void norWhatHasTakenItsPlace() throws IOException {
+    create("data/1/identity", "logs/replica-1.out");
+
+    new Clean(top).protect();
+
+    assertThrows(Refused.class, () -> new Clean(top).requireConsent(Optional.empty()));
+  }
+
+  @Test
   void aPersonIsShownAllDataAndMaySayNo() throws Exception {
     create("data/1/identity", "logs/replica-1.out");
     List<String> asked = new ArrayList<>();
