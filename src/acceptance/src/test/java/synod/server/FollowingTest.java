@@ -157,8 +157,11 @@ final class FollowingTest {
     RunningImport running = follow("").await("caught up");
     // The times pass at once, but the source sends no DEL: to the store, it is a late source.
     run(redis, "DEBUG SET-ACTIVE-EXPIRE 0");
-    run(redis, "MULTI; SET session 1 PX 1; HSETEX h PX 1 FIELDS 1 f 1; SET end 1 PX 1; EXEC");
+    run(redis, "MULTI; SET session 1 PX 1; HSETEX h PX 1 FIELDS 1 f 1; SET end 1 PX 1");
+    // Else the reads of the comparison would make the source delete them.
+    run(redis, "CLIENT PAUSE 600000 WRITE; EXEC");
     running.await(() -> store.exists("session") && store.hexists("h", "f") && store.exists("end"));
+    redis.clientUnpause();
     run(redis, "SET sliding 1 PX 9000000; MSETEX 2 m 1 n 2 EX 9000; HSETEX g EX 9000 FIELDS 1 f 1");
     redis.restore("new", 0, redis.dump("old"));
     follow("--finish").succeeds();
