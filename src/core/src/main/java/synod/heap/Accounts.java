@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import synod.base.Bytes;
 
 /**
  * Counts all memory that the clients of a replica hold. It belongs to the event loop.
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("EnumOrdinal") // the order is not stored
 public final class Accounts {
   static final int COUNT = Account.values().length;
+
+  final SharedStrings strings = new SharedStrings(this);
 
   private final LongSupplier planned;
   private final long[] used = new long[COUNT];
@@ -128,6 +131,11 @@ public final class Accounts {
     return before + bytes < capacity(account);
   }
 
+  /** Whether a client holds an equal string already: see {@link Share#send}. */
+  public boolean isSending(Bytes string) {
+    return strings.has(string);
+  }
+
   /** Counts memory that belongs to no single client. Negative bytes are released. */
   public void add(Account account, long bytes) {
     used[account.ordinal()] += bytes;
@@ -185,7 +193,7 @@ public final class Accounts {
     refused = 0;
     for (var line : lines.entrySet()) {
       if (line.getKey() != Account.COMMANDS) { // it waits for the log, and for no client
-        wanted = Math.max(wanted, line.getValue().values().iterator().next());
+        wanted += line.getValue().values().stream().mapToLong(Long::longValue).sum();
       }
     }
     if (wanted > 0) {

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import synod.base.Bytes;
 
 /** What one client holds in the {@link Accounts}. */
 @SuppressWarnings("EnumOrdinal") // the order is not stored
@@ -25,6 +26,7 @@ public final class Share {
   /** The last result of {@link Owner#frozenBytes}. */
   private long frozen;
 
+  private SharedStrings.@Nullable Copy sent;
   private @Nullable Owner owner;
   private boolean paysLast;
   private boolean isClosed;
@@ -80,12 +82,22 @@ public final class Share {
 
   /** With the full size of what it shares with others. */
   public long held(Account account) {
-    long common = account == Account.MESSAGES ? shared : account == Account.FROZEN ? frozen : 0;
+    long common =
+        switch (account) {
+          case MESSAGES -> shared;
+          case FROZEN -> frozen;
+          case REPLIES -> sentBytes();
+          default -> 0;
+        };
     return held[account.ordinal()] + common;
   }
 
   public long held() {
-    return sum + shared + frozen;
+    return sum + shared + frozen + sentBytes();
+  }
+
+  private long sentBytes() {
+    return sent == null ? 0 : sent.string.size();
   }
 
   /** The account in which it holds the most. */
@@ -130,6 +142,29 @@ public final class Share {
     accounts.add(Account.MESSAGES, (long) sign * REFERENCE + message.count(sign));
   }
 
+  /**
+   * Holds the long string of a reply until {@link #endReply}, in place of the room for that reply.
+   *
+   * @return the copy to send, which other clients may hold too
+   */
+  public Bytes send(Bytes string) {
+    if (isClosed) {
+      return string;
+    }
+    endReply();
+    sent = accounts.strings.hold(string);
+    return sent.string;
+  }
+
+  /** Releases all that it holds in {@link Account#REPLIES}. */
+  public void endReply() {
+    set(Account.REPLIES, 0);
+    if (sent != null) {
+      accounts.strings.release(sent);
+      sent = null;
+    }
+  }
+
   long frozen() {
     return frozen;
   }
@@ -164,6 +199,7 @@ public final class Share {
 
   /** Releases all but the shared messages. Later additions have no effect. */
   public void close() {
+    endReply();
     for (Account account : Account.values()) {
       set(account, 0);
     }

@@ -2,6 +2,7 @@ package synod.heap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.heap.Account.ANSWERS;
 import static synod.heap.Account.COMMANDS;
@@ -17,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import synod.base.Bytes;
 
 final class AccountsTest {
   private static final long MIB = 1 << 20;
@@ -157,6 +159,34 @@ final class AccountsTest {
     accounts.sweep();
 
     assertEvents("large pays for replies", "next goes on");
+  }
+
+  @Test
+  void oneSweepMakesRoomForAllThatWait() {
+    List<String> names = List.of("a", "b", "c");
+    new Client("moving", REPLIES, 5 * MIB);
+    names.forEach(name -> new Client(name, REPLIES, 3 * MIB).isStalled = true);
+    names.forEach(
+        name -> assertFalse(new Client(name, REPLIES, 0).share.takeTurn(REPLIES, 2 * MIB)));
+
+    accounts.sweep();
+
+    assertEquals(8 * MIB, accounts.used(REPLIES));
+  }
+
+  @Test
+  void equalStringsCountOnceUntilTheLastClientHasItsReply() {
+    Share first = new Client("first", REPLIES, MIB).share;
+    Share second = new Client("second", REPLIES, 0).share;
+    Bytes copy = first.send(Bytes.of(new byte[(int) MIB]));
+
+    assertSame(copy, second.send(Bytes.of(new byte[(int) MIB])));
+    assertEquals(List.of(MIB, MIB), List.of(accounts.used(), second.held()));
+    first.close();
+    assertTrue(accounts.isSending(copy));
+    second.endReply();
+    assertEquals(0, accounts.used());
+    assertFalse(accounts.isSending(copy));
   }
 
   @Test

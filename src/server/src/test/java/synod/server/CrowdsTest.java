@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,15 +73,31 @@ final class CrowdsTest extends ServerFixture {
   void eachClientReadsALargeValueInItsTurn() throws Exception {
     connect(100);
     crowd.get(0).call("SET", "k", "x".repeat(MIB)).reply();
+    askInOrder(i -> new String[] {"GETRANGE", "k", "" + i, "-1"});
+
+    for (int i = 0; i < crowd.size(); i++) {
+      assertEquals(MIB - i, crowd.get(i).reply().length());
+    }
+  }
+
+  private void askInOrder(IntFunction<String[]> request) throws Exception {
     replica.hold();
     for (int i = 0; i < crowd.size(); i++) {
-      crowd.get(i).call("GET", "k");
+      crowd.get(i).call(request.apply(i));
       replica.awaitHeld(i + 1);
     }
     replica.releaseAll();
+  }
 
-    for (RawClient client : crowd) {
-      assertEquals(MIB, client.reply().length());
+  /** Their replies would need three times the memory, and the first in the line read last. */
+  @Test
+  void aValueThatACrowdReadsCountsOnce() throws Exception {
+    connect(100);
+    crowd.get(0).call("SET", "k", "x".repeat(MIB)).reply();
+    askInOrder(i -> new String[] {"GET", "k"});
+
+    for (int i = crowd.size() - 1; i >= 0; i--) {
+      assertEquals(MIB, crowd.get(i).reply().length());
     }
   }
 

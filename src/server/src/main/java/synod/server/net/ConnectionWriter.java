@@ -180,7 +180,7 @@ final class ConnectionWriter {
     hasHadTurn = pieces == null && call.readNanos() > LONG_READ_NANOS;
     pieces = null;
     frozenBytes = null;
-    memory.set(Account.REPLIES, 0);
+    memory.endReply();
     credit += call.request().bytes();
     requests.finish();
     return true;
@@ -204,7 +204,7 @@ final class ConnectionWriter {
               && (bytes <= Share.SMALL || memory.accounts().hasRoom(Account.OUTPUT, bytes));
       // After NEEDS_SLOT the call gets another answer. The reply of a write is counted already.
       if (reply instanceof Reply.NeedsSlot
-          || (!isWhole && answer instanceof Reply.Deferred && !reserve(bytes))) {
+          || (!isWhole && answer instanceof Reply.Deferred && !isSent(reply) && !reserve(bytes))) {
         frozenBytes = null;
         return false;
       }
@@ -213,6 +213,8 @@ final class ConnectionWriter {
           out.capacity(Math.max(out.capacity(), before + (int) bytes + SPARE_BYTES));
         }
         ReplyEncoder.write(out, reply, call.protocol());
+      } else if (answer instanceof Reply.Deferred && reply instanceof Reply.Bulk string) {
+        pieces = new ReplyPieces(new Reply.Bulk(memory.send(string.bytes())), call.protocol());
       } else {
         pieces = new ReplyPieces(reply, call.protocol());
       }
@@ -222,6 +224,11 @@ final class ConnectionWriter {
       ReplyEncoder.write(out, FAULT, call.protocol());
     }
     return true;
+  }
+
+  /** Whether another client is being sent the same, so that it needs no further memory. */
+  private boolean isSent(Reply reply) {
+    return reply instanceof Reply.Bulk string && memory.accounts().isSending(string.bytes());
   }
 
   /** A reply that has had to wait keeps its room, although it may differ when it is read again. */
