@@ -94,7 +94,8 @@ groups:
 
       - alert: SynodMemoryAlmostFull
         expr: |
-          synod_data_memory_bytes / synod_data_memory_limit_bytes > 0.8
+          (synod_data_memory_bytes - synod_cache_memory_bytes or synod_data_memory_bytes)
+            / synod_data_memory_limit_bytes > 0.8
             and on (instance, cluster_name, replica_id) changes(synod_alive_timestamp_seconds[2m]) > 0
         for: 1m
         labels:
@@ -102,8 +103,8 @@ groups:
         annotations:
           summary: The memory of replica {{ $labels.replica_id }} of {{ $labels.cluster_name }} is almost full
           description: >-
-            The keys take {{ $value | humanizePercentage }} of what they may. At 100% the replica refuses to store
-            more. Delete keys, or give all replicas a larger heap.
+            The keys outside caches take {{ $value | humanizePercentage }} of the limit. At 100% the replica
+            refuses to store more. Delete keys, or give all replicas a larger heap.
             See docs/operate/monitoring.md#alarms
 
       # An idle cluster chooses a slot at least once a minute.

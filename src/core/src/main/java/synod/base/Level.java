@@ -24,7 +24,7 @@ package synod.base;
  *       databases, functions, subscribers, fields that expire, and all other commands for data of
  *       Redis 7.4 and Valkey 9.</td></tr>
  *   <tr><td>9</td><td>The rules of version 0.3. Only an unbroken run advances the time. An
- *       expiry keeps its time of day. A refusal is a code with fields.</td></tr>
+ *       expiry keeps its time of day. A refusal is a code with fields. There are caches.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -116,6 +116,9 @@ public final class Level {
 
   /** Scripts have coroutines. */
   public static final int COROUTINES = 9;
+
+  /** Keys can be a cache, and are then evicted. A lock is marked as one. */
+  public static final int CACHES = 9;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;

@@ -219,6 +219,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.IMPORTS;
   }
 
+  /** There are caches, and the record of a lock says that it is one. */
+  public boolean evicts() {
+    return level >= Level.CACHES;
+  }
+
   /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
   public boolean codesRefusals() {
     return level >= Level.COUNTED_LIMITS;

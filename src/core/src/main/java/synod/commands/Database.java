@@ -3,6 +3,7 @@ package synod.commands;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -61,6 +62,15 @@ public interface Database {
   Databases databases();
 
   Imports imports();
+
+  /** The {@code maxmemory-policy} of this database. */
+  String evictionPolicy();
+
+  /** How a key was used; empty unless it may be evicted and its policy counts uses. */
+  Optional<Use> useOf(Bytes name);
+
+  /** {@code frequency} is empty unless the policy goes by it. */
+  record Use(long idleMs, OptionalInt frequency) {}
 
   /** Whether an import holds this database. A key or field then exists even if it is overdue. */
   boolean isImporting();
@@ -287,6 +297,9 @@ public interface Database {
      * change of the lifetime keeps the token.
      */
     long token();
+
+    /** An existing string is a lock from now on, until it gets another value or name. */
+    void markAsLock();
 
     /** The memory that an existing key takes, in bytes. */
     long memory();

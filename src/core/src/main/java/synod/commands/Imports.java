@@ -18,6 +18,12 @@ public interface Imports {
   /** The end of an import deletes its notes, so their number bounds the time that this takes. */
   int MOST_NOTES = 1 << 14;
 
+  /**
+   * An import gathers a large value under a name with this prefix. Such a key is never evicted: the
+   * rest of the value would be taken for all of it.
+   */
+  String UNFINISHED = "synod:import:";
+
   /** The name of the import that holds a database. */
   Optional<Bytes> holderOf(int database);
 

@@ -23,6 +23,8 @@ import synod.paxos.LogTime;
 import synod.paxos.ReplicaId;
 import synod.paxos.Snapshots;
 import synod.paxos.StateMachine;
+import synod.store.caches.CacheEntry;
+import synod.store.caches.Caches;
 import synod.store.keys.CallTrace;
 import synod.store.keys.ChangeHistory;
 import synod.store.keys.Keyspace;
@@ -72,6 +74,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   private volatile StateSummary summary;
   private volatile Optional<Epoch> epoch;
   private volatile StoredCapacities capacities;
+  private volatile Caches caches;
 
   private volatile long begun;
 
@@ -84,6 +87,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Level.require(summary.level(), summary.applied());
     this.epoch = StoredEpoch.read(storage.tables());
     this.capacities = StoredCapacities.read(storage.tables());
+    this.caches = Caches.read(storage.tables());
     this.exactlyOnce = ExactlyOnce.load(storage.tables());
     this.expiry = new ExpiryIndex(storage.tables());
     this.history = new StateSummary.History(summary);
@@ -194,6 +198,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     }
     hooks.trace.ifPresent(keys::traceWith);
     List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
+    slot.beginCaches(caches);
     slot.removeExpired(commands.size());
     exactlyOnce.limitTo(capacities.agreed());
     exactlyOnce.beginSlot(keys.now(), keys.rules());
@@ -254,6 +259,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     StateSummary after = slot.stage(changes);
     storage.tables().commit(changes);
     capacities = slot.keys().limit().capacities();
+    caches = slot.caches();
     summary = after;
     history.add(after);
     return changes;
@@ -295,10 +301,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return ExpiryIndex.next(storage.tables());
   }
 
-  /** Whether the last slot has left expired or flushed keys, or elements, to later ones. */
+  /** Whether the last slot has left expired, flushed or cached keys, or elements, to later ones. */
   public boolean hasBacklog() {
     return storage.tables().size(Table.GARBAGE) > 0
         || nextExpiry() < time()
+        || caches.hasBacklog()
         || (storage.tables().size(Table.IMPORTS) > 0 && expiry.hasBacklog())
         || SpaceDirectory.hasDropped(storage.tables());
   }
@@ -336,6 +343,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     summary = StateSummary.read(storage.tables());
     epoch = StoredEpoch.read(storage.tables());
     capacities = StoredCapacities.read(storage.tables());
+    caches = Caches.read(storage.tables());
     history.add(summary);
     changes.restart(StoredValue.versionBefore(summary.applied() + 1));
   }
@@ -445,6 +453,16 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return reads.scripts();
   }
 
+  @Override
+  public Caches caches() {
+    return caches;
+  }
+
+  @Override
+  public Optional<CacheEntry> cacheEntry(long place) {
+    return reads.cacheEntry(place);
+  }
+
   /**
    * Answers the repeat of a numbered command from the last applied slot. The first answer is final,
    * so it does not matter how old this state is. Empty if the state has none.
@@ -462,6 +480,12 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   public long memory() {
     Tables tables = storage.tables();
     return Math.max(tables.footprint(), tables.memory() + compiled.memory());
+  }
+
+  /** The part of {@link #memory} that eviction cannot free. Only this makes a store full. */
+  public long fixedMemory() {
+    long spare = caches.spareBytes();
+    return spare == 0 ? memory() : Math.max(0, storage.tables().footprint() - spare);
   }
 
   /** What the members have announced that they can hold. */

@@ -35,7 +35,7 @@ final class SlotCommands {
     SlotWork work = new SlotWork(keys.rules());
     for (Command.Numbered command : commands) {
       CommandId id = command.id();
-      if (work.admits(id.session())) {
+      if (work.admits(id.session()) && !slot.isBehind()) {
         long workBefore = keys.work();
         Optional<CommandResult> result = sessions.apply(command, effect -> run(id, effect));
         long steps = keys.work() - workBefore;
@@ -60,6 +60,7 @@ final class SlotCommands {
       hooks.scriptsCalled(OptionalLong.of(id.session()), called);
     }
     hooks.ran(command, keys.nextVersion());
+    slot.makeRoom();
     return answer;
   }
 }

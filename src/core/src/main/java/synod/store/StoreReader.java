@@ -1,12 +1,15 @@
 package synod.store;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import synod.base.Bytes;
 import synod.commands.Database;
 import synod.commands.Reply;
 import synod.paxos.ReplicaId;
+import synod.store.caches.CacheEntry;
+import synod.store.caches.Caches;
 import synod.store.keys.SpaceDirectory;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
@@ -59,6 +62,11 @@ public interface StoreReader {
 
   /** The number of scripts that clients can call by their hash. */
   long scripts();
+
+  Caches caches();
+
+  /** The entry at a place in the index of the caches. */
+  Optional<CacheEntry> cacheEntry(long place);
 
   /** The rules of all users, by name. */
   SortedMap<String, Bytes> users();

@@ -13,6 +13,8 @@ import synod.commands.Database;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
 import synod.paxos.ReplicaId;
+import synod.store.caches.CacheEntry;
+import synod.store.caches.Caches;
 import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
 import synod.store.keys.ScanCursors;
@@ -120,6 +122,16 @@ final class TableReader implements StoreReader {
     long unshared = tables.unshared();
     long all = tables.memory();
     return () -> tables == machine.tables() ? Math.min(all, tables.unshared() - unshared) : all;
+  }
+
+  @Override
+  public Caches caches() {
+    return machine.caches();
+  }
+
+  @Override
+  public Optional<CacheEntry> cacheEntry(long place) {
+    return CacheEntry.at(place, machine.tables());
   }
 
   @Override

@@ -2,6 +2,7 @@ package synod.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -64,6 +65,11 @@ public record LiveSettings(
     public static String ofCluster(long bytes) {
       return "the cluster's limit of memory is the smallest of all members: "
           + Quantities.show(bytes < 1 << 20 ? bytes : bytes >> 20 << 20);
+    }
+
+    /** Reads a size as the file would have it; empty unless it is one, and more than 0. */
+    public static Optional<Long> sizeOf(String text) {
+      return Quantities.size(ConfigValueFactory.fromAnyRef(text)).filter(bytes -> bytes > 0);
     }
 
     public long bytes(long heap) {

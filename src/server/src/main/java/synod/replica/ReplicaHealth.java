@@ -42,7 +42,10 @@ final class ReplicaHealth {
     Capacities capacities = parts.capacities();
     this.resources =
         new ResourceGuard(
-            parts.storage().machine()::memory, () -> capacities.least().maxMemory(), disk);
+            parts.storage().machine()::memory,
+            parts.storage().machine()::fixedMemory,
+            () -> capacities.least().maxMemory(),
+            disk);
     this.leaderless =
         new LeaderlessWarning(parts.settings().liveness().suspect(), millis(), LOG::warn);
     this.pauses =

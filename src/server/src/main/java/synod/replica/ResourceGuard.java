@@ -37,6 +37,7 @@ final class ResourceGuard {
   private static final int CHECKS_PER_SEARCH = 100;
 
   private final LongSupplier used;
+  private final LongSupplier fixed;
   private final LongSupplier limit;
   private final ReplicaParts.Disk disk;
   private volatile long lastFree = Long.MAX_VALUE;
@@ -54,10 +55,12 @@ final class ResourceGuard {
    * All sizes are in bytes.
    *
    * @param used the memory that the state takes
+   * @param fixed the part of it that eviction cannot free
    * @param limit the memory that it may take
    */
-  ResourceGuard(LongSupplier used, LongSupplier limit, ReplicaParts.Disk disk) {
+  ResourceGuard(LongSupplier used, LongSupplier fixed, LongSupplier limit, ReplicaParts.Disk disk) {
     this.used = used;
+    this.fixed = fixed;
     this.limit = limit;
     this.disk = disk;
   }
@@ -103,6 +106,10 @@ final class ResourceGuard {
     return used.getAsLong();
   }
 
+  private long fixed() {
+    return fixed.getAsLong();
+  }
+
   long limit() {
     return limit.getAsLong();
   }
@@ -144,25 +151,25 @@ final class ResourceGuard {
 
   /** Whether the disk suffices, and the state exceeds its limit by at most an eighth. */
   boolean hasReserve() {
-    return used() - limit() <= limit() / 8 && shortOfDisk().isEmpty();
+    return fixed() - limit() <= limit() / 8 && shortOfDisk().isEmpty();
   }
 
   /**
    * A store is overfull only above its reserve, so scripts alone cannot make it refuse consumers.
    */
   Command.Room roomWhileShort() {
-    return Command.Room.of(used(), limit())
+    return Command.Room.of(fixed(), limit())
         .tighter(hasReserve() ? Command.Room.RESERVE : Command.Room.FULL);
   }
 
   /** The resource that is too short for commands that add data; empty if both suffice. */
   String full() {
-    return used() > limit() ? "memory" : shortOfDisk().isPresent() ? "disk" : "";
+    return fixed() > limit() ? "memory" : shortOfDisk().isPresent() ? "disk" : "";
   }
 
   /** Why this replica refuses commands that add data, for its log; empty if it does not. */
   Optional<String> shortage() {
-    return used() > limit()
+    return fixed() > limit()
         ? Optional.of(
             String.format(
                 Locale.ROOT,
@@ -181,7 +188,7 @@ final class ResourceGuard {
   }
 
   private Optional<NotDone> refusal() {
-    return used() > limit() ? Optional.of(NotDone.of(Cause.NO_MEMORY)) : refusalOfDisk();
+    return fixed() > limit() ? Optional.of(NotDone.of(Cause.NO_MEMORY)) : refusalOfDisk();
   }
 
   private static boolean grows(Command command) {

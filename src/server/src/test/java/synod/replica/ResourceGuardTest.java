@@ -17,6 +17,7 @@ class ResourceGuardTest {
   private static final Command PUT = Command.Call.of("set", "k", "k");
   private static final Command DELETE = Command.Call.of("del", "k");
 
+  private long cached;
   private long used = 50;
   private long free = 10 * ResourceGuard.LOG_RESERVE;
   private long reclaimable = 50;
@@ -24,6 +25,7 @@ class ResourceGuardTest {
   private final ResourceGuard guard =
       new ResourceGuard(
           () -> used,
+          () -> used - cached,
           () -> 100,
           new ReplicaParts.Disk() {
             @Override
@@ -60,6 +62,15 @@ class ResourceGuardTest {
   void admitsAllCommandsWhileThereIsSpace() {
     assertEquals(Optional.empty(), refusal(PUT));
     assertEquals(Optional.empty(), refusal(inSession(PUT)));
+  }
+
+  @Test
+  void aFullCacheRefusesNothing() {
+    used = 150;
+    cached = 50;
+
+    assertEquals(Optional.empty(), refusal(PUT));
+    assertEquals("", guard.full());
   }
 
   @Test

@@ -116,7 +116,11 @@ public final class ServerInScripts {
             + "\nredis_mode:standalone\narch_bits:64\n");
     sections.put(
         "Memory",
-        "used_memory:" + database.scripts().usedMemory() + "\nmaxmemory_policy:noeviction\n");
+        "used_memory:"
+            + database.scripts().usedMemory()
+            + "\nmaxmemory_policy:"
+            + database.evictionPolicy()
+            + "\n");
     sections.put("Persistence", "loading:0\n");
     sections.put("Replication", "role:master\n");
     sections.put("Cluster", "cluster_enabled:0\n");

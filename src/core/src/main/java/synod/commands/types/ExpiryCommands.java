@@ -44,11 +44,17 @@ public final class ExpiryCommands {
                   O_1,
                   "The remaining seconds of a key",
                   left(ms -> (ms + 500) / 1000))
-              .fast(),
-          reads("pttl", 2, Keys.FIRST, O_1, "The remaining ms of a key", left(ms -> ms)).fast(),
+              .fast()
+              .leavesIdle(),
+          reads("pttl", 2, Keys.FIRST, O_1, "The remaining ms of a key", left(ms -> ms))
+              .fast()
+              .leavesIdle(),
           reads("expiretime", 2, Keys.FIRST, O_1, "The second when a key expires", expiry(1000))
-              .fast(),
-          reads("pexpiretime", 2, Keys.FIRST, O_1, "The ms when a key expires", expiry(1)).fast());
+              .fast()
+              .leavesIdle(),
+          reads("pexpiretime", 2, Keys.FIRST, O_1, "The ms when a key expires", expiry(1))
+              .fast()
+              .leavesIdle());
 
   private ExpiryCommands() {}
 

@@ -33,7 +33,8 @@ public final class KeyCommands {
           reads("dbsize", 1, Keys.NONE, O_1, "The number of keys", KeyCommands::count).fast(),
           reads("exists", -2, Keys.ALL, O_M, "The number of keys that exist", KeyCommands::exist)
               .fast()
-              .tellsNoValue(),
+              .tellsNoValue()
+              .leavesIdle(),
           reads("touch", -2, Keys.ALL, O_M, "The number of keys that exist", KeyCommands::exist)
               .fast()
               .tellsNoValue(),
@@ -44,7 +45,8 @@ public final class KeyCommands {
               .onlyWrites(),
           reads("type", 2, Keys.FIRST, O_1, "The type of a value", KeyCommands::type)
               .fast()
-              .tellsNoValue(),
+              .tellsNoValue()
+              .leavesIdle(),
           reads("keys", 2, Keys.NONE, O_N, "All keys that match a pattern", KeyCommands::keys)
               .in(Category.DANGEROUS),
           reads(

@@ -79,7 +79,7 @@ public final class LockCommands {
     } else {
       return new Reply.Array(List.of(Reply.of(owner), new Reply.Int(key.timeToLive())));
     }
-    return new Reply.Int(key.token());
+    return held(key, database);
   }
 
   private static Reply renew(Arguments arguments, Database database) {
@@ -89,6 +89,13 @@ public final class LockCommands {
       return Reply.NIL;
     }
     ExpiryCommands.change(key, lifetime);
+    return held(key, database);
+  }
+
+  private static Reply held(Database.Key key, Database database) {
+    if (database.rules().evicts()) {
+      key.markAsLock();
+    }
     return new Reply.Int(key.token());
   }
 

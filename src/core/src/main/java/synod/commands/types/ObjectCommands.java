@@ -4,6 +4,7 @@ import static synod.commands.usage.Complexity.O_1;
 import static synod.commands.usage.RedisCommand.reads;
 
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import synod.commands.Arguments;
@@ -33,7 +34,8 @@ public final class ObjectCommands {
                   "key [SAMPLES n]: the memory that it takes, in bytes",
                   ObjectCommands::memory)
               .in(Category.READ)
-              .tellsNoValue(),
+              .tellsNoValue()
+              .leavesIdle(),
           reads(
                   "object encoding",
                   3,
@@ -42,7 +44,8 @@ public final class ObjectCommands {
                   "key: the encoding that Redis would choose for a large value of its type",
                   ofKey(key -> Reply.text(encoding(key))))
               .in(Category.KEYSPACE)
-              .tellsNoValue(),
+              .tellsNoValue()
+              .leavesIdle(),
           reads(
                   "object refcount",
                   3,
@@ -51,25 +54,28 @@ public final class ObjectCommands {
                   "key: always 1",
                   ofKey(key -> new Reply.Int(1)))
               .in(Category.KEYSPACE)
-              .tellsNoValue(),
+              .tellsNoValue()
+              .leavesIdle(),
           reads(
                   "object idletime",
                   3,
                   Keys.SECOND,
                   O_1,
-                  "key: always 0, since reads leave no trace",
-                  ofKey(key -> new Reply.Int(0)))
+                  "key: the seconds since a cached key was used; 0 for other keys",
+                  ObjectCommands::idleTime)
               .in(Category.KEYSPACE)
-              .tellsNoValue(),
+              .tellsNoValue()
+              .leavesIdle(),
           reads(
                   "object freq",
                   3,
                   Keys.SECOND,
                   O_1,
-                  "Fails, as in Redis without an LFU policy",
-                  ofKey(key -> NO_FREQUENCY))
+                  "key: how often a cached key was used, on a logarithmic scale",
+                  ObjectCommands::frequency)
               .in(Category.KEYSPACE)
-              .tellsNoValue());
+              .tellsNoValue()
+              .leavesIdle());
 
   private ObjectCommands() {}
 
@@ -81,6 +87,18 @@ public final class ObjectCommands {
       }
     }
     return ofKey(key -> new Reply.Int(key.memory())).run(arguments, database);
+  }
+
+  private static Reply idleTime(Arguments arguments, Database database) {
+    long ms = database.useOf(arguments.get(2)).map(Database.Use::idleMs).orElse(0L);
+    return ofKey(key -> new Reply.Int(ms / 1000)).run(arguments, database);
+  }
+
+  private static Reply frequency(Arguments arguments, Database database) {
+    OptionalInt counter =
+        database.useOf(arguments.get(2)).map(Database.Use::frequency).orElse(OptionalInt.empty());
+    return ofKey(key -> counter.isPresent() ? new Reply.Int(counter.getAsInt()) : NO_FREQUENCY)
+        .run(arguments, database);
   }
 
   /** Answers nil for a key that does not exist. */

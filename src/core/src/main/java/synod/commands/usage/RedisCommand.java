@@ -90,6 +90,11 @@ public record RedisCommand(
     return with(usage.with(Trait.MAY_TAKE_LONG));
   }
 
+  /** {@link Trait#LEAVES_IDLE}. */
+  public RedisCommand leavesIdle() {
+    return with(usage.with(Trait.LEAVES_IDLE));
+  }
+
   /** {@link Trait#AUDITED}. */
   public RedisCommand audited() {
     return with(usage.with(Trait.AUDITED));

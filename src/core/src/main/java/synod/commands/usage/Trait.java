@@ -12,6 +12,9 @@ public enum Trait {
   TAKES_PAYLOAD,
   /** Its changes send no keyspace notification, unless its function emits one. */
   NO_DEFAULT_EVENT,
+  /** It looks at its keys, and that does not keep them in a cache. */
+  LEAVES_IDLE,
+
   /** Its reply may be much larger than its arguments suggest. */
   RUNS_SCRIPT,
   /** A read of the store that the next write of its connection need not wait for. */

@@ -39,6 +39,7 @@ public final class AgreedLimit {
   private final long usedBefore;
   private StoredCapacities capacities = StoredCapacities.NONE;
   private boolean hasChanged;
+  private long spare;
 
   AgreedLimit(Tables tables, Undo undo, Rules rules) {
     this.tables = tables;
@@ -86,9 +87,14 @@ public final class AgreedLimit {
     return Math.min(bytes, used()) - usedBefore / 2 <= budget.room() - budget.needed();
   }
 
+  /** Eviction can free so many of the {@link #used} bytes, so they refuse no command. */
+  void countAsFree(long bytes) {
+    spare = bytes;
+  }
+
   /** The room for a command that begins now. */
   Room room() {
-    return Room.of(used(), agreed().maxMemory());
+    return Room.of(used() - spare, agreed().maxMemory());
   }
 
   /**
@@ -99,7 +105,7 @@ public final class AgreedLimit {
    */
   void check(long usedAtStart, boolean adds) {
     long limit = agreed().maxMemory();
-    long beyond = used() - limit;
+    long beyond = used() - spare - limit;
     boolean isTooFar = adds ? beyond > limit / 6 : beyond > limit / 3 && used() > halfTheHeap();
     if (isTooFar && used() > usedAtStart) {
       throw LimitExceeded.ofState();

@@ -62,6 +62,9 @@ public final class Calls {
     if (command instanceof Command.Subscribers report) {
       return subscribers(report, keys);
     }
+    if (command instanceof Command.OfCaches ofCaches) {
+      return AnswerCodec.encode(keys.openCaches().apply(ofCaches));
+    }
     return command instanceof Command.ChangeUser change
         ? changeUser(change, keys)
         : transaction((Transaction) command, keys);
@@ -195,7 +198,7 @@ public final class Calls {
     keys.beginCall(command);
     Reply reply = command.function().run(arguments, keys);
     keys.endCall(command);
-    keys.ran(arguments);
+    keys.ran(command, arguments);
     return reply;
   }
 

@@ -32,6 +32,9 @@ import synod.store.tables.Undo;
  * them, so the tables do not grow while they hold any.
  */
 final class ElementTables {
+  private static final int SAMPLED_PARTS = 4;
+  private static final int SAMPLED_PART = 16;
+
   private final Tables tables;
   private final Prices prices;
   private final boolean hasRanks;
@@ -115,6 +118,25 @@ final class ElementTables {
   static Optional<Bytes> name(long id, Bytes key) {
     ByteReader from = ByteReader.of(key);
     return from.readLong() == id ? Optional.of(from.readRest()) : Optional.empty();
+  }
+
+  /** The memory of the elements with an id. Of many, a few parts stand for all. */
+  long footprint(long id) {
+    return footprint(elements, id) + footprint(order, id);
+  }
+
+  private static long footprint(StagedTable table, long id) {
+    long first = table.rank(key(id, Bytes.EMPTY));
+    long count = table.rank(key(id + 1, Bytes.EMPTY)) - first;
+    if (count <= SAMPLED_PARTS * SAMPLED_PART) {
+      return table.footprint(first, count);
+    }
+    long sum = 0;
+    for (int part = 0; part < SAMPLED_PARTS; part++) {
+      long start = (count - SAMPLED_PART) * part / (SAMPLED_PARTS - 1);
+      sum += table.footprint(first + start, SAMPLED_PART);
+    }
+    return sum / (SAMPLED_PARTS * SAMPLED_PART) * count;
   }
 
   /** No key refers to this id any more. */

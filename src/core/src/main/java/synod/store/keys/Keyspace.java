@@ -15,6 +15,7 @@ import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CalledCommands;
+import synod.commands.CommandError;
 import synod.commands.CommandLimits;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
@@ -27,6 +28,8 @@ import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.paxos.Batch;
 import synod.paxos.TimeOfDay;
+import synod.store.caches.Caches;
+import synod.store.caches.StagedCaches;
 import synod.store.keys.StagedDatabases.Base;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -52,6 +55,10 @@ public final class Keyspace implements Database {
 
   private @Nullable RedisCommand running;
   private @Nullable CallTrace trace;
+
+  /** Null unless this is a slot, and the state has caches or a command was for them. */
+  private @Nullable CachedKeys cached;
+
   private int notifiedBefore;
   private boolean isInParts;
   private final StateSummary before;
@@ -194,7 +201,10 @@ public final class Keyspace implements Database {
   }
 
   /** A call has run without an error. */
-  void ran(Arguments arguments) {
+  void ran(RedisCommand command, Arguments arguments) {
+    if (cached != null) {
+      cached.called(command.usage(), arguments);
+    }
     if (trace != null) {
       trace.add(new CallTrace.Call(arguments, databases.selected()));
     }
@@ -433,6 +443,38 @@ public final class Keyspace implements Database {
   @Override
   public Cursors cursors() {
     return rules.scansAlwaysEnd() ? side.cursors(helpers.cursors()) : helpers.cursors();
+  }
+
+  // ---------------------------------------------------------------- caches
+
+  /** The slot begins with these caches. */
+  void beginCaches(Caches stored) {
+    cached = new CachedKeys(this, stored, before.chain());
+  }
+
+  @Nullable CachedKeys cached() {
+    return cached;
+  }
+
+  /** For a command that may add the first cache. */
+  StagedCaches openCaches() {
+    if (!rules.evicts()) {
+      throw CommandError.of("caches are new in this version: 'upgrade finish' permits them");
+    }
+    if (cached == null) {
+      beginCaches(Caches.NONE);
+    }
+    return Objects.requireNonNull(cached).caches();
+  }
+
+  @Override
+  public String evictionPolicy() {
+    return Caches.read(tables()).policyOf(databases.selected()).text();
+  }
+
+  @Override
+  public Optional<Use> useOf(Bytes name) {
+    return Caches.useOf(tables(), new DatabaseKey(databases.selected(), name), now());
   }
 
   // ---------------------------------------------------------------- calls

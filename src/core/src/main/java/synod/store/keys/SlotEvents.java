@@ -21,6 +21,7 @@ import synod.store.tables.Undo;
  * @param misses of clients that wait
  * @param log lines that scripts have written
  * @param changeUsers whether a user has changed
+ * @param evicted how many of the changes are evictions
  */
 public record SlotEvents(
     List<KeyChange> changes,
@@ -28,7 +29,8 @@ public record SlotEvents(
     List<Publication> messages,
     List<Miss> misses,
     List<String> log,
-    boolean changeUsers) {
+    boolean changeUsers,
+    int evicted) {
 
   /** A message that was published. */
   public record Publication(Topic channel, Bytes message) {}
@@ -50,8 +52,8 @@ public record SlotEvents(
    * A change of a key.
    *
    * @param version of the command; one command may change several keys
-   * @param event the name of the command in lower case, or {@code del}, {@code expired}, {@link
-   *     #ALL_DELETED}, {@link #SWAPPED}
+   * @param event the name of the command in lower case, or {@code del}, {@link #EXPIRED}, {@link
+   *     #EVICTED}, {@link #ALL_DELETED}, {@link #SWAPPED}
    * @param database of the key, or {@link #ALL_DATABASES}
    * @param record empty if the key is gone
    * @param isSuperseded the record is not known any more, and a later change of the key follows
@@ -63,6 +65,9 @@ public record SlotEvents(
       Bytes key,
       Optional<Bytes> record,
       boolean isSuperseded) {
+    public static final String EXPIRED = "expired";
+    public static final String EVICTED = "evicted";
+
     /** The event of a change that has deleted all keys. It names none of them. */
     public static final String ALL_DELETED = "flushdb";
 
@@ -146,7 +151,7 @@ public record SlotEvents(
   /** The same events, without the records of the changes. */
   public SlotEvents withoutValues() {
     List<KeyChange> bare = changes.stream().map(KeyChange::superseded).toList();
-    return new SlotEvents(bare, notifications, messages, misses, log, changeUsers);
+    return new SlotEvents(bare, notifications, messages, misses, log, changeUsers, evicted);
   }
 
   /** Collects the events while the commands of a slot run. */
@@ -184,6 +189,7 @@ public record SlotEvents(
     private long recordBytes;
 
     private boolean changeUsers;
+    private int evicted;
 
     /** No change before this place is a clearing that has not been taken. */
     private int firstClearing = Integer.MAX_VALUE;
@@ -196,12 +202,17 @@ public record SlotEvents(
     }
 
     public SlotEvents all() {
-      return new SlotEvents(changes, notifications.all(), messages, misses, log, changeUsers);
+      return new SlotEvents(
+          changes, notifications.all(), messages, misses, log, changeUsers, evicted);
     }
 
     /** Without this call the slot has no notifications. */
     public void collectNotifications() {
       notifications.collect();
+    }
+
+    List<KeyChange> changes() {
+      return changes;
     }
 
     Notifications notifications() {
@@ -226,6 +237,12 @@ public record SlotEvents(
       changeUsers = true;
     }
 
+    /** Like {@link #end}, after the deletion of one key. */
+    void endEviction(long version) {
+      evicted++;
+      end(version, KeyChange.EVICTED);
+    }
+
     void touched(StagedKey key) {
       if (touched.isEmpty() || touched.get(touched.size() - 1) != key) {
         touched.add(key);
@@ -235,7 +252,7 @@ public record SlotEvents(
     /** The present command ends here. */
     void end(long version, String event) {
       for (StagedKey key : touched) {
-        String what = key.header().isPresent() || event.equals("expired") ? event : "del";
+        String what = key.header().isPresent() || isOfStore(event) ? event : "del";
         KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
         if (key.draftBytes() == 0) {
           add(change, key);
@@ -245,6 +262,10 @@ public record SlotEvents(
         }
       }
       touched.clear();
+    }
+
+    private static boolean isOfStore(String event) {
+      return event.equals(KeyChange.EXPIRED) || event.equals(KeyChange.EVICTED);
     }
 
     /**

@@ -320,7 +320,8 @@ final class StagedKey implements Database.Key {
     return keys.rules().changesStringsInPlace()
         && (draft != null || sizeIfNew(record) >= keys.prices().heap().longString())
         && exists()
-        && StoredValue.isString(record.orElseThrow());
+        && StoredValue.isString(record.orElseThrow())
+        && !StoredValue.isLock(record.orElseThrow());
   }
 
   private ByteBuffer inPlace() {
@@ -378,6 +379,15 @@ final class StagedKey implements Database.Key {
       changeInPlace(StoredValue.header(keys.nextVersion(), next, token), 0, new byte[0]);
     } else {
       replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), next)));
+    }
+  }
+
+  @Override
+  public void markAsLock() {
+    Bytes header = record.orElseThrow();
+    if (!StoredValue.isLock(header)) {
+      long token = StoredValue.token(header);
+      replace(Optional.of(StoredValue.lock(keys.nextVersion(), expiry(), token, copyOfValue())));
     }
   }
 

@@ -4,6 +4,7 @@ import synod.base.Bytes;
 import synod.commands.HashFields;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
+import synod.store.caches.Caches;
 import synod.store.log.Command;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
@@ -18,11 +19,17 @@ import synod.store.tables.Tables;
  * one commit. The tables do not change before that commit.
  */
 public final class StagedSlot {
+  /** Beyond so many, an eviction shares the version of a command: a slot has no more. */
+  private static final int MOST_OWN_VERSIONS = 1 << (StoredValue.POSITION_BITS - 2);
+
   private final StateSummary before;
   private final Batch batch;
   private final ExpiryIndex expiry;
   private final Keyspace keys;
   private int commands;
+
+  /** The bytes of garbage that the slot has deleted since its caches last made room. */
+  private long deletedGarbage;
 
   public StagedSlot(Tables tables, Keyspace.Helpers helpers, StateSummary before, Batch batch) {
     this.before = before;
@@ -36,19 +43,31 @@ public final class StagedSlot {
     return keys;
   }
 
+  /** The caches of the state before the slot. It precedes all other changes. */
+  public void beginCaches(Caches stored) {
+    if (!stored.isEmpty()) {
+      keys.beginCaches(stored);
+    }
+  }
+
   /** Removes expired keys and fields, the keys of flushed databases, and elements without a key. */
   public void removeExpired(int commandsInSlot) {
     SlotEvents.Collector events = keys.events();
     long version = StoredValue.versionBefore(before.applied() + 1);
     expiry.removeExpired(keys.now(), new ExpiredKeys(keys, commandsInSlot));
     keys.useVersion(version);
-    events.end(version, "expired");
+    events.end(version, SlotEvents.KeyChange.EXPIRED);
     expiry.removeExpiredFields(keys.now(), new ExpiredFields(keys, commandsInSlot));
     events.end(version, HashFields.EXPIRED);
     events.notifications().forgetCommand();
+    long used = keys.limit().used();
     DroppedKeys.deleteSome(keys.databases(), keys.prices());
     if (keys.tables().size(Table.GARBAGE) > 0) {
       keys.elements().deleteGarbage();
+    }
+    CachedKeys cached = keys.cached();
+    if (cached != null) {
+      cached.makeRoom(used - keys.limit().used(), true);
     }
   }
 
@@ -56,9 +75,38 @@ public final class StagedSlot {
   public Bytes apply(Command command) {
     keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
     Bytes answer = Calls.apply(command, keys);
+    long used = keys.limit().used();
     keys.databases().deleteGarbageForWrites();
+    deletedGarbage = used - keys.limit().used();
     keys.events().copyDrafts(false);
     return answer;
+  }
+
+  /** Evicts for the last command. A client must not take that for a change of its own. */
+  public void makeRoom() {
+    CachedKeys cached = keys.cached();
+    if (cached == null) {
+      return;
+    }
+    boolean hasOwnVersion = commands < MOST_OWN_VERSIONS;
+    if (hasOwnVersion) {
+      keys.useVersion(StoredValue.version(before.applied() + 1, commands));
+    }
+    if (cached.makeRoom(deletedGarbage, false) && hasOwnVersion) {
+      commands++;
+    }
+  }
+
+  /** Whether the remaining commands have to wait until later slots have evicted more. */
+  public boolean isBehind() {
+    CachedKeys cached = keys.cached();
+    return cached != null && cached.caches().isBehind();
+  }
+
+  /** The caches after the slot. */
+  public Caches caches() {
+    CachedKeys cached = keys.cached();
+    return cached == null ? Caches.NONE : cached.caches().staged();
   }
 
   /** Adds all changed keys and the new summary to the changes of the slot. */
@@ -74,6 +122,8 @@ public final class StagedSlot {
       keys.limit().enter(Epoch.decode(batch.commands()));
     }
     sessions += keys.limit().stage(changes);
+    CachedKeys cached = keys.cached();
+    sessions += cached == null ? 0 : cached.caches().stage(changes);
     StateSummary after =
         before.next(batch, keys.databases().keys(), digest, sessions).withLastTime(keys.lastTime());
     after.stage(changes);

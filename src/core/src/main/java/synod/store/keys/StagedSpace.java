@@ -130,6 +130,12 @@ final class StagedSpace {
     return isCleared || keys.containsKey(name) || viewed.containsKey(name);
   }
 
+  /** The bytes that the record of a key lacks in a scan of the {@link #order}. */
+  int draftBytes(Bytes name) {
+    StagedKey staged = keys.get(name);
+    return staged == null ? 0 : staged.draftBytes();
+  }
+
   /** Keeps no record, and copies none. */
   StringParts string(Bytes name) {
     if (isStaged(name)) {

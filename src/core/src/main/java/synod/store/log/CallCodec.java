@@ -84,7 +84,7 @@ final class CallCodec {
     return watched;
   }
 
-  private static int upTo(int most, ByteReader from) {
+  static int upTo(int most, ByteReader from) {
     long number = from.readVarint();
     if (number < 0 || number > most) {
       throw new MalformedException("invalid database number " + number);

@@ -183,6 +183,31 @@ public sealed interface Command {
     public record Count(Topic topic, long subscribers) {}
   }
 
+  /**
+   * A command for the caches, since {@link Level#CACHES}. Answer: {@link Answer.Replied}, 1 if a
+   * cache has come or gone or the policy has changed, else 0.
+   */
+  sealed interface OfCaches extends Command {
+    /**
+     * Makes the keys of a database that have this prefix a cache, or changes its size.
+     *
+     * @param maxBytes 0 if it has no size of its own
+     */
+    record Add(int database, Bytes prefix, long maxBytes) implements OfCaches {}
+
+    /** Ends a cache. Its keys stay. */
+    record Remove(int database, Bytes prefix) implements OfCaches {}
+
+    /** Sets the policy for all keys outside the named caches. */
+    record SetPolicy(EvictionPolicy policy) implements OfCaches {}
+
+    /** Sums up what the clients of one replica have read. */
+    record Reads(List<Read> keys) implements OfCaches {}
+
+    /** The key at this place in the index was read. Its counter rises by so many steps. */
+    record Read(long place, int steps) {}
+  }
+
   // ---------------------------------------------------------------- sessions
 
   /**

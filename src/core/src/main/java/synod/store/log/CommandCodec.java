@@ -19,7 +19,8 @@ import synod.store.tables.MalformedException;
  *   length    varint   of all bytes that follow
  *   code      1 byte   1 to 8: {@link OldCommands}, 9 session request: {@link
  *                      SessionRequestCodec}, 10 call, 11 transaction,
- *                      12 change of a user, 13 announcement, 20 subscribers: {@link CallCodec}
+ *                      12 change of a user, 13 announcement, 20 subscribers: {@link CallCodec},
+ *                      21 caches: {@link CacheCodec}
  *   id                 see {@link CommandId#encode}
  *   fields             see the class of the code
  * </pre>
@@ -33,6 +34,7 @@ public final class CommandCodec {
   private static final int CHANGE_OF_USER = 12;
   private static final int ANNOUNCE = 13;
   private static final int SUBSCRIBERS = 20;
+  private static final int CACHES = 21;
 
   private CommandCodec() {}
 
@@ -90,6 +92,8 @@ public final class CommandCodec {
       return ANNOUNCE;
     } else if (command instanceof Command.Subscribers) {
       return SUBSCRIBERS;
+    } else if (command instanceof Command.OfCaches) {
+      return CACHES;
     }
     return command instanceof Command.ChangeUser ? CHANGE_OF_USER : SESSION;
   }
@@ -109,6 +113,8 @@ public final class CommandCodec {
       CallCodec.encode(announce, to);
     } else if (command instanceof Command.Subscribers subscribers) {
       CallCodec.encode(subscribers, to);
+    } else if (command instanceof Command.OfCaches ofCaches) {
+      CacheCodec.encode(ofCaches, to);
     }
   }
 
@@ -123,6 +129,7 @@ public final class CommandCodec {
       case TRANSACTION -> CallCodec.transaction(from);
       case CHANGE_OF_USER -> CallCodec.changeOfUser(from);
       case SUBSCRIBERS -> CallCodec.subscribers(from);
+      case CACHES -> CacheCodec.decode(from);
       case ANNOUNCE -> CallCodec.announce(from);
       default -> throw new MalformedException("unknown command code " + code);
     };

@@ -55,7 +55,28 @@ final class CommandText {
     } else if (command instanceof Command.Subscribers report) {
       text.append("subscribers at replica ").append(report.replica());
       text.append(report.counts().isEmpty() ? " end" : " change");
+    } else if (command instanceof Command.OfCaches ofCaches) {
+      add(ofCaches);
     }
+  }
+
+  private void add(Command.OfCaches command) {
+    if (command instanceof Command.OfCaches.Add add) {
+      text.append("cache add ").append(add.database());
+      prefix(add.prefix());
+      text.append(add.maxBytes() > 0 ? " size " + add.maxBytes() : "");
+    } else if (command instanceof Command.OfCaches.Remove remove) {
+      text.append("cache remove ").append(remove.database());
+      prefix(remove.prefix());
+    } else if (command instanceof Command.OfCaches.SetPolicy change) {
+      text.append("maxmemory-policy ").append(change.policy().text());
+    } else if (command instanceof Command.OfCaches.Reads reads) {
+      text.append("reads of ").append(reads.keys().size()).append(" cached keys");
+    }
+  }
+
+  private void prefix(Bytes prefix) {
+    text.append(prefix.size() > 0 ? " prefix " + shortened(prefix) : "");
   }
 
   private void database(Command.CallLimits limits) {

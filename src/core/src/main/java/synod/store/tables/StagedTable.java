@@ -181,6 +181,21 @@ public final class StagedTable {
     return key;
   }
 
+  /** The sum of the {@link Footprint}s of so many records from a rank on. It copies no value. */
+  public long footprint(long rank, long count) {
+    long sum = 0;
+    long at = rank;
+    for (Found found = pieces.at(at); found != null && at < rank + count; found = pieces.at(at)) {
+      long part = Math.min(rank + count, found.rank() + found.piece().count()) - at;
+      sum +=
+          found.piece() instanceof Written record
+              ? Footprint.of(record.key().size(), record.value().size())
+              : tables.footprint(table, keyAt(at), part);
+      at += part;
+    }
+    return sum;
+  }
+
   // ---------------------------------------------------------------- scans
 
   /** Visits the records from this key on. The visitor must not change the table. */

@@ -15,10 +15,10 @@ import synod.commands.Lifetime;
  * <pre>
  *   version     8 bytes   of the last change; the highest bit is set unless the value is a string
  *   expiry      8 bytes   time in the log in ms, 0 if the key does not expire; the highest bit is
- *                         set if a time of day or a fencing token follows
- *   mark        1 byte    only with a time of day: 0x80, or 0x81 if a token follows that. No token
- *                         begins with these bytes
- *   time of day varint    of the expiry, in ms since 1970
+ *                         set if a mark or a fencing token follows
+ *   mark        1 byte    only with a time of day or for a lock: 0x80, plus 1 if a token follows,
+ *                         plus 2 for a lock. No token begins with such a byte
+ *   time of day varint    only with a mark: of the expiry, in ms since 1970; 0 if there is none
  *   token       8 bytes   only if it is not the version
  *   value                 of a string; otherwise
  *     type      1 byte    position in {@link DataType}
@@ -51,8 +51,9 @@ public final class StoredValue {
       HEADER + 1 + ByteWriter.varintSize(Long.MAX_VALUE) + Long.BYTES;
 
   private static final long NO_EXPIRY = 0;
-  private static final int TIME_OF_DAY = 0x80;
-  private static final int TIME_OF_DAY_AND_TOKEN = 0x81;
+  private static final int MARK = 0x80;
+  private static final int MARK_OF_TOKEN = 1;
+  private static final int MARK_OF_LOCK = 2;
   private static final List<DataType> TYPES = List.of(DataType.values());
 
   private StoredValue() {}
@@ -99,30 +100,35 @@ public final class StoredValue {
   }
 
   /** All that precedes the value. The highest bit of {@code version} is as in the record. */
-  private record Header(long version, Expiry expiry, long token) {
+  private record Header(long version, Expiry expiry, long token, boolean isLock) {
     static Header read(ByteReader from) {
       long version = from.readLong();
       long expiry = from.readLong();
       boolean hasToken = expiry < 0;
       long timeOfDay = 0;
-      if (hasToken && from.peekByte() >= TIME_OF_DAY) {
-        hasToken = from.readByte() == TIME_OF_DAY_AND_TOKEN;
+      int mark = 0;
+      if (hasToken && from.peekByte() >= MARK) {
+        mark = from.readByte();
+        hasToken = (mark & MARK_OF_TOKEN) != 0;
         timeOfDay = from.readVarint();
       }
       long token = hasToken ? from.readLong() : version & Long.MAX_VALUE;
-      return new Header(version, new Expiry(timeIn(expiry), timeOfDay), token);
+      return new Header(
+          version, new Expiry(timeIn(expiry), timeOfDay), token, (mark & MARK_OF_LOCK) != 0);
     }
 
     /** Begins a record whose value has this many bytes. */
     ByteWriter write(int valueBytes) {
       boolean hasToken = token != (version & Long.MAX_VALUE);
       int more = hasToken ? Long.BYTES : 0;
-      more += expiry.hasTimeOfDay() ? 1 + ByteWriter.varintSize(expiry.timeOfDay()) : 0;
+      boolean hasMark = isLock || expiry.hasTimeOfDay();
+      more += hasMark ? 1 + ByteWriter.varintSize(expiry.timeOfDay()) : 0;
       long at = expiry.isNever() ? NO_EXPIRY : expiry.at();
       ByteWriter record = new ByteWriter(HEADER + more + valueBytes);
       record.putLong(version).putLong(more > 0 ? at | Long.MIN_VALUE : at);
-      if (expiry.hasTimeOfDay()) {
-        record.putByte(hasToken ? TIME_OF_DAY_AND_TOKEN : TIME_OF_DAY).varint(expiry.timeOfDay());
+      if (hasMark) {
+        record.putByte(MARK + (hasToken ? MARK_OF_TOKEN : 0) + (isLock ? MARK_OF_LOCK : 0));
+        record.varint(expiry.timeOfDay());
       }
       return hasToken ? record.putLong(token) : record;
     }
@@ -165,12 +171,24 @@ public final class StoredValue {
   }
 
   private static Bytes encode(long version, Expiry expiry, long token, Bytes value) {
-    return new Header(version, expiry, token).write(value.size()).raw(value).done();
+    return new Header(version, expiry, token, false).write(value.size()).raw(value).done();
   }
 
   /** Encodes the same value with another version and expiry. */
   public static Bytes withExpiry(Bytes record, long version, Expiry expiry) {
-    return encode(record, version, expiry, token(record));
+    Header old = Header.read(ByteReader.of(record));
+    return old.isLock()
+        ? lock(version, expiry, old.token(), value(record))
+        : encode(record, version, expiry, old.token());
+  }
+
+  /** Encodes a lock: a string that is never evicted, until it gets another value or name. */
+  public static Bytes lock(long version, Expiry expiry, long token, Bytes owner) {
+    return new Header(version, expiry, token, true).write(owner.size()).raw(owner).done();
+  }
+
+  public static boolean isLock(Bytes record) {
+    return Header.read(ByteReader.of(record)).isLock();
   }
 
   /** Encodes a string that is that of {@code record}, if any, with a part replaced. */

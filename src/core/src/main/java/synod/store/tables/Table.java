@@ -36,6 +36,9 @@ public enum Table {
   SUBSCRIBERS(20),
   /** By database and by name: {@code StoredImports}. */
   IMPORTS(31),
+  /** One record for all, and by cache and hash: {@code Caches}, {@code CacheIndex}. */
+  CACHES(33),
+
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),
   /** {@link #DATA} and {@link #EXPIRY} for each {@link Space} but the first. */

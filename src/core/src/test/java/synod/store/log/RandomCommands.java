@@ -15,7 +15,7 @@ import synod.store.tables.ByteWriter;
 /** Random commands of every class. */
 final class RandomCommands {
   /** The number of classes of commands. */
-  static final int CLASSES = 7;
+  static final int CLASSES = 8;
 
   private final Random random;
 
@@ -31,6 +31,19 @@ final class RandomCommands {
   static List<Command> ofEachClass(Random random) {
     RandomCommands any = new RandomCommands(random);
     return Stream.iterate(0, i -> i + 1).limit(CLASSES).map(any::any).toList();
+  }
+
+  private Command ofCaches() {
+    return switch (random.nextInt(4)) {
+      case 0 -> new Command.OfCaches.Add(one(0, 1, 300), bytes(9), number() >>> 1);
+      case 1 -> new Command.OfCaches.Remove(one(0, 1, 300), bytes(9));
+      case 2 ->
+          new Command.OfCaches.SetPolicy(
+              EvictionPolicy.ALL.get(random.nextInt(EvictionPolicy.ALL.size())));
+      default ->
+          new Command.OfCaches.Reads(
+              List.of(new Command.OfCaches.Read(number(), random.nextInt(256))));
+    };
   }
 
   private Command any(int which) {
@@ -52,6 +65,7 @@ final class RandomCommands {
                   new Command.Subscribers.Count(
                       new Topic(Topic.Kind.values()[random.nextInt(3)], bytes(9)),
                       number() >>> 1)));
+      case 6 -> ofCaches();
       default ->
           new Command.Announce(
               new ReplicaId(1 + random.nextInt(9)),

@@ -37,6 +37,7 @@ public final class Client {
   private String lastCommand = "NULL";
   private boolean monitoring;
   private boolean waiting;
+  private boolean touchesKeys = true;
   private boolean mayOnlyAskReadiness;
   private Optional<User> user = Optional.empty();
   private boolean isUnlimited;
@@ -153,6 +154,15 @@ public final class Client {
   }
 
   /** Whether a command of the client waits until a key has something. */
+  /** Whether its reads keep a key in a cache: not after {@code CLIENT NO-TOUCH ON}. */
+  public boolean touchesKeys() {
+    return touchesKeys;
+  }
+
+  public void setTouchesKeys(boolean on) {
+    touchesKeys = on;
+  }
+
   public boolean isWaiting() {
     return waiting;
   }
@@ -288,6 +298,7 @@ public final class Client {
     session = 0;
     name = "";
     memory.payLast(false);
+    touchesKeys = true;
     transaction.end();
     transaction.release();
   }
@@ -350,7 +361,8 @@ public final class Client {
             + (traffic.channels() + traffic.patterns() + traffic.shards() > 0 ? "P" : "")
             + (transaction.isOpen() ? "x" : "")
             + tracker.map(ClientTracker::flags).orElse("")
-            + (memory.paysLast() ? "e" : "");
+            + (memory.paysLast() ? "e" : "")
+            + (touchesKeys ? "" : "T");
     return flags.isEmpty() ? "N" : flags;
   }
 }

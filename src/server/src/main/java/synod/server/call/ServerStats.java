@@ -21,6 +21,7 @@ public final class ServerStats {
   public final Count hits = new Count();
   public final Count misses = new Count();
   public final Count expiredKeys = new Count();
+  public final Count evictedKeys = new Count();
   public final Rate commandRate = new Rate(commands::sum);
   public final Rate inputRate = new Rate(bytesIn::sum);
   public final Rate outputRate = new Rate(bytesOut::sum);
@@ -57,6 +58,7 @@ public final class ServerStats {
     List.of(eventsDropped, monitorDropped, bytesIn, bytesOut, hits, misses, expiredKeys)
         .forEach(Count::reset);
     evictedClients.reset();
+    evictedKeys.reset();
     errors.clear();
     peakHeap = 0;
   }

@@ -147,6 +147,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
   public void applied(SlotEvents events) {
     loop.check();
     countExpired(events);
+    stats.evictedKeys.add(events.evicted());
     changes += events.changes().size();
     if (events.changeUsers()) {
       post(() -> tell(Listener::usersChanged));

@@ -25,7 +25,6 @@ import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
-import synod.server.call.ServerStats;
 import synod.server.call.Subcommands;
 import synod.store.StoreReader;
 import synod.store.log.Command;
@@ -56,13 +55,13 @@ public final class StoreAccess {
       ReplicatedStore replica,
       AccessControl access,
       ServerSettings.Limits limits,
-      ServerStats stats,
+      StoreRead.Starter reads,
       DatabaseSelection databases) {
     this.databases = databases;
     this.replica = replica;
     this.access = access;
     this.limits = limits;
-    this.reads = new StoreRead.Starter(replica, stats);
+    this.reads = reads;
   }
 
   AccessControl access() {

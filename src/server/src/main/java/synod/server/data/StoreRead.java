@@ -19,20 +19,21 @@ import synod.store.log.Command.CallLimits;
  * it is counted and tracked here. A read that meets a due key stays at the head of its connection,
  * and runs again after a slot.
  */
-final class StoreRead {
+public final class StoreRead {
   private final Call call;
   private final Usage usage;
   private final ReplicatedStore replica;
   private final ServerStats stats;
+  private final CacheReads cacheReads;
   private final Optional<ClientTracker> tracker;
   private final Pipeline.Read read;
 
-  private StoreRead(
-      Call call, Usage usage, CallLimits limits, ReplicatedStore replica, ServerStats stats) {
+  private StoreRead(Call call, Usage usage, CallLimits limits, Starter starter) {
     this.call = call;
     this.usage = usage;
-    this.replica = replica;
-    this.stats = stats;
+    this.replica = starter.replica();
+    this.stats = starter.stats();
+    this.cacheReads = starter.cacheReads();
     this.tracker = call.client().tracker().filter(ClientTracker::tracksReads);
     this.read =
         call.connection()
@@ -44,9 +45,9 @@ final class StoreRead {
   }
 
   /** Begins the reads of all connections. */
-  record Starter(ReplicatedStore replica, ServerStats stats) {
+  public record Starter(ReplicatedStore replica, ServerStats stats, CacheReads cacheReads) {
     void begin(Call call, Usage usage, CallLimits limits) {
-      Pipeline.Read read = new StoreRead(call, usage, limits, replica, stats).read;
+      Pipeline.Read read = new StoreRead(call, usage, limits, this).read;
       call.afterAnswer(read::end);
       replica.read(read);
     }
@@ -56,6 +57,7 @@ final class StoreRead {
     if (tracker.isPresent()) {
       tracker.get().track(usage.keys().of(new Arguments(call.arguments())));
     }
+    cacheReads.count(call, usage);
     long began = System.nanoTime();
     return counted(read.reply(replica.state()), System.nanoTime() - began);
   }

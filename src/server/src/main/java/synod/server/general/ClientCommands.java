@@ -46,7 +46,7 @@ public final class ClientCommands {
                 own("reply", 3, "ON, OFF or SKIP: which requests get a reply", this::reply)
                     .with(Trait.NOT_IN_TRANSACTION),
                 ofAll("no-evict", 3, "ON or OFF: is closed last if memory runs out", this::noEvict),
-                own("no-touch", 3, "ON or OFF: reads never touch a key", this::onOrOff),
+                own("no-touch", 3, "ON or OFF: its reads keep no key in a cache", this::noTouch),
                 own(
                     "capa",
                     -3,
@@ -159,6 +159,11 @@ public final class ClientCommands {
       throw CommandError.of("syntax error");
     }
     call.answer(Reply.OK);
+  }
+
+  private void noTouch(Call call) {
+    onOrOff(call);
+    call.client().setTouchesKeys(call.is(2, "OFF"));
   }
 
   private void noEvict(Call call) {

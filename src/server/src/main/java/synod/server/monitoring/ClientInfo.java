@@ -87,7 +87,7 @@ public final class ClientInfo {
     lines.put("keyspace_hits", stats.hits);
     lines.put("keyspace_misses", stats.misses);
     lines.put("expired_keys", stats.expiredKeys);
-    lines.put("evicted_keys", 0);
+    lines.put("evicted_keys", stats.evictedKeys);
     lines.put("evicted_clients", stats.evictedClients);
     lines.put("pubsub_channels", pubSub.count(Topic.Kind.CHANNEL));
     lines.put("pubsub_patterns", pubSub.count(Topic.Kind.PATTERN));

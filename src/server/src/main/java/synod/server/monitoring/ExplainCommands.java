@@ -25,6 +25,8 @@ import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Connections;
 import synod.server.call.Outcomes;
+import synod.store.caches.Cache;
+import synod.store.caches.CacheEntry;
 import synod.store.log.Command;
 import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
@@ -41,6 +43,7 @@ import synod.store.log.Outcome;
  *                             that names the key: named.slot named.time named.command. If it is a
  *                             lock that a client of this replica took: holder.client (its id,
  *                             address and name), holder.at (ms since 1970), holder.connected.
+ *                             In a cache: cache.policy cache.evicted cache.evictable.
  *                             With DB n it looks into that database, not the selected one
  *   SYNOD HISTORY [count]     lines: micros times kind text
  * </pre>
@@ -141,6 +144,16 @@ public final class ExplainCommands {
       fields.put("place", Long.toString(version & ((1L << PLACE_BITS) - 1)));
       fields.put("left", remaining(key, time));
       locks.find(key).ifPresent(holder -> addHolder(holder, fields));
+    }
+    Cache cache = data.state().caches().of(key.database(), key.name());
+    if (cache != null) {
+      fields.put("cache.policy", cache.policy().text());
+      fields.put("cache.evicted", Long.toString(cache.evicted()));
+      fields.put(
+          "cache.evictable",
+          data.state().cacheEntry(CacheEntry.placeOf(cache, key.name())).isPresent()
+              ? "yes"
+              : "no");
     }
     return fields;
   }

@@ -31,7 +31,7 @@ public final class InfoText {
       SaveCommands saves) {
     add("Server", replica::server);
     add("Clients", clients::clients);
-    add("Memory", () -> joined(replica.memory(), clients.memory()));
+    sections.put("Memory", call -> joined(replica.memory(call), clients.memory()));
     add("Persistence", saves::info);
     add("Stats", clients::stats);
     add("Replication", replication);

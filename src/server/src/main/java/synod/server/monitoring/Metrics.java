@@ -254,6 +254,14 @@ public final class Metrics {
               "What they may take. Beyond it the replica refuses to store more",
               now -> now.status.resources().maxMemory()),
           gauge(
+              "synod_cache_memory_bytes",
+              "The part of their memory that eviction frees when other data needs it",
+              now -> now.replica().state().caches().bytes()),
+          counter(
+              "synod_evicted_keys_total",
+              "Keys that were evicted from caches",
+              now -> now.of.stats.evictedKeys.sum()),
+          gauge(
               "synod_heap_bytes",
               "Java heap in use, garbage included",
               now -> Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()),

@@ -20,6 +20,7 @@ import synod.server.admin.StatusFields;
 import synod.server.call.Call;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
+import synod.store.caches.Caches;
 import synod.store.keys.SpaceDirectory;
 
 /** The sections of INFO about the process, the replica and its data. */
@@ -78,7 +79,7 @@ public final class ReplicaInfo {
     return lines;
   }
 
-  Map<String, Object> memory() {
+  Map<String, Object> memory(Call call) {
     Map<String, Object> lines = new LinkedHashMap<>();
     putSize(lines, "used_memory", stats.sampleHeap());
     usage.residentBytes().ifPresent(bytes -> putSize(lines, "used_memory_rss", bytes));
@@ -87,7 +88,9 @@ public final class ReplicaInfo {
     lines.put("used_memory_dataset", resources.memory());
     usage.bytesOfMachine().ifPresent(bytes -> putSize(lines, "total_system_memory", bytes));
     putSize(lines, "maxmemory", resources.maxMemory());
-    lines.put("maxmemory_policy", "noeviction");
+    Caches caches = replica.state().caches();
+    lines.put("maxmemory_policy", caches.policyOf(call.database()).text());
+    lines.put("used_memory_caches", caches.bytes());
     lines.put("number_of_cached_scripts", replica.state().scripts());
     return lines;
   }

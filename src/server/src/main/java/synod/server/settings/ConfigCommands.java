@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.Arguments;
@@ -23,6 +23,7 @@ import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.ServerSettings;
+import synod.store.log.EvictionPolicy;
 
 /**
  * {@code CONFIG GET}, {@code SET} and {@code REWRITE}, and two subcommands of {@code SYNOD} that
@@ -41,9 +42,13 @@ public final class ConfigCommands {
   /** Clients that name notifications always get them. This decides only about other patterns. */
   private static final String NOTIFICATIONS = "notify-keyspace-events";
 
+  /** It is in the log, and not in the file. */
+  private static final String POLICY = "maxmemory-policy";
+
   private final ServerSettings server;
   private final RunningSettings settings;
   private final AccessControl access;
+  private final CacheCommands caches;
   private final Consumer<Boolean> notifyAllPatterns;
 
   /** The rights for a {@code CONFIG SET} that is more than a check of the present values. */
@@ -54,11 +59,13 @@ public final class ConfigCommands {
       ServerSettings server,
       RunningSettings settings,
       AccessControl access,
+      CacheCommands caches,
       Consumer<Boolean> notifyAllPatterns) {
     this.notifyAllPatterns = notifyAllPatterns;
     this.server = server;
     this.settings = settings;
     this.access = access;
+    this.caches = caches;
   }
 
   public List<CommandSpec> belowConfig() {
@@ -90,7 +97,7 @@ public final class ConfigCommands {
             .map(pattern -> new Glob(Arguments.lowerCase(pattern)))
             .toList();
     List<Reply> found = new ArrayList<>();
-    all()
+    all(call)
         .forEach(
             (name, value) -> {
               if (patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(name)))) {
@@ -105,7 +112,7 @@ public final class ConfigCommands {
    * Settings that also exist in Redis have the same names. Synod makes no snapshots by time ({@code
    * save}), and syncs every write to a log before it answers ({@code appendonly}).
    */
-  private Map<String, String> all() {
+  private Map<String, String> all(Call call) {
     ServerSettings.Limits limits = server.limits();
     Map<String, String> all = new TreeMap<>(settings.now().values());
     for (RedisName name : RedisName.values()) {
@@ -115,7 +122,7 @@ public final class ConfigCommands {
     all.put("port", Integer.toString(server.port()));
     all.put("commandlog-request-larger-than", "-1");
     all.put("commandlog-reply-larger-than", "-1");
-    all.put("maxmemory-policy", "noeviction");
+    all.put(POLICY, caches.caches().policyOf(call.database()).text());
     all.put(NOTIFICATIONS, "AKE");
     all.put("tcp-keepalive", Long.toString(server.keepAlive().plusMillis(999).toSeconds()));
     all.put("proto-max-bulk-len", Integer.toString(limits.maxValueBytes()));
@@ -144,8 +151,8 @@ public final class ConfigCommands {
   private void set(Call call) {
     Map<String, Pair> pairs = pairs(call);
     if (access.mayRun(call.client(), realChange, call.arguments())) {
-      set(call, pairs, change -> Reply.OK);
-    } else if (pairs.values().stream().allMatch(Pair::isSo)) {
+      set(call, pairs, (change, more) -> Reply.OK);
+    } else if (pairs.values().stream().allMatch(Pair::isSo) && !changesPolicy(call)) {
       switchNotifications(call);
       call.answer(Reply.OK);
     } else {
@@ -157,16 +164,66 @@ public final class ConfigCommands {
     set(call, pairs(call), this::fields);
   }
 
-  private void set(Call call, Map<String, Pair> pairs, Function<Change, Reply> reply) {
+  private void set(
+      Call call, Map<String, Pair> pairs, BiFunction<Change, List<String>, Reply> reply) {
+    Optional<EvictionPolicy> policy = policyToWrite(call);
     Map<String, String> values = new LinkedHashMap<>();
     pairs.forEach((key, pair) -> values.put(key, pair.value()));
     try {
-      settings.set(values).thenAccept(change -> answer(call, change, reply.apply(change)));
+      settings.set(values).thenAccept(change -> finish(call, change, policy, reply));
       switchNotifications(call);
     } catch (RunningSettings.Refused e) {
       Pair pair = Objects.requireNonNull(pairs.get(e.key));
       throw failure(pair.name(), UserText.inLine(String.valueOf(e.getMessage())));
     }
+  }
+
+  private void finish(
+      Call call,
+      Change change,
+      Optional<EvictionPolicy> policy,
+      BiFunction<Change, List<String>, Reply> reply) {
+    if (policy.isEmpty()) {
+      answer(call, change, reply.apply(change, List.of()));
+      return;
+    }
+    call.setNote(settings.describe(change));
+    List<String> line = List.of(POLICY + " is " + policy.get().text() + ", for the whole store");
+    caches.setPolicy(call, policy.get(), done -> reply.apply(change, line));
+  }
+
+  /** The policy that a request names. */
+  private static Optional<EvictionPolicy> policy(Call call) {
+    Optional<EvictionPolicy> policy = Optional.empty();
+    for (int i = 2; i < call.size(); i += 2) {
+      if (call.is(i, POLICY)) {
+        Optional<EvictionPolicy> named = EvictionPolicy.find(call.text(i + 1));
+        if (named.isEmpty()) {
+          List<String> all = EvictionPolicy.ALL.stream().map(EvictionPolicy::text).toList();
+          throw failure(
+              call.argument(i),
+              "argument(s) must be one of the following: " + String.join(", ", all));
+        }
+        if (policy.isPresent() && !policy.equals(named)) {
+          throw failure(call.argument(i), "duplicate parameter");
+        }
+        policy = named;
+      }
+    }
+    return policy;
+  }
+
+  private boolean changesPolicy(Call call) {
+    return policy(call).filter(policy -> policy != caches.caches().policy()).isPresent();
+  }
+
+  /** A level without caches has no other policy than {@code noeviction}, so that needs no slot. */
+  private Optional<EvictionPolicy> policyToWrite(Call call) {
+    Optional<CommandError> refusal = caches.refusal();
+    if (refusal.isPresent() && changesPolicy(call)) {
+      throw refusal.get();
+    }
+    return policy(call).filter(policy -> refusal.isEmpty());
   }
 
   /** In Redis, notifications are off unless the flags name one of their two kinds of channels. */
@@ -191,7 +248,7 @@ public final class ConfigCommands {
     if (call.size() % 2 != 0) {
       throw CommandError.syntax();
     }
-    Map<String, String> present = all();
+    Map<String, String> present = all(call);
     Map<String, Pair> pairs = new LinkedHashMap<>();
     for (int i = 2; i < call.size(); i += 2) {
       String name = call.text(i).toLowerCase(Locale.ROOT);
@@ -206,7 +263,7 @@ public final class ConfigCommands {
         if (earlier != null && !earlier.value().equals(pair.value())) {
           throw failure(pair.name(), "duplicate parameter");
         }
-      } else if (!isSo) {
+      } else if (!isSo && !name.equals(POLICY)) {
         throw failure(call.argument(i), "can't set immutable config: see conf/synod.conf");
       }
     }
@@ -224,7 +281,7 @@ public final class ConfigCommands {
   private void reload(Call call) {
     settings.reload(
         call.connection().loop(),
-        change -> answer(call, change, fields(change)),
+        change -> answer(call, change, fields(change, List.of())),
         problems -> call.answer(Reply.error(notReloaded(problems))));
   }
 
@@ -238,9 +295,10 @@ public final class ConfigCommands {
     call.answer(reply);
   }
 
-  private Reply fields(Change change) {
+  private Reply fields(Change change, List<String> moreLines) {
     Map<String, String> fields = new LinkedHashMap<>();
     change.lines().forEach(line -> fields.put("line." + fields.size(), line));
+    moreLines.forEach(line -> fields.put("line." + fields.size(), line));
     if (change.changesMemory()) {
       fields.put("maxmemory", Long.toString(settings.memoryOfCluster()));
     }

@@ -154,6 +154,9 @@ class AlarmsTest {
     expect("two differ", Map.of(of("differing_replicas", 2), constant(1)), "SynodStatesDiffer");
     expect("one is behind", Map.of(of("catching_up", 2), constant(1)), "SynodReplicaBehind");
     expect("a disk is full", Map.of(of("disk_free_bytes", 2), "90x120"), "SynodDiskAlmostFull");
+    expect(
+        "a full cache",
+        Map.of(of("data_memory_bytes", 2), "100x120", of("cache_memory_bytes", 2), "21x120"));
     expect("much data", Map.of(of("data_memory_bytes", 2), "81x120"), "SynodMemoryAlmostFull");
     expect(
         "an old certificate",

@@ -25,6 +25,12 @@ final class TrackingTest extends TrackingFixture {
   }
 
   @Test
+  void aKeyThatIsEvictedIsInvalidatedAlsoForTheWriteThatHasCausedIt() throws IOException {
+    ask(cache, "SYNOD CACHE ADD 0 SIZE 1; CLIENT TRACKING ON BCAST NOLOOP; SET k v");
+    assertEquals(List.of(message("k")), received(cache));
+  }
+
+  @Test
   void flushingEndsTheCacheAndNamesItsKeys() throws IOException {
     ask(cache, "CLIENT TRACKING ON; GET k");
     ask(writer, "FLUSHALL; SET k v");

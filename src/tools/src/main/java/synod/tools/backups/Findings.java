@@ -57,9 +57,12 @@ final class Findings {
             + "  "
             + times.show(match.point().time())
             + history.cluster().map(name -> "  cluster " + name).orElse(""));
-    out.println("  " + match.cause().map(Findings::describe).orElse("the time to live ended"));
+    String other = match.isEviction() ? "evicted from a cache" : "the time to live ended";
+    out.println("  " + match.cause().map(Findings::describe).orElse(other));
     describe(match.effect()).ifPresent(effect -> out.println("  " + effect));
-    if (match.cause().isEmpty()) {
+    if (match.isEviction()) {
+      out.println("  'cache' in the console shows which keys may be evicted");
+    } else if (match.cause().isEmpty()) {
       out.println("  it ends again after a restore: go back before the command that has set it");
     } else {
       advise(history, match);

@@ -9,13 +9,20 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 
 /**
- * A command of the log, or an expiry, that a search has found.
+ * A command of the log, an expiry or an eviction that a search has found.
  *
- * @param cause empty if time has removed the keys
+ * @param cause empty if no command has removed the keys
+ * @param isEviction then: whether they were evicted, and have not expired
  * @param writesBefore other commands that have changed the store earlier in the same slot
  * @param writesAfter the same for later ones
  */
-record Match(Point point, Optional<Cause> cause, Effect effect, int writesBefore, int writesAfter) {
+record Match(
+    Point point,
+    Optional<Cause> cause,
+    boolean isEviction,
+    Effect effect,
+    int writesBefore,
+    int writesAfter) {
   /**
    * The call that has matched.
    *

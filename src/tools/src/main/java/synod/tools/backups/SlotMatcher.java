@@ -3,7 +3,10 @@ package synod.tools.backups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.backup.Point;
 import synod.store.KvStateMachine;
@@ -55,32 +58,63 @@ final class SlotMatcher implements KvStateMachine.Follower {
 
   /** Returns the matches of the slot that was just applied, in order. Call it after each slot. */
   List<Match> after(Point slot) {
-    Map<Long, List<KeyChange>> byVersion =
-        changes.stream().collect(Collectors.groupingBy(KeyChange::version));
+    Map<Boolean, NavigableMap<Long, List<KeyChange>>> byKind =
+        changes.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    SlotMatcher::isOfStore,
+                    Collectors.groupingBy(KeyChange::version, TreeMap::new, Collectors.toList())));
+    Map<Long, List<KeyChange>> byVersion = Objects.requireNonNull(byKind.get(false));
+    NavigableMap<Long, List<KeyChange>> ofStore = Objects.requireNonNull(byKind.get(true));
     List<Long> writes =
         commands.stream()
             .filter(command -> byVersion.containsKey(command.version()) || command.changesUser())
             .map(RanCommand::version)
             .toList();
     List<Match> matches = new ArrayList<>(0);
-    long ofExpiry = StoredValue.versionBefore(slot.slot());
-    Effect expired = keys.apply(byVersion.getOrDefault(ofExpiry, List.of()));
-    if (query.command().isEmpty() && counts(expired)) {
-      matches.add(new Match(slot, Optional.empty(), expired, 0, writes.size()));
-    }
     int before = 0;
     for (RanCommand command : commands) {
+      matches.addAll(take(ofStore.headMap(command.version()), slot, before, writes.size()));
       Effect effect = keys.apply(byVersion.getOrDefault(command.version(), List.of()));
       int own = before < writes.size() && writes.get(before) == command.version() ? 1 : 0;
       Optional<Match.Cause> cause =
           counts(effect) || !query.needsChange() ? command.cause(query, effect) : Optional.empty();
       if (cause.isPresent()) {
-        matches.add(new Match(slot, cause, effect, before, writes.size() - before - own));
+        matches.add(new Match(slot, cause, false, effect, before, writes.size() - before - own));
       }
       before += own;
     }
+    matches.addAll(take(ofStore, slot, before, writes.size()));
     commands.clear();
     changes = List.of();
+    return matches;
+  }
+
+  /** No command has made the change: it precedes all commands of its slot, or is an eviction. */
+  private static boolean isOfStore(KeyChange change) {
+    long next = StoredValue.slotOf(change.version()) + 1;
+    return change.version() == StoredValue.versionBefore(next)
+        || change.event().equals(KeyChange.EVICTED)
+        || change.event().equals(KeyChange.EXPIRED);
+  }
+
+  /** Takes such changes out of the map. {@code before} of all {@code writes} precede them. */
+  private List<Match> take(Map<Long, List<KeyChange>> due, Point slot, int before, int writes) {
+    List<Match> matches = new ArrayList<>(0);
+    for (List<KeyChange> some : due.values()) {
+      for (boolean isEviction : List.of(false, true)) {
+        Effect effect =
+            keys.apply(
+                some.stream()
+                    .filter(change -> change.event().equals(KeyChange.EVICTED) == isEviction)
+                    .toList());
+        if (query.command().isEmpty() && counts(effect)) {
+          matches.add(
+              new Match(slot, Optional.empty(), isEviction, effect, before, writes - before));
+        }
+      }
+    }
+    due.clear();
     return matches;
   }
 

@@ -14,6 +14,7 @@ import org.jline.terminal.Terminal;
 import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.diagnostics.Fact;
+import synod.tools.console.cluster.CacheCommand;
 import synod.tools.console.cluster.ClusterCommands;
 import synod.tools.console.cluster.LeasesCommand;
 import synod.tools.console.cluster.MemberCommands;
@@ -82,6 +83,7 @@ public final class Commands {
         new RepairCommand(client, screen, launcher, run, arguments -> find("member").run(arguments))
             .command());
     new SettingsCommands(client, screen).all().forEach(this::add);
+    add(new CacheCommand(client, screen).command());
     add(new LeasesCommand(client, screen).command());
     add(new UpgradeCommand(client, screen).command());
     add(

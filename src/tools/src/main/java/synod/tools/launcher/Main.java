@@ -126,7 +126,7 @@ public final class Main {
     return switch (command) {
       case "status", "train", "top", "explain", "history", "costs", "metrics", "import" ->
           console(command, arguments);
-      case "config" -> console(command, arguments);
+      case "config", "cache" -> console(command, arguments);
       case "reload" ->
           arguments.size() == 2 && arguments.get(0).equals("--pid")
               ? reloadBySignal(arguments.get(1))

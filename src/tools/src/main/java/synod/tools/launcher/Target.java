@@ -23,7 +23,8 @@ final class Target {
 
   /** Commands that need no replica on this machine. */
   private static final Set<String> OTHERS =
-      Set.of("exec", "explain", "history", "costs", "import", "export", "config", "reload");
+      Set.of(
+          "exec", "explain", "history", "costs", "import", "export", "config", "cache", "reload");
 
   private Target() {}
 

@@ -143,6 +143,16 @@ final class BackupsTest {
   }
 
   @Test
+  void findsTheSlotThatHasEvictedAKey() throws IOException {
+    history.slot("set a 1");
+    history.slotOf(new Command.OfCaches.Add(0, Bytes.utf8("job"), 1));
+    history.slot("set job 2", "set b 1");
+
+    assertEquals(List.of(4L, 3L), found("--key", "job", "--deleted"));
+    assertPrinted("  evicted from a cache\n  deleted ");
+  }
+
+  @Test
   void printsTheCommandsThatUndoAMistakeAndTheWritesThatShareItsSlot() throws IOException {
     history.slot("set a 1", "del missing", "flushall", "set b 2", "set c 3");
 

@@ -243,6 +243,7 @@ final class CommandsTest extends ConsoleFixture {
         "verify",
         "metrics",
         "leases",
+        "cache",
         "upgrade",
         "upgrade finish",
         "members",

@@ -153,6 +153,9 @@ public final class ExplainCommands {
     } else {
       lines.add("there is no key " + RawText.display(key));
     }
+    if (answer.has("cache.policy")) {
+      lines.add("  cache     " + cacheText(exists, answer));
+    }
     String slot = answer.text("named.slot");
     if (slot.isEmpty() || (exists && !slot.equals(answer.text("slot")))) {
       lines.add(
@@ -162,12 +165,25 @@ public final class ExplainCommands {
       return lines;
     }
     if (!exists) {
-      lines.add("  last      named in slot " + slot + ": that removed it, or it has expired since");
+      String since = answer.has("cache.policy") ? "has expired or was evicted" : "has expired";
+      lines.add(
+          "  last      named in slot " + slot + ": that removed it, or it " + since + " since");
     }
     String time = Screen.time(TimeUnit.MILLISECONDS.toMicros(answer.number("named.time")));
     lines.add("  sent      " + time + " " + SlotExplanation.command(answer.text("named.command")));
     lines.add("  more      'explain " + slot + "' tells the life of that slot");
     return lines;
+  }
+
+  private static String cacheText(boolean exists, ReplicaFields answer) {
+    if (!exists) {
+      return "the name belongs to a cache, which has evicted "
+          + answer.text("cache.evicted")
+          + " keys";
+    }
+    return answer.text("cache.evictable").equals("yes")
+        ? "it may be evicted, by the policy " + answer.text("cache.policy")
+        : "it is in a cache, but may not be evicted now";
   }
 
   private static String expiry(long leftMs) {

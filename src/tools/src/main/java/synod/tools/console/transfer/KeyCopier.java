@@ -3,6 +3,7 @@ package synod.tools.console.transfer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import synod.commands.Imports;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
@@ -16,7 +17,7 @@ public final class KeyCopier {
   static final List<String> TYPES = List.of("string", "hash", "set", "zset", "list", "stream");
 
   /** How keys begin in which large values are gathered before they get their names. */
-  public static final String UNFINISHED = "synod:import:";
+  public static final String UNFINISHED = Imports.UNFINISHED;
 
   private final Pipeline source;
   private final Pipeline store;

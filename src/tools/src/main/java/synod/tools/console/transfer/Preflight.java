@@ -112,8 +112,10 @@ public final class Preflight {
             + source.name()
             + " evicts keys when it is full (maxmemory-policy "
             + policy
-            + "). Synod does not: a full store refuses writes with OOM, so give such keys a time"
-            + " to live");
+            + "). Synod evicts only from caches: name them with 'cache add DATABASE', or say"
+            + " 'config set maxmemory-policy "
+            + policy
+            + "'. Otherwise a full store refuses writes with OOM");
   }
 
   // ---------------------------------------------------------------- rights

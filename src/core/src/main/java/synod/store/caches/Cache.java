@@ -1,0 +1,147 @@
+package synod.store.caches;
+
+import java.util.Optional;
+import synod.base.Bytes;
+import synod.store.log.EvictionPolicy;
+import synod.store.tables.ByteReader;
+import synod.store.tables.ByteSink;
+
+/**
+ * The keys of one database that begin with a prefix, and their sums in the {@link CacheIndex}. Only
+ * the slot that has copied it changes it.
+ */
+public final class Cache {
+  private final int database;
+  private final Bytes prefix;
+  private final boolean isNamed;
+  private final EvictionPolicy policy;
+
+  /** The entries of the index begin with it. A cache drops all of them by taking a new one. */
+  int id;
+
+  long maxBytes;
+  long evicted;
+  private long keys;
+  private long bytes;
+  private long indexBytes;
+
+  /** The index may lack the keys from this name on. Empty if it is complete. */
+  Optional<Bytes> unseen = Optional.empty();
+
+  /** An estimate of the bytes of these keys. */
+  long unseenBytes;
+
+  Cache(int database, Bytes prefix, boolean isNamed, EvictionPolicy policy) {
+    this.database = database;
+    this.prefix = prefix;
+    this.isNamed = isNamed;
+    this.policy = policy;
+  }
+
+  public int database() {
+    return database;
+  }
+
+  /** Empty if the cache is the whole database. */
+  public Bytes prefix() {
+    return prefix;
+  }
+
+  /** False if it stands for the policy of the whole store in its database. */
+  public boolean isNamed() {
+    return isNamed;
+  }
+
+  public EvictionPolicy policy() {
+    return policy;
+  }
+
+  /** Its own size; 0 if it has none. */
+  public long maxBytes() {
+    return maxBytes;
+  }
+
+  /** The number of keys that may be evicted. */
+  public long keys() {
+    return keys;
+  }
+
+  /** The memory that these take, with their entries in the index. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** How many keys it has lost by eviction. */
+  public long evicted() {
+    return evicted;
+  }
+
+  /** Whether {@link #keys} and {@link #bytes} still lack keys that were there before the cache. */
+  public boolean isCounting() {
+    return unseen.isPresent();
+  }
+
+  long indexBytes() {
+    return indexBytes;
+  }
+
+  boolean isTooLarge() {
+    return maxBytes > 0 && bytes > maxBytes;
+  }
+
+  /** An entry comes (1) or goes (-1). */
+  void count(int sign, Bytes name, CacheEntry entry) {
+    long ofIndex = CacheEntry.footprint(name);
+    keys += sign;
+    indexBytes += sign * ofIndex;
+    bytes += sign * (ofIndex + entry.bytes());
+  }
+
+  /** Begins with an empty index, which later slots fill. */
+  void restart(int newId) {
+    id = newId;
+    keys = 0;
+    bytes = 0;
+    indexBytes = 0;
+    unseen = Optional.of(prefix);
+    unseenBytes = 0;
+  }
+
+  Cache copy() {
+    Cache copy = new Cache(database, prefix, isNamed, policy);
+    copy.id = id;
+    copy.maxBytes = maxBytes;
+    copy.evicted = evicted;
+    copy.keys = keys;
+    copy.bytes = bytes;
+    copy.indexBytes = indexBytes;
+    copy.unseen = unseen;
+    copy.unseenBytes = unseenBytes;
+    return copy;
+  }
+
+  void encode(ByteSink to) {
+    to.varint(database).bytes(prefix).putByte(isNamed ? 1 : 0).putByte(policy.code());
+    to.varint(id).varint(maxBytes).varint(evicted).varint(keys).varint(bytes).varint(indexBytes);
+    to.varint(unseenBytes).putByte(unseen.isPresent() ? 1 : 0);
+    unseen.ifPresent(to::bytes);
+  }
+
+  static Cache decode(ByteReader from) {
+    Cache cache =
+        new Cache(
+            (int) from.readVarint(),
+            from.readBytes(),
+            from.readByte() == 1,
+            from.readOneOf(EvictionPolicy.ALL));
+    cache.id = (int) from.readVarint();
+    cache.maxBytes = from.readVarint();
+    cache.evicted = from.readVarint();
+    cache.keys = from.readVarint();
+    cache.bytes = from.readVarint();
+    cache.indexBytes = from.readVarint();
+    cache.unseenBytes = from.readVarint();
+    cache.unseen = from.readByte() == 1 ? Optional.of(from.readBytes()) : Optional.empty();
+    return cache;
+  }
+}

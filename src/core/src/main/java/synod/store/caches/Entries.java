@@ -1,0 +1,119 @@
+package synod.store.caches;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import synod.base.Bytes;
+import synod.commands.Lifetime;
+import synod.store.log.EvictionPolicy;
+import synod.store.tables.Hash64;
+
+/** Keeps the entries of the {@link CacheIndex} in step with the keys. */
+final class Entries {
+  /** A cache looks at so many keys even without a quota, to estimate how much it can give back. */
+  private static final int LEAST_SEEN = 32;
+
+  private final Caches caches;
+  private final CacheIndex index;
+  private final SlotKeys keys;
+  private long seed;
+
+  Entries(Caches caches, CacheIndex index, SlotKeys keys, long seed) {
+    this.caches = caches;
+    this.index = index;
+    this.keys = keys;
+    this.seed = seed;
+  }
+
+  static boolean mayEvict(Cache cache, SlotKeys.Key key) {
+    return !key.mustStay() && (!cache.policy().needsExpiry() || key.expiresAt() != Lifetime.NEVER);
+  }
+
+  /** A command has changed the key, which counts as a use. Returns its entry, if it has one. */
+  Optional<CacheEntry> changed(Cache cache, Bytes name) {
+    Optional<SlotKeys.Key> key = keys.find(cache.database(), name);
+    if (key.isEmpty() || !mayEvict(cache, key.get())) {
+      forget(cache, name, key.isEmpty());
+      return Optional.empty();
+    }
+    Optional<CacheEntry> old = index.get(cache, name);
+    CacheEntry next = entry(cache, key.get(), old.map(this::usedOnce));
+    index.put(cache, name, old, next);
+    return Optional.of(next);
+  }
+
+  /** The key is deleted, or may not be evicted any more. */
+  void forget(Cache cache, Bytes name, boolean isDeleted) {
+    index
+        .get(cache, name)
+        .ifPresent(
+            old -> {
+              index.remove(cache, name, old);
+              caches.garbageBytes += isDeleted ? old.elementBytes() : 0;
+            });
+  }
+
+  /** A command of the log has read the key. */
+  void read(Cache cache, Bytes name) {
+    Optional<CacheEntry> old = index.get(cache, name);
+    old.ifPresent(entry -> index.put(cache, name, old, usedOnce(entry)));
+  }
+
+  private CacheEntry usedOnce(CacheEntry entry) {
+    seed = Hash64.mix(seed, 0);
+    return entry.used(entry.stepsFor(1, keys.now(), seed), keys.now());
+  }
+
+  private CacheEntry entry(Cache cache, SlotKeys.Key key, Optional<CacheEntry> uses) {
+    long time =
+        cache.policy().order() == EvictionPolicy.Order.EXPIRY
+            ? key.expiresAt()
+            : uses.map(CacheEntry::time).orElse(keys.now());
+    int counter = uses.map(CacheEntry::counter).orElse(CacheEntry.NEW);
+    return new CacheEntry(counter, time, key.recordBytes(), key.elementBytes());
+  }
+
+  /** Enters some of the keys that the index may lack, and estimates the bytes of the rest. */
+  void enterUnseen(Cache cache, Quota quota) {
+    List<Map.Entry<Bytes, SlotKeys.Key>> seen = new ArrayList<>();
+    Bytes from = cache.unseen.orElseThrow();
+    cache.unseen = Optional.empty();
+    keys.scan(
+        cache.database(),
+        from,
+        (name, key) -> {
+          if (!name.startsWith(cache.prefix())) {
+            return false;
+          }
+          if (!quota.isLeft() && seen.size() >= LEAST_SEEN) {
+            cache.unseen = Optional.of(name);
+            return false;
+          }
+          quota.spend(key.recordBytes());
+          return seen.add(Map.entry(name, key));
+        });
+    long bytes = 0;
+    for (Map.Entry<Bytes, SlotKeys.Key> each : seen) {
+      bytes += enter(cache, each.getKey(), each.getValue());
+    }
+    long left =
+        cache.unseen.map(next -> keys.count(cache.database(), next, cache.prefix())).orElse(0L);
+    cache.unseenBytes = left == 0 ? 0 : left * (bytes / seen.size());
+  }
+
+  /** Returns the bytes that the cache gains. */
+  private long enter(Cache cache, Bytes name, SlotKeys.Key key) {
+    if (!cache.equals(caches.of(cache.database(), name))) {
+      return 0;
+    }
+    if (!mayEvict(cache, key)) {
+      forget(cache, name, false);
+      return 0;
+    }
+    Optional<CacheEntry> old = index.get(cache, name);
+    CacheEntry next = entry(cache, key, old);
+    index.put(cache, name, old, next);
+    return Math.max(0, next.bytes() - old.map(CacheEntry::bytes).orElse(0L));
+  }
+}

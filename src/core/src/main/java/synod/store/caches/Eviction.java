@@ -1,0 +1,113 @@
+package synod.store.caches;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import synod.store.caches.Victims.Victim;
+
+/**
+ * Evicts keys in one slot, while a cache is beyond its size or the state beyond its limit. The
+ * named caches give way before the keys that the policy of the store covers.
+ */
+final class Eviction {
+  /** A command may evict so many keys beyond the quota of its slot. */
+  private static final int KEYS_PER_COMMAND = 2;
+
+  /** Commands wait while they are ahead of eviction by more than this part of the limit. */
+  private static final int DEBT_PART = 16;
+
+  private final Caches caches;
+  private final CacheIndex index;
+  private final SlotKeys keys;
+  private final Victims victims;
+  private final Quota quota = new Quota(Quota.KEYS_OF_SLOT);
+  private long lastUsed;
+
+  Eviction(Caches caches, CacheIndex index, SlotKeys keys, Victims victims) {
+    this.caches = caches;
+    this.index = index;
+    this.keys = keys;
+    this.victims = victims;
+    this.lastUsed = keys.used();
+  }
+
+  /** A command has run. It has paid for copies of what it wrote, so it may evict as much. */
+  void afterCommand() {
+    quota.add(KEYS_PER_COMMAND, Math.max(0, keys.used() - lastUsed));
+  }
+
+  /** Evicts as far as it is needed and the quota lasts. */
+  void run() {
+    for (Cache cache : caches.all()) {
+      while (cache.isTooLarge() && quota.isLeft() && mayLose(cache)) {
+        evict(victims.among(List.of(cache)));
+      }
+    }
+    while (isOverLimit() && quota.isLeft()) {
+      List<Cache> first = firstToGiveWay();
+      if (first.isEmpty()) {
+        break;
+      }
+      evict(victims.among(first));
+    }
+    account();
+  }
+
+  /** Memory that later slots free anyway must not cost another key. */
+  private boolean isOverLimit() {
+    return keys.used() - caches.garbageBytes - caches.staleBytes > keys.limit();
+  }
+
+  private boolean mayLose(Cache cache) {
+    return cache.keys() > 0 && !keys.isImporting(cache.database());
+  }
+
+  private List<Cache> firstToGiveWay() {
+    List<Cache> named = new ArrayList<>();
+    List<Cache> others = new ArrayList<>(0);
+    boolean expectsNamed = false;
+    for (Cache cache : caches.all()) {
+      if (mayLose(cache)) {
+        (cache.isNamed() ? named : others).add(cache);
+      }
+      expectsNamed |= cache.isNamed() && cache.unseenBytes > 0;
+    }
+    return named.isEmpty() && !expectsNamed ? others : named;
+  }
+
+  /** The entry may be older than its key while the cache {@linkplain Cache#isCounting counts}. */
+  void evict(Victim victim) {
+    Cache cache = victim.cache();
+    Optional<SlotKeys.Key> key = keys.find(cache.database(), victim.name());
+    index.remove(cache, victim.name(), victim.entry());
+    quota.spend(victim.entry().recordBytes());
+    if (key.isPresent() && Entries.mayEvict(cache, key.get())) {
+      cache.evicted += keys.evict(cache.database(), victim.name()) ? 1 : 0;
+      caches.garbageBytes += key.get().elementBytes();
+    }
+  }
+
+  /**
+   * A limit that was lowered makes no debt, so commands go on while the caches shrink. They only
+   * must not add more than is evicted.
+   */
+  private void account() {
+    long used = keys.used();
+    caches.debt = Math.max(0, Math.min(caches.debt + used - lastUsed, used - keys.limit()));
+    lastUsed = used;
+    caches.spareBytes = caches.garbageBytes + caches.staleBytes;
+    caches.hasBacklog = caches.spareBytes > 0;
+    for (Cache cache : caches.all()) {
+      if (!keys.isImporting(cache.database())) {
+        caches.spareBytes += cache.bytes() + cache.unseenBytes;
+      }
+      caches.hasBacklog |=
+          cache.isCounting() || ((cache.isTooLarge() || isOverLimit()) && mayLose(cache));
+    }
+  }
+
+  /** Whether the next command has to wait until later slots have freed memory. */
+  boolean isBehind() {
+    return caches.hasBacklog && caches.spareBytes > 0 && caches.debt > keys.limit() / DEBT_PART;
+  }
+}

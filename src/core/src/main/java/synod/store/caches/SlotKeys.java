@@ -1,0 +1,48 @@
+package synod.store.caches;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import synod.base.Bytes;
+import synod.commands.Lifetime;
+
+/** What the caches need of the keys in a slot. They use it only between commands. */
+public interface SlotKeys {
+  /**
+   * A stored key, which may have expired.
+   *
+   * @param recordBytes the memory of its own records
+   * @param elementBytes that of its elements; an estimate if they are many
+   * @param expiresAt in the log, or {@link Lifetime#NEVER}
+   * @param mustStay it is a lock, or a value that an import still gathers
+   */
+  record Key(long recordBytes, long elementBytes, long expiresAt, boolean mustStay) {}
+
+  /** The time in the log. */
+  long now();
+
+  /** The bytes that the state takes after the commands so far. */
+  long used();
+
+  /** The bytes that it may take. */
+  long limit();
+
+  Optional<Key> find(int database, Bytes name);
+
+  /** Visits the keys from this name on, in order, until the visitor returns false. */
+  void scan(int database, Bytes from, BiPredicate<Bytes, Key> visitor);
+
+  /** The number of keys from a name on that have this prefix. */
+  long count(int database, Bytes from, Bytes prefix);
+
+  /** At least all databases that have keys. */
+  List<Integer> databases();
+
+  boolean isImporting(int database);
+
+  /** Whether earlier slots have left elements or flushed keys to delete. */
+  boolean hasGarbage();
+
+  /** Deletes a key, and tells the clients. Returns false if it had expired. */
+  boolean evict(int database, Bytes name);
+}

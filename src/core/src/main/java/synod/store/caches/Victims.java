@@ -1,0 +1,119 @@
+package synod.store.caches;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import synod.base.Bytes;
+import synod.store.caches.CacheIndex.Found;
+import synod.store.log.EvictionPolicy.Order;
+import synod.store.tables.Hash64;
+
+/** Chooses the key to evict: the least valuable one of a random sample. */
+final class Victims {
+  /** The entries that one search in the index yields. */
+  private static final int GROUP = 16;
+
+  /** A sample has a group from each cache, up to so many. */
+  private static final int MOST_CACHES = 8;
+
+  /**
+   * While a sample has only keys that were used again, it gets more groups, up to so many. More
+   * would keep these keys more surely, and leave new keys too little time for their first read.
+   */
+  private static final int MOST_GROUPS = 2;
+
+  /** A time in the log has fewer bits. */
+  private static final int TIME_BITS = 54;
+
+  private final CacheIndex index;
+  private final long now;
+  private long seed;
+
+  /** The place of the key that was written last. It goes only if the sample has no other. */
+  private long newest;
+
+  record Victim(Cache cache, Bytes name, CacheEntry entry) {}
+
+  Victims(CacheIndex index, long now, long seed) {
+    this.index = index;
+    this.now = now;
+    this.seed = seed;
+  }
+
+  void written(Cache cache, Bytes name) {
+    newest = CacheEntry.placeOf(cache, name);
+  }
+
+  /** {@code caches} have the same policy, and each has a key. */
+  Victim among(List<Cache> caches) {
+    Order order = caches.get(0).policy().order();
+    int first = randomCache(caches);
+    int least = order == Order.RANDOM ? 1 : Math.min(caches.size(), MOST_CACHES);
+    Sample sample = new Sample(order);
+    for (int group = 0; group < least || (group < MOST_GROUPS && sample.isAllUsed()); group++) {
+      Cache cache = caches.get((first + group) % caches.size());
+      for (Found found : index.sample(cache, random(), GROUP)) {
+        sample.add(cache, found);
+      }
+    }
+    return sample.victim();
+  }
+
+  /** The position of the cache of a random key. */
+  private int randomCache(List<Cache> caches) {
+    long all = 0;
+    for (Cache cache : caches) {
+      all += cache.keys();
+    }
+    long key = Long.remainderUnsigned(random(), all);
+    int at = 0;
+    while (key >= caches.get(at).keys()) {
+      key -= caches.get(at++).keys();
+    }
+    return at;
+  }
+
+  private long random() {
+    seed = Hash64.mix(seed, 0);
+    return seed;
+  }
+
+  /** Keeps the least valuable entry that it has seen. */
+  private final class Sample {
+    private final Order order;
+    private @Nullable Cache cache;
+    private @Nullable Found least;
+    private long leastValue;
+
+    Sample(Order order) {
+      this.order = order;
+    }
+
+    void add(Cache of, Found found) {
+      long value = found.place() == newest ? Long.MAX_VALUE : value(found.entry());
+      if (least == null || value < leastValue) {
+        cache = of;
+        least = found;
+        leastValue = value;
+      }
+    }
+
+    private long value(CacheEntry entry) {
+      return switch (order) {
+        case FREQUENCY -> (long) entry.frequency(now) << TIME_BITS | entry.time();
+        case LAST_USE, LAST_CHANGE, EXPIRY -> entry.time();
+        case RANDOM -> random();
+      };
+    }
+
+    boolean isAllUsed() {
+      return order == Order.FREQUENCY && leastValue >> TIME_BITS > CacheEntry.NEW;
+    }
+
+    Victim victim() {
+      if (cache == null || least == null) {
+        throw new IllegalStateException("a cache counts keys that its index lacks");
+      }
+      return new Victim(cache, least.name(), least.entry());
+    }
+  }
+}

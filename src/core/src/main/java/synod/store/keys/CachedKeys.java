@@ -1,0 +1,195 @@
+package synod.store.keys;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import synod.base.Bytes;
+import synod.commands.Arguments;
+import synod.commands.Imports;
+import synod.commands.Lifetime;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
+import synod.store.caches.Caches;
+import synod.store.caches.SlotKeys;
+import synod.store.caches.StagedCaches;
+import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.tables.Footprint;
+import synod.store.tables.Space;
+import synod.store.tables.StagedTable;
+import synod.store.tables.StoredValue;
+import synod.store.tables.Table;
+
+/**
+ * Connects a slot with its {@link StagedCaches}: it shows them the keys, and tells them changes.
+ */
+final class CachedKeys implements SlotKeys {
+  private static final Bytes UNFINISHED_IMPORT = Bytes.utf8(Imports.UNFINISHED);
+
+  private final Keyspace keys;
+  private final StagedCaches caches;
+
+  /** The caches have heard of so many changes of the slot. */
+  private int told;
+
+  /** The number of changes after the last call. */
+  private int changesAtCall;
+
+  private boolean hasEvicted;
+
+  CachedKeys(Keyspace keys, Caches before, long seed) {
+    this.keys = keys;
+    this.told = keys.events().changes().size();
+    this.changesAtCall = told;
+    var table = new StagedTable(keys.tables(), Table.CACHES, keys.undo(), false);
+    this.caches = new StagedCaches(before, table, this, seed);
+  }
+
+  StagedCaches caches() {
+    return caches;
+  }
+
+  /** A call has run. If it has changed keys, the caches hear of these anyway. */
+  void called(Usage usage, Arguments arguments) {
+    int changes = keys.events().changes().size();
+    if (changes == changesAtCall
+        && !usage.has(Trait.LEAVES_IDLE)
+        && !usage.has(Trait.RUNS_SCRIPT)) {
+      for (Bytes name : usage.keys().of(arguments)) {
+        caches.read(keys.databases().selected(), name);
+      }
+    }
+    changesAtCall = changes;
+  }
+
+  /**
+   * Tells the caches what has changed, and lets them evict.
+   *
+   * @param garbage the bytes that the slot has freed since the last time, of keys that were gone
+   * @param isFirst whether no command has run yet
+   * @return whether a key was evicted
+   */
+  boolean makeRoom(long garbage, boolean isFirst) {
+    List<KeyChange> changes = keys.events().changes();
+    while (told < changes.size()) {
+      tell(changes.get(told++));
+    }
+    caches.deletedGarbage(garbage);
+    hasEvicted = false;
+    if (isFirst) {
+      caches.catchUp();
+    } else {
+      caches.makeRoom();
+    }
+    told = changes.size();
+    changesAtCall = told;
+    keys.limit().countAsFree(caches.caches().spareBytes());
+    return hasEvicted;
+  }
+
+  private void tell(KeyChange change) {
+    if (change.event().equals(KeyChange.SWAPPED)) {
+      caches.swapped(change.database());
+    } else if (change.isOfAllKeys()) {
+      caches.flushed(change::concerns);
+    } else {
+      boolean isDeleted = change.record().isEmpty() && !change.isSuperseded();
+      caches.changed(change.database(), change.key(), isDeleted);
+    }
+  }
+
+  // ---------------------------------------------------------------- for the caches
+
+  @Override
+  public long now() {
+    return keys.now();
+  }
+
+  @Override
+  public long used() {
+    return keys.limit().used();
+  }
+
+  @Override
+  public long limit() {
+    return keys.limit().capacities().agreed().maxMemory();
+  }
+
+  @Override
+  public Optional<Key> find(int database, Bytes name) {
+    StagedSpace space = keys.databases().of(database);
+    StagedKey key = space.key(name);
+    return key.header().map(header -> describe(space.space(), name, header, key.draftBytes()));
+  }
+
+  @Override
+  public void scan(int database, Bytes from, BiPredicate<Bytes, Key> visitor) {
+    StagedSpace space = keys.databases().of(database);
+    space
+        .order()
+        .scan(
+            from,
+            (name, record) ->
+                visitor.test(name, describe(space.space(), name, record, space.draftBytes(name))));
+  }
+
+  private Key describe(Space space, Bytes name, Bytes header, int draftBytes) {
+    int nameBytes = space.prefix() + name.size();
+    long expiresAt = StoredValue.expiresAt(header);
+    long ofExpiry = expiresAt == Lifetime.NEVER ? 0 : Footprint.of(Long.BYTES + nameBytes, 0);
+    return new Key(
+        Footprint.of(nameBytes, header.size() + draftBytes) + ofExpiry,
+        StoredValue.elements(header).map(all -> keys.elements().footprint(all.id())).orElse(0L),
+        expiresAt,
+        StoredValue.isLock(header) || name.startsWith(UNFINISHED_IMPORT));
+  }
+
+  @Override
+  public long count(int database, Bytes from, Bytes prefix) {
+    KeyOrder names = keys.databases().of(database).order();
+    int length = prefix.size();
+    while (length > 0 && prefix.array()[length - 1] == -1) {
+      length--;
+    }
+    if (length == 0) {
+      return names.size() - names.rank(from);
+    }
+    byte[] end = Arrays.copyOf(prefix.array(), length);
+    end[length - 1]++;
+    return names.rank(Bytes.of(end)) - names.rank(from);
+  }
+
+  @Override
+  public List<Integer> databases() {
+    TreeSet<Integer> all = new TreeSet<>();
+    SpaceDirectory.sizes(keys.tables()).forEach(size -> all.add(size.database()));
+    keys.events().changes().forEach(change -> all.add(change.database()));
+    return List.copyOf(all.tailSet(0));
+  }
+
+  @Override
+  public boolean isImporting(int database) {
+    return keys.side().isImporting(database);
+  }
+
+  @Override
+  public boolean hasGarbage() {
+    return keys.tables().size(Table.GARBAGE) > 0 || SpaceDirectory.hasDropped(keys.tables());
+  }
+
+  @Override
+  public boolean evict(int database, Bytes name) {
+    StagedKey key = keys.databases().key(database, name);
+    boolean existed = key.delete();
+    if (existed) {
+      key.emit(KeyChange.EVICTED);
+      keys.events().endEviction(keys.nextVersion());
+    } else {
+      keys.events().end(keys.nextVersion(), KeyChange.EXPIRED);
+    }
+    keys.events().notifications().forgetCommand();
+    hasEvicted = true;
+    return existed;
+  }
+}

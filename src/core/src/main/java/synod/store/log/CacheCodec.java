@@ -1,0 +1,57 @@
+package synod.store.log;
+
+import synod.commands.Databases;
+import synod.store.log.Command.OfCaches;
+import synod.store.tables.ByteReader;
+import synod.store.tables.ByteSink;
+import synod.store.tables.MalformedException;
+
+/**
+ * The encodings of the commands {@link OfCaches}. Each begins with its kind (1 byte).
+ *
+ * <pre>
+ *   1 add      database (varint), prefix, size (varint)
+ *   2 remove   database (varint), prefix
+ *   3 policy   {@link EvictionPolicy#code} (1 byte)
+ *   4 reads    count (varint), then of each key: place (8 bytes), steps (1 byte)
+ * </pre>
+ */
+final class CacheCodec {
+  private static final int ADD = 1;
+  private static final int REMOVE = 2;
+  private static final int POLICY = 3;
+  private static final int READS = 4;
+
+  private CacheCodec() {}
+
+  static void encode(OfCaches command, ByteSink to) {
+    if (command instanceof OfCaches.Add add) {
+      to.putByte(ADD).varint(add.database()).bytes(add.prefix()).varint(add.maxBytes());
+    } else if (command instanceof OfCaches.Remove remove) {
+      to.putByte(REMOVE).varint(remove.database()).bytes(remove.prefix());
+    } else if (command instanceof OfCaches.SetPolicy change) {
+      to.putByte(POLICY).putByte(change.policy().code());
+    } else if (command instanceof OfCaches.Reads reads) {
+      to.putByte(READS)
+          .list(reads.keys(), (key, sink) -> sink.putLong(key.place()).putByte(key.steps()));
+    }
+  }
+
+  static OfCaches decode(ByteReader from) {
+    int kind = from.readByte();
+    return switch (kind) {
+      case ADD -> new OfCaches.Add(database(from), from.readBytes(), from.readVarint());
+      case REMOVE -> new OfCaches.Remove(database(from), from.readBytes());
+      case POLICY -> new OfCaches.SetPolicy(from.readOneOf(EvictionPolicy.ALL));
+      case READS ->
+          new OfCaches.Reads(
+              from.readList(
+                  Long.BYTES + 1, key -> new OfCaches.Read(key.readLong(), key.readByte())));
+      default -> throw new MalformedException("unknown command of caches " + kind);
+    };
+  }
+
+  private static int database(ByteReader from) {
+    return CallCodec.upTo(Databases.MAX_COUNT - 1, from);
+  }
+}

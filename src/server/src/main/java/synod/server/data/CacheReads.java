@@ -1,0 +1,61 @@
+package synod.server.data;
+
+import java.time.Duration;
+import synod.base.Bytes;
+import synod.commands.Arguments;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
+import synod.replica.api.ReplicatedStore;
+import synod.server.call.Call;
+import synod.store.StoreReader;
+import synod.store.caches.Caches;
+import synod.store.caches.ReadReporter;
+import synod.transport.EventLoopThread;
+
+/** Runs the {@link ReadReporter} of this replica. One report at most is on its way to the log. */
+public final class CacheReads {
+  private static final Duration PAUSE = Duration.ofMillis(ReadReporter.PAUSE_MS);
+
+  private final ReplicatedStore replica;
+  private final EventLoopThread loop;
+  private final ReadReporter reporter;
+
+  /** A timer runs, or a report has no outcome yet. */
+  private boolean isBusy;
+
+  public CacheReads(ReplicatedStore replica, EventLoopThread loop) {
+    this.replica = replica;
+    this.loop = loop;
+    this.reporter = new ReadReporter(replica.self().number());
+  }
+
+  /** A command has read the store outside the log. */
+  void count(Call call, Usage usage) {
+    Caches caches = replica.state().caches();
+    if (caches.isEmpty() || usage.has(Trait.LEAVES_IDLE) || !call.client().touchesKeys()) {
+      return;
+    }
+    for (Bytes name : usage.keys().of(new Arguments(call.arguments()))) {
+      reporter.read(caches, call.database(), name);
+    }
+    if (!isBusy) {
+      reportLater();
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // the timer ends with the loop
+  private void reportLater() {
+    isBusy = reporter.hasReads();
+    if (isBusy) {
+      loop.after(PAUSE, this::report);
+    }
+  }
+
+  private void report() {
+    StoreReader state = replica.state();
+    reporter
+        .next(state.caches(), state::cacheEntry, state.time())
+        .ifPresentOrElse(
+            report -> replica.write(report, outcome -> reportLater()), this::reportLater);
+  }
+}

@@ -1,0 +1,165 @@
+package synod.server.settings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Level;
+import synod.server.RawClient;
+import synod.server.ServerFixture;
+
+/** Caches as clients and operators see them. */
+class CacheCommandsTest extends ServerFixture {
+  private static final String PAGE = "x".repeat(1000);
+
+  private RawClient client;
+
+  @BeforeEach
+  void connect() throws IOException {
+    client = new RawClient(server);
+  }
+
+  @AfterEach
+  void disconnect() throws IOException {
+    client.close();
+  }
+
+  private String say(String request) throws IOException {
+    return client.send(request + "\r\n").reply();
+  }
+
+  private void assertSays(String part, String request) throws IOException {
+    String reply = say(request);
+    assertTrue(reply.contains(part), reply);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2mb, 2097152", "2m, 2000000", "2MiB, 2097152", "5000, 5000"})
+  void listsACacheUntilItIsRemoved(String size, long bytes) throws IOException {
+    assertEquals(":1", say("SYNOD CACHE ADD 3 PREFIX page:"));
+    assertEquals(":0", say("SYNOD CACHE ADD 3 SIZE " + size + " PREFIX page:"));
+
+    assertEquals(
+        "[[database, :3, prefix, page:, named, :1, policy, allkeys-lfu, size, :"
+            + bytes
+            + ", memory, :0, keys, :0, evicted, :0, counting, :0]]",
+        say("SYNOD CACHES"));
+    assertEquals(":0", say("SYNOD CACHE REMOVE 3"));
+    assertEquals(":1", say("SYNOD CACHE REMOVE 3 PREFIX page:"));
+    assertEquals("[]", say("SYNOD CACHES"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ADD 16",
+        "ADD one",
+        "ADD 0 page:",
+        "ADD 0 PREFIX \"\"",
+        "ADD 0 PREFIX page:*",
+        "ADD 0 PREFIX a PREFIX b",
+        "ADD 0 SIZE 0",
+        "ADD 0 SIZE -1",
+        "ADD 0 SIZE 10%",
+        "ADD 0 SIZE 999999999999999999gb",
+        "REMOVE 0 SIZE 1mb",
+        "CLEAR 0"
+      })
+  void aMistakeNamesNoCache(String arguments) throws IOException {
+    assertTrue(say("SYNOD CACHE " + arguments).startsWith("-ERR "));
+    assertEquals("[]", say("SYNOD CACHES"));
+  }
+
+  @Test
+  void onlyADatabaseThatIsACacheReportsAPolicy() throws IOException {
+    say("SYNOD CACHE ADD 1");
+    say("SYNOD CACHE ADD 0 PREFIX page:");
+
+    assertSays("maxmemory_policy:noeviction", "INFO memory");
+    assertSays("noeviction", "CONFIG GET maxmemory-policy");
+    say("SELECT 1");
+    assertSays("maxmemory_policy:allkeys-lfu", "INFO memory");
+    assertSays("allkeys-lfu", "CONFIG GET maxmemory-policy");
+  }
+
+  @Test
+  void configSetChangesThePolicyOfTheWholeStore() throws IOException {
+    assertEquals("+OK", say("CONFIG SET slowlog-max-len 5 maxmemory-policy Volatile-TTL"));
+    assertSays("must be one of the following", "CONFIG SET maxmemory-policy lru timeout 7");
+    assertSays("-ERR", "CONFIG SET maxmemory-policy allkeys-lru timeout never");
+
+    say("SELECT 9");
+    assertEquals(
+        "[maxmemory-policy, volatile-ttl, slowlog-max-len, 5, timeout, 0]",
+        say("CONFIG GET maxmemory-policy slowlog-max-len timeout"));
+    assertSays("is noeviction", "SYNOD CONFIGURE maxmemory-policy noeviction");
+    assertSays("noeviction", "CONFIG GET maxmemory-policy");
+  }
+
+  @Test
+  void onlyAnOperatorLetsKeysBeEvicted() throws IOException {
+    say("ACL SETUSER app on >secret ~* +@all -@operator");
+    say("AUTH app secret");
+
+    assertSays("-NOPERM", "SYNOD CACHE ADD 0");
+    assertSays("-NOPERM", "CONFIG SET maxmemory-policy allkeys-lru");
+    assertEquals("+OK", say("CONFIG SET maxmemory-policy noeviction"));
+  }
+
+  @Test
+  void nothingAboutCachesReachesTheLogOfTheVersionBefore() throws IOException {
+    replica.stayAt(Level.CACHES - 1);
+    say("SET a 1");
+    long applied = replica.status().applied();
+
+    assertSays("'upgrade finish'", "SYNOD CACHE ADD 0");
+    assertSays("'upgrade finish'", "CONFIG SET maxmemory-policy allkeys-lru");
+    assertEquals("+OK", say("CONFIG SET maxmemory-policy noeviction"));
+    assertEquals(applied, replica.status().applied());
+  }
+
+  @Test
+  void everyViewKnowsOfAnEviction() throws IOException {
+    try (RawClient subscriber = new RawClient(server)) {
+      subscriber.call("SUBSCRIBE", "__keyevent@0__:evicted").reply();
+      say("SYNOD CACHE ADD 0 SIZE 2000");
+      say("SET first " + PAGE);
+      say("SET second " + PAGE);
+
+      assertEquals("[message, __keyevent@0__:evicted, first]", subscriber.reply());
+    }
+    assertSays("evicted_keys:1", "INFO stats");
+    assertSays("used_memory_caches:13", "INFO memory");
+    assertTrue(say("SYNOD METRICS").matches("(?s).*synod_evicted_keys_total\\S* 1\n.*"));
+    assertSays("cache.evicted, 1, cache.evictable, no", "SYNOD EXPLAIN KEY first");
+    assertSays("cache.evictable, yes", "SYNOD EXPLAIN KEY second");
+  }
+
+  @Test
+  @Timeout(30)
+  void readsReachTheCacheUnlessTheClientTouchesNothing() throws IOException {
+    say("SYNOD CACHE ADD 0");
+    say("MSET read 1 untouched 1 seen 1");
+
+    say("CLIENT NO-TOUCH ON");
+    say("GET untouched");
+    say("CLIENT NO-TOUCH OFF");
+    say("EXISTS seen");
+    say("GET read");
+    String frequency;
+    do {
+      frequency = say("OBJECT FREQ read");
+    } while (frequency.equals(":5"));
+
+    assertEquals(":6", frequency);
+    assertEquals(":5", say("OBJECT FREQ untouched"));
+    assertEquals(":5", say("OBJECT FREQ seen"));
+  }
+}

@@ -1,0 +1,101 @@
+package synod.tools.console.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.ReplicaFields;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Command;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.Table;
+
+/** Shows the caches, and names the databases and prefixes whose keys may be evicted. */
+public final class CacheCommand {
+  private static final String USAGE =
+      "say 'cache', 'cache add DATABASE [prefix PREFIX] [size SIZE]' or 'cache remove DATABASE"
+          + " [prefix PREFIX]'";
+
+  private static final double MEBIBYTE = 1 << 20;
+
+  private final ClusterClient client;
+  private final Screen screen;
+
+  public CacheCommand(ClusterClient client, Screen screen) {
+    this.client = client;
+    this.screen = screen;
+  }
+
+  public Command command() {
+    return new Command(
+        "cache",
+        List.of("[add|remove]", "[ARGUMENT...]"),
+        "what may be evicted: DATABASE [prefix P] [size S]",
+        this::run);
+  }
+
+  private void run(List<String> arguments) throws Command.Failed {
+    if (arguments.isEmpty()) {
+      show();
+      return;
+    }
+    String verb = arguments.get(0).toLowerCase(Locale.ROOT);
+    if (!List.of("add", "remove").contains(verb) || arguments.size() % 2 != 0) {
+      throw new Command.Failed(USAGE);
+    }
+    List<String> request = new ArrayList<>(List.of("SYNOD", "CACHE"));
+    request.addAll(arguments);
+    boolean isChange = client.callOnce(request.toArray(String[]::new)).display().equals("1");
+    String keys = keysOf(arguments);
+    if (verb.equals("add")) {
+      screen.print("ok: " + keys + " are a cache, and may be evicted");
+    } else if (isChange) {
+      screen.print("ok: " + keys + " are no cache of their own any more");
+    } else {
+      throw new Command.Failed(keys + " are no cache of their own: 'cache' lists the caches");
+    }
+  }
+
+  private static String keysOf(List<String> arguments) {
+    String keys = "the keys of database " + arguments.get(1);
+    for (int at = 2; at < arguments.size(); at += 2) {
+      if (arguments.get(at).equalsIgnoreCase("prefix")) {
+        return keys + " that begin with " + RawText.quote(arguments.get(at + 1));
+      }
+    }
+    return keys;
+  }
+
+  private void show() throws Command.Failed {
+    RespReply reply = client.callRepeatable("SYNOD", "CACHES");
+    List<RespReply> caches = reply instanceof RespReply.Items all ? all.items() : List.of();
+    if (caches.isEmpty()) {
+      screen.print("no key may be evicted: 'cache add DATABASE' names a cache");
+      return;
+    }
+    Table table = new Table("database", "prefix", "policy", "size", "memory", "keys", "evicted");
+    caches.forEach(cache -> table.add(row(cache.fields())));
+    screen.print(table);
+  }
+
+  private static List<String> row(Map<String, String> fields) {
+    ReplicaFields cache = new ReplicaFields(0, fields);
+    String more = cache.number("counting") == 1 ? "+" : "";
+    return List.of(
+        cache.text("database"),
+        cache.text("prefix").isEmpty() ? "-" : RawText.display(cache.text("prefix")),
+        cache.text("policy") + (cache.number("named") == 1 ? "" : " (maxmemory-policy)"),
+        cache.number("size") == 0 ? "-" : size(cache.number("size")),
+        size(cache.number("memory")) + more,
+        cache.text("keys") + more,
+        cache.text("evicted"));
+  }
+
+  private static String size(long bytes) {
+    return bytes < MEBIBYTE
+        ? bytes + " B"
+        : String.format(Locale.ROOT, "%.1f MiB", bytes / MEBIBYTE);
+  }
+}

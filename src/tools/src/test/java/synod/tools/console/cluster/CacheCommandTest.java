@@ -1,0 +1,61 @@
+package synod.tools.console.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import synod.server.RawClient;
+import synod.tools.console.ConsoleFixture;
+import synod.tools.console.FakeReplica;
+
+final class CacheCommandTest extends ConsoleFixture {
+  private static FakeReplica replying(String reply) throws IOException {
+    return new FakeReplica(
+        arguments ->
+            arguments.contains("CACHE") || arguments.contains("CACHES") ? reply : "+OK\r\n");
+  }
+
+  @Test
+  void showsEachCache() throws IOException {
+    String fields =
+        "database 1 prefix page: named 1 policy allkeys-lfu size 2097152 memory 1000 keys 7"
+            + " evicted 3 counting 1";
+    try (FakeReplica replica = replying("*1\r\n" + RawClient.frame(fields.split(" ", -1)))) {
+      assertTrue(commands(replica.address(1)).run("cache"));
+
+      assertEquals(
+          List.of(
+              "database prefix policy size memory keys evicted",
+              "1 page: allkeys-lfu 2.0 MiB 1000 B+ 7+ 3"),
+          outputLines().stream().map(line -> line.strip().replaceAll(" +", " ")).toList());
+    }
+  }
+
+  @Test
+  void saysWhichKeysMayBeEvicted() throws IOException {
+    try (FakeReplica replica = replying(":1\r\n")) {
+      assertTrue(commands(replica.address(1)).run("cache add 0 size 1gb prefix page:"));
+
+      assertTrue(
+          replica
+              .requests()
+              .contains(List.of("SYNOD", "CACHE", "add", "0", "size", "1gb", "prefix", "page:")));
+      assertEquals(
+          List.of(
+              "ok: the keys of database 0 that begin with page: are a cache, and may be evicted"),
+          outputLines());
+    }
+  }
+
+  @Test
+  void failsToRemoveWhatIsNoCache() throws IOException {
+    try (FakeReplica replica = replying(":0\r\n")) {
+      assertFalse(commands(replica.address(1)).run("cache remove 2"));
+
+      assertTrue(output().contains("database 2 are no cache of their own"), this::output);
+    }
+  }
+}
