@@ -235,9 +235,9 @@ final class FollowTheLeaderIT {
     java("redisson-cluster", this::redissonCluster, programs);
     for (String mode : List.of("sentinel", "cluster")) {
       script("ioredis-" + mode, node, List.of("node", "follow.mjs", mode), programs);
-      Path python = CLIENTS.resolve("python").toAbsolutePath();
-      List<String> arguments = List.of("/usr/bin/python3", "follow.py", mode);
-      script("redis-py-" + mode, python, arguments, programs);
+      Path python = CLIENTS.resolve("python/follow.py").toAbsolutePath();
+      List<String> arguments = List.of("/usr/bin/python3", python.toString(), mode);
+      script("redis-py-" + mode, node, arguments, programs);
     }
     return programs;
   }
@@ -294,14 +294,15 @@ final class FollowTheLeaderIT {
 
   private static String run(Path directory, String... command) {
     try {
+      Path errors = Files.createTempFile(directory, "errors", ".log");
       Process process =
           new ProcessBuilder(command)
               .directory(directory.toFile())
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .redirectError(errors.toFile())
               .start();
       process.getOutputStream().close();
       String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertEquals(0, process.waitFor(), said);
+      assertEquals(0, process.waitFor(), said + Files.readString(errors));
       return said;
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);

@@ -115,10 +115,13 @@ public final class ClusterCommands {
 
   // ---------------------------------------------------------------- the members
 
-  /** A cut-off replica would name the wrong master. After this error, libraries ask the next. */
+  /**
+   * A cut-off replica would name the wrong master. After this error, libraries ask the next.
+   * Version 4.3 of redis-py removes the code, and then looks for it in the text.
+   */
   private Topology topology() {
     if (replica.contact() != Contact.IN_TOUCH) {
-      throw new CommandError("MASTERDOWN this replica is cut off from the others: ask another one");
+      throw new CommandError("MASTERDOWN this replica is cut off (MASTERDOWN): ask another one");
     }
     return Topology.of(replica);
   }
