@@ -10,19 +10,12 @@ import synod.diagnostics.StatusBoard;
 import synod.diagnostics.Subscription;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.replica.actors.ControlMessage;
-import synod.replica.actors.Roles;
 
-/**
- * Acts when this replica is {@linkplain Isolation cut off}. The server sends its clients away, and
- * the gateway gives their commands up. Otherwise it would send those again after the cut, when the
- * clients have long repeated them elsewhere, and written newer values.
- */
+/** Tells the log and the server when this replica is {@linkplain Isolation cut off}. */
 final class CutOffWatch {
   private static final Logger LOG = LoggerFactory.getLogger(CutOffWatch.class);
 
   private final Isolation isolation;
-  private final Roles roles;
   private final List<Runnable> followers = new CopyOnWriteArrayList<>();
   private boolean wasCutOff;
 
@@ -52,10 +45,9 @@ final class CutOffWatch {
     }
   }
 
-  CutOffWatch(ReplicaParts parts, StatusBoard board, MessageRouter router, Roles roles) {
+  CutOffWatch(ReplicaParts parts, StatusBoard board, MessageRouter router) {
     var peers = new Peers(parts, board, router);
     this.isolation = new Isolation(parts.self(), peers, parts.settings().liveness().suspect());
-    this.roles = roles;
   }
 
   Contact contact() {
@@ -82,7 +74,6 @@ final class CutOffWatch {
     followers.forEach(Runnable::run);
     if (isCutOff) {
       LOG.warn("is cut off, and closes the connections of clients so that they use other replicas");
-      roles.gateway().tell(new ControlMessage.GiveUp());
     } else {
       LOG.info("keeps its clients again");
     }

@@ -93,7 +93,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.resources = health.guard();
     this.reader = machine.reader(this::age);
     this.auditor = new Auditor(machine, parts.fatal());
-    this.cuts = new CutOffWatch(parts, board, router, roles);
+    this.cuts = new CutOffWatch(parts, board, router);
     machine.follow(new ScriptLog());
   }
 
@@ -247,6 +247,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public Subscription followCuts(Runnable follower) {
     return cuts.follow(follower);
+  }
+
+  @Override
+  public void giveUpPending() {
+    roles.gateway().tell(new ControlMessage.GiveUp());
   }
 
   @Override

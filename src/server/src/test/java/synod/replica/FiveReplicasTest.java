@@ -238,6 +238,7 @@ class FiveReplicasTest {
       List<Integer> others =
           IntStream.rangeClosed(1, 5).filter(id -> id != leader).boxed().toList();
       cluster.put(leader, "a", "1");
+      cluster.replica(leader).followCuts(cluster.replica(leader)::giveUpPending);
 
       for (int other : others) {
         cluster.replica(leader).cut(new ReplicaId(other));

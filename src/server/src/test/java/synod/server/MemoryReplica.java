@@ -422,6 +422,11 @@ public final class MemoryReplica implements Replica {
   }
 
   @Override
+  public synchronized void giveUpPending() {
+    held.clear();
+  }
+
+  @Override
   public Subscription followCuts(Runnable follower) {
     cutFollowers.add(follower);
     return () -> cutFollowers.remove(follower);

@@ -58,6 +58,9 @@ public interface Diagnostics {
     return () -> {};
   }
 
+  /** Ends each pending command and read as its timeout would. None of them is sent again. */
+  default void giveUpPending() {}
+
   Status status();
 
   /**

@@ -50,6 +50,8 @@ public final class CutOffHold implements Hold {
         each.close();
       }
     }
+    // After the cut, their commands would overwrite what they have written elsewhere since.
+    replica.giveUpPending();
   }
 
   @Override

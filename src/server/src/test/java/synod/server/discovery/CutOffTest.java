@@ -32,6 +32,9 @@ final class CutOffTest extends WaitingFixture {
       assertTrue(subscriber.isClosedByServer());
       assertTrue(writer.isClosedByServer(), "an error would deny a write that may be done");
       assertEquals("+PONG", idle.call("PING").reply());
+      replica.setContact(Contact.IN_TOUCH);
+      replica.releaseAll();
+      assertEquals(":0", ask("EXISTS", "a"), "the write must not land after the cut");
     }
   }
 
@@ -66,7 +69,7 @@ final class CutOffTest extends WaitingFixture {
     assertEquals("nil array", ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "synod"));
     assertTrue(ask("SENTINEL", "MASTERS").contains("o_down"));
     assertFalse(ask("SENTINEL", "SENTINELS", "synod").contains("s_down"));
-    assertTrue(ask("CLUSTER", "SLOTS").startsWith("-MASTERDOWN "));
+    assertTrue(ask("CLUSTER", "SLOTS").matches("-MASTERDOWN .*MASTERDOWN.*"));
     assertTrue(ask("CLUSTER", "NODES").startsWith("-MASTERDOWN "));
     assertTrue(ask("CLUSTER", "INFO").startsWith("cluster_state:fail"));
   }
