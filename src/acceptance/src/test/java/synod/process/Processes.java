@@ -24,7 +24,7 @@ import synod.diagnostics.Status;
 import synod.fixtures.FreePorts;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.server.admin.StatusFields;
+import synod.server.admin.StatusParser;
 import synod.storage.DataDirectory;
 
 /**
@@ -287,7 +287,7 @@ final class Processes implements AutoCloseable {
   }
 
   Status status(int id) {
-    return StatusFields.parse(fields(id, "STATUS"));
+    return StatusParser.parse(fields(id, "STATUS"));
   }
 
   /** An answer of {@code SYNOD} that consists of names and values. */

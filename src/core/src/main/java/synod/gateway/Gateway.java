@@ -136,11 +136,6 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   /** {@code view}: whose members an operator can change here. */
-  public Gateway(Settings settings, MemberView view) {
-    this(settings, view, Capacities.UNLIMITED);
-  }
-
-  /** A gateway whose replica has limits. */
   public Gateway(Settings settings, MemberView view, Capacities capacities) {
     this.capacities = capacities;
     this.settings = settings;

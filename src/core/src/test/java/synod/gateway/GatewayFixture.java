@@ -85,7 +85,8 @@ abstract class GatewayFixture {
       new Gateway(
           new Gateway.Settings(
               SESSION, 200, 1_000, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
-          members);
+          members,
+          Capacities.UNLIMITED);
 
   @BeforeEach
   void start() {

@@ -121,7 +121,8 @@ class GatewayLimitsTest extends GatewayFixture {
         new Gateway(
             new Gateway.Settings(
                 SESSION, 200, 10_000, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
-            members);
+            members,
+            Capacities.UNLIMITED);
     roomy.start(0, out);
     roomy.receive(new Envelope<>(SELF, SELF, new Message.Leader(LEADER)), out);
     roomy.write(command("x".repeat(3 << 20)), outcomes::add);

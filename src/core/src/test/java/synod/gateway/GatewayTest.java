@@ -310,7 +310,8 @@ class GatewayTest extends GatewayFixture {
                 1_000,
                 new Gateway.Settings.Timing(RETRY, GIVE_UP),
                 LIMITS),
-            new Members());
+            new Members(),
+            Capacities.UNLIMITED);
     next.start(0, out);
     next.receive(new Envelope<>(SELF, SELF, new Message.Leader(LEADER)), out);
     next.read(outcomes::add);

@@ -48,7 +48,8 @@ class PipelineTest {
               MIB,
               new Gateway.Settings.Timing(500, TIMEOUT),
               GatewayFixture.LIMITS),
-          new GatewayFixture.Members());
+          new GatewayFixture.Members(),
+          Capacities.UNLIMITED);
   private final KvStateMachine machine = KvStateMachine.open(new MemoryState());
   private final Accounts accounts = new Accounts(() -> 4 * MIB * 8 / 7);
   private final Pipeline pipeline = new Pipeline(accounts.share());

@@ -51,7 +51,8 @@ class SupersededTest {
                   10_000,
                   new Gateway.Settings.Timing(500, 10_000),
                   new SessionRequest.Limits(60_000, 4)),
-              new GatewayFixture.Members());
+              new GatewayFixture.Members(),
+              Capacities.UNLIMITED);
       gateway.start(0, out);
       receive(new Message.Leader(new Ballot(1, LEADER)));
     }

@@ -2,7 +2,6 @@ package synod.server;
 
 import java.util.List;
 import java.util.Optional;
-import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Reply;
 import synod.diagnostics.Subscription;
@@ -10,7 +9,6 @@ import synod.heap.Accounts;
 import synod.replica.api.Replica;
 import synod.server.call.Call;
 import synod.server.call.Client;
-import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
@@ -37,9 +35,7 @@ import synod.server.tracking.Tracking;
  * port, so a stranger takes nothing from the clients there.
  */
 final class SentinelPort implements Port, Dispatcher, AutoCloseable {
-  private final CommandTable commands;
   private final ConnectionHandler.Shared shared;
-  private final Holds holds = new Holds();
   private final List<Subscription> followers;
 
   /** {@code settings} are those of this port. */
@@ -50,7 +46,8 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
     var sentinel = SentinelCommands.ofSentinelPort(replica, settings, pubSub);
     var accounts = new Accounts(settings.limits()::maxMemoryBytes);
     accounts.serve(events.loop()::post, settings.limits().maxMemoryBytes());
-    this.commands = new CommandTable(List.of(sentinel.spec()));
+    var holds = new Holds();
+    var commands = new CommandTable(List.of(sentinel.spec()));
     commands.add(PubSubCommands.subscriptionSpecs());
     commands.add(new SentinelPortCommands(replica, settings, sentinel, connections).specs());
     RequestLimits limits = RequestLimits.of(settings.limits(), Level.NEWEST, 0);
@@ -58,6 +55,8 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
         new ConnectionHandler.Shared(
             settings,
             connections,
+            commands,
+            holds,
             this,
             pubSub,
             new Tracking(replica, accounts),
@@ -74,16 +73,6 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
   @Override
   public ConnectionHandler.Shared shared() {
     return shared;
-  }
-
-  @Override
-  public Optional<CommandSpec> find(Bytes name) {
-    return commands.find(name);
-  }
-
-  @Override
-  public boolean admits(Call call) {
-    return holds.admits(call);
   }
 
   @Override
@@ -106,10 +95,7 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
       return Optional.of(
           Reply.error(CommandTable.unknown(call.arguments()) + "(this port is only a sentinel)"));
     }
-    if (!call.spec().get().usage().accepts(call.size())) {
-      return Optional.of(call.spec().get().usage().wrongArity().reply());
-    }
-    return call.connection().isSubscriber() ? PubSubCommands.refusal(call) : Optional.empty();
+    return call.spec().get().mistake(call).or(() -> PubSubCommands.refusal(call));
   }
 
   @Override

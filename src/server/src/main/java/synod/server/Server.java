@@ -14,10 +14,10 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import synod.replica.api.Replica;
 import synod.server.call.Connection;
 import synod.server.call.ServerSettings;
@@ -89,15 +89,9 @@ public final class Server implements AutoCloseable {
               ? "stop the process that listens there (ss -ltnp names it), or choose another host or"
                   + " port"
               : "choose a host that is an address of this machine, and a port that you may use";
+      String where = settings.host() + " port " + settings.port();
       return new StartException(
-          String.format(
-              Locale.ROOT,
-              "the server cannot listen at %s port %d: %s; %s",
-              settings.host(),
-              settings.port(),
-              reason,
-              advice),
-          cause);
+          "the server cannot listen at " + where + ": " + reason + "; " + advice, cause);
     }
   }
 
@@ -144,35 +138,35 @@ public final class Server implements AutoCloseable {
   }
 
   private static Channel listen(EventLoopGroup loops, Port port, Optional<Tls> tls) {
-    ChannelFuture bound = bind(port.shared().settings(), loops, port, tls);
+    ServerSettings settings = port.shared().settings();
+    ServerBootstrap listener =
+        new ServerBootstrap()
+            .group(loops)
+            .channel(Sockets.serverChannel())
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .option(ChannelOption.SO_BACKLOG, 511)
+            .option(ChannelOption.RECVBUF_ALLOCATOR, Sockets.acceptingMany())
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER)
+            .childOption(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new AdaptiveRecvByteBufAllocator(512, 4096, MAX_READ))
+            .childHandler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel accepted) {
+                    accept(accepted, port, tls);
+                  }
+                });
+    ChannelFuture bound =
+        listener
+            .bind(new InetSocketAddress(settings.host(), settings.port()))
+            .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw StartException.of(port.shared().settings(), bound.cause());
+      throw StartException.of(settings, bound.cause());
     }
     return bound.channel();
-  }
-
-  private static ChannelFuture bind(
-      ServerSettings settings, EventLoopGroup loops, Port port, Optional<Tls> tls) {
-    return new ServerBootstrap()
-        .group(loops)
-        .channel(Sockets.serverChannel())
-        .option(ChannelOption.SO_REUSEADDR, true)
-        .option(ChannelOption.SO_BACKLOG, 511)
-        .option(ChannelOption.RECVBUF_ALLOCATOR, Sockets.acceptingMany())
-        .childOption(ChannelOption.TCP_NODELAY, true)
-        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER)
-        .childOption(
-            ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(512, 4096, MAX_READ))
-        .childHandler(
-            new ChannelInitializer<>() {
-              @Override
-              protected void initChannel(Channel accepted) {
-                accept(accepted, port, tls);
-              }
-            })
-        .bind(new InetSocketAddress(settings.host(), settings.port()))
-        .awaitUninterruptibly();
   }
 
   private static void accept(Channel channel, Port port, Optional<Tls> tls) {
@@ -184,13 +178,10 @@ public final class Server implements AutoCloseable {
       refuse(channel, refusal.get());
     } else if (shared.connections().add(connection)) {
       port.begin(connection.client());
-      tls.ifPresent(
-          used ->
-              channel
-                  .pipeline()
-                  .addLast(
-                      new TlsDetector(
-                          () -> handshake(used, shared.settings()), connection.client())));
+      if (tls.isPresent()) {
+        Supplier<SslHandler> handshake = () -> handshake(tls.get(), shared.settings());
+        channel.pipeline().addLast(new TlsDetector(handshake, connection.client()));
+      }
       channel.pipeline().addLast(connection);
     } else {
       refuse(channel, "ERR max number of clients reached");
@@ -210,10 +201,7 @@ public final class Server implements AutoCloseable {
   }
 
   private void sweep() {
-    parts.stats().sampleRates(System.nanoTime());
-    parts.audit().sweep(System.nanoTime());
-    parts.tracking().sweep(System.nanoTime());
-    parts.subscribers().sweep(System.nanoTime());
+    parts.sweep(System.nanoTime());
     sweep(parts);
     sentinel.ifPresent(open -> sweep(open.port()));
   }
@@ -264,10 +252,6 @@ public final class Server implements AutoCloseable {
 
   private CompletableFuture<Void> finishConnections() {
     sentinel.ifPresent(open -> open.port().close());
-    parts.endWaits();
-    return CompletableFuture.allOf(
-        parts.connections().all().stream()
-            .map(Connection::finish)
-            .toArray(CompletableFuture<?>[]::new));
+    return parts.finish();
   }
 }

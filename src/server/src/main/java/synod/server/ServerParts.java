@@ -3,6 +3,7 @@ package synod.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import synod.diagnostics.Subscription;
 import synod.heap.Accounts;
 import synod.replica.api.Replica;
@@ -102,10 +103,6 @@ final class ServerParts implements Port, AutoCloseable {
   private final Metrics metrics;
   private final SentinelCommands sentinel;
 
-  ServerParts(ServerSettings settings, Replica replica, EventLoopThread loop) {
-    this(settings, replica, loop, Host.NONE);
-  }
-
   ServerParts(ServerSettings settings, Replica replica, EventLoopThread loop, Host host) {
     this.settings = settings;
     this.running =
@@ -146,6 +143,8 @@ final class ServerParts implements Port, AutoCloseable {
         new ConnectionHandler.Shared(
             settings,
             connections,
+            commands,
+            holds,
             executor(replica, pubSub),
             pubSub,
             tracking,
@@ -231,7 +230,7 @@ final class ServerParts implements Port, AutoCloseable {
     synod.add(store.specsBelow("synod"));
     synod.add(subscriptions.watchSpecs());
     commands.add(synod.specs());
-    return new CommandExecutor(commands, holds, access, transactions, monitor, costs, locks, audit);
+    return new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit);
   }
 
   private InfoText info(Replica replica, PubSub pubSub, ReplicationRole role, SaveCommands saves) {
@@ -244,36 +243,16 @@ final class ServerParts implements Port, AutoCloseable {
         saves);
   }
 
-  ServerSettings settings() {
-    return settings;
-  }
-
   RunningSettings running() {
     return running;
   }
 
-  AuditLog audit() {
-    return audit;
-  }
-
-  ServerStats stats() {
-    return stats;
-  }
-
-  Connections connections() {
-    return connections;
-  }
-
-  CommandTable commands() {
-    return commands;
-  }
-
-  SubscriberCounts subscribers() {
-    return subscribers;
-  }
-
-  Tracking tracking() {
-    return tracking;
+  /** Does all that depends on time. {@code now}: by {@link System#nanoTime}. */
+  void sweep(long now) {
+    stats.sampleRates(now);
+    audit.sweep(now);
+    tracking.sweep(now);
+    subscribers.sweep(now);
   }
 
   @Override
@@ -300,9 +279,11 @@ final class ServerParts implements Port, AutoCloseable {
     return shared;
   }
 
-  /** Commands that wait until a key has something do so no longer. */
-  void endWaits() {
+  /** Ends all waits. The result completes when each client has its last reply. */
+  CompletableFuture<Void> finish() {
     blocked.stop();
+    return CompletableFuture.allOf(
+        connections.all().stream().map(Connection::finish).toArray(CompletableFuture<?>[]::new));
   }
 
   /** Closes all connections. Unanswered requests get no reply. */

@@ -22,6 +22,7 @@ import synod.paxos.Ballot;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
 import synod.server.admin.StatusFields;
+import synod.server.admin.StatusParser;
 
 final class CommandsTest extends ServerFixture {
   private static final Fact.Happened LED =
@@ -206,7 +207,7 @@ final class CommandsTest extends ServerFixture {
     Map<String, String> fields = new LinkedHashMap<>(StatusFields.of(replica.status()));
     fields.put("of_a_later_version", "x");
 
-    assertEquals(replica.status(), StatusFields.parse(fields));
+    assertEquals(replica.status(), StatusParser.parse(fields));
   }
 
   @Test

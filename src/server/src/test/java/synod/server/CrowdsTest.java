@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -25,7 +24,7 @@ final class CrowdsTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(64, MIB, 4 * MIB, 48 * MIB, 64, 4096, Duration.ZERO);
+    return ExampleSettings.limits(64, MIB, 4 * MIB, 48 * MIB, 64, 4096);
   }
 
   @AfterEach
@@ -129,7 +128,7 @@ final class CrowdsTest extends ServerFixture {
       assertEquals("+OK", admin.call("ACL", "SETUSER", "app", "on", ">right", "+@all").reply());
     }
     server.close();
-    server = Server.open(new ServerSettings("127.0.0.1", 0, limits()), loop, replica);
+    server = Server.open(ExampleSettings.of(limits()), loop, replica);
   }
 
   @Test

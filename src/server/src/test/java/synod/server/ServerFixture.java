@@ -1,6 +1,5 @@
 package synod.server;
 
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import synod.server.call.ServerSettings;
@@ -16,7 +15,7 @@ public abstract class ServerFixture {
 
   @BeforeEach
   void startServer() {
-    server = Server.open(new ServerSettings("127.0.0.1", 0, limits()), loop, replica);
+    server = Server.open(ExampleSettings.of(limits()), loop, replica);
   }
 
   @AfterEach
@@ -26,6 +25,6 @@ public abstract class ServerFixture {
   }
 
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(64, MIB, 4 * MIB, 16 * MIB, 64, 64, Duration.ZERO);
+    return ExampleSettings.limits(64, MIB, 4 * MIB, 16 * MIB, 64, 64);
   }
 }

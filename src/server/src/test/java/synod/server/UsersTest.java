@@ -31,6 +31,7 @@ import synod.server.call.Client;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Access;
 import synod.server.call.ServerSettings.Monitoring;
+import synod.server.settings.Host;
 
 /** Users, passwords and rights at the server. */
 final class UsersTest extends ServerFixture {
@@ -40,10 +41,8 @@ final class UsersTest extends ServerFixture {
 
   private void restart(Access access) {
     server.close();
-    Monitoring monitoring = new Monitoring(Duration.ofMillis(1), true);
-    server =
-        Server.open(
-            new ServerSettings("127.0.0.1", 0, limits(), monitoring, access), loop, replica);
+    Monitoring monitoring = ExampleSettings.monitoring(Duration.ofMillis(1), true);
+    server = Server.open(ExampleSettings.of(limits(), monitoring, access), loop, replica);
   }
 
   private static String ask(RawClient client, String request) throws IOException {
@@ -52,9 +51,11 @@ final class UsersTest extends ServerFixture {
 
   @Test
   void everyCommandHasACategory() {
-    ServerParts parts = new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop);
+    ServerParts parts =
+        new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop, Host.NONE);
     List<String> without = new ArrayList<>();
     parts
+        .shared()
         .commands()
         .withSubcommands()
         .forEach(
@@ -180,7 +181,8 @@ final class UsersTest extends ServerFixture {
 
   @Test
   void withoutAPasswordOnlyThisMachineIsServed() throws IOException {
-    ServerParts parts = new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop);
+    ServerParts parts =
+        new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop, Host.NONE);
     loop.await(() -> parts.start(replica));
     Share memory = replica.accounts().share();
     Client loopback = new Client(1, address(127, 1), address(10, 1), memory);
@@ -202,7 +204,7 @@ final class UsersTest extends ServerFixture {
     try (RawClient admin = new RawClient(server)) {
       assertEquals("+OK", ask(admin, "SET a 1"));
       replica.hold();
-      Server late = Server.open(new ServerSettings("127.0.0.1", 0, limits()), loop, replica);
+      Server late = Server.open(ExampleSettings.of(limits()), loop, replica);
       try (RawClient early = new RawClient(late)) {
         assertEquals("+PONG", ask(early, "PING"));
         admin.call("ACL", "SETUSER", "default", ">secret");

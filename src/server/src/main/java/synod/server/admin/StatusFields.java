@@ -4,19 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
-import synod.paxos.Ballot;
-import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 
 /**
- * Writes and parses the reply to {@code SYNOD STATUS}: a flat array (RESP2) or a map (RESP3) of
- * names and values. All are bulk strings, in this order:
+ * Writes the reply to {@code SYNOD STATUS}: a flat array (RESP2) or a map (RESP3) of names and
+ * values. All are bulk strings, in this order:
  *
  * <pre>
  *   id             2
@@ -62,16 +56,12 @@ import synod.paxos.ReplicaId;
  * uptime_ms} and the roles; a parser must ignore unknown names.
  */
 public final class StatusFields {
-  private static final String ROLE = "role.";
-  private static final String PEER = "peer.";
-  private static final String REFUSED = "refused.";
-  private static final String TOKEN_BLOCKED = " token=blocked";
+  static final String ROLE = "role.";
+  static final String PEER = "peer.";
+  static final String REFUSED = "refused.";
+  static final String TOKEN_BLOCKED = " token=blocked";
 
-  private final Map<String, String> fields;
-
-  private StatusFields(Map<String, String> fields) {
-    this.fields = fields;
-  }
+  private StatusFields() {}
 
   /** Writes a status, in the order of the reply. */
   public static Map<String, String> of(Status status) {
@@ -128,117 +118,5 @@ public final class StatusFields {
 
   private static String hex(long value) {
     return String.format(Locale.ROOT, "%016x", value);
-  }
-
-  /**
-   * Parses a status.
-   *
-   * @throws IllegalArgumentException if a field is missing or malformed
-   */
-  public static Status parse(Map<String, String> fields) {
-    return new StatusFields(fields).status();
-  }
-
-  private Status status() {
-    return new Status(
-        id(value("id")),
-        value("leader").isEmpty() ? Optional.empty() : Optional.of(id(value("leader"))),
-        ballot(value("ballot")),
-        named(ROLE).stream().map(this::role).collect(Collectors.toList()),
-        ballot(value("promised")),
-        number("chosen"),
-        number("applied"),
-        (int) number("open_slots"),
-        Long.parseUnsignedLong(value("chain"), 16),
-        number("keys"),
-        Long.parseUnsignedLong(value("digest"), 16),
-        named(PEER).stream().map(this::peer).collect(Collectors.toList()),
-        number("incarnation"),
-        number("uptime_ms"),
-        number("commands"),
-        quorums(),
-        ids(value("cut")),
-        value("clock"),
-        fields.getOrDefault("clock_rate", "right"),
-        new Status.Resources(
-            number("memory"), number("maxmemory"), value("disk"), value("full"), value("pauses")),
-        refused(),
-        new Status.Comparison(
-            fields.getOrDefault("diverged", ""), ids(fields.getOrDefault("differs_from", ""))));
-  }
-
-  private Map<ReplicaId, String> refused() {
-    Map<ReplicaId, String> refused = new TreeMap<>();
-    named(REFUSED).forEach(id -> refused.put(id(id), value(REFUSED + id)));
-    return refused;
-  }
-
-  private List<String> named(String prefix) {
-    return fields.keySet().stream()
-        .filter(name -> name.startsWith(prefix))
-        .map(name -> name.substring(prefix.length()))
-        .collect(Collectors.toList());
-  }
-
-  private Status.Role role(String name) {
-    String line = value(ROLE + name);
-    String state = line.substring(0, Math.max(0, line.indexOf(' ')));
-    return new Status.Role(
-        RoleName.of(name.toUpperCase(Locale.ROOT))
-            .orElseThrow(() -> new IllegalArgumentException("no such role: " + name)),
-        state,
-        Integer.parseInt(part(line, "restarts")));
-  }
-
-  private Status.Peer peer(String id) {
-    String line = value(PEER + id);
-    return new Status.Peer(
-        id(id),
-        part(line, "host"),
-        Integer.parseInt(part(line, line.contains(" client_port=") ? "client_port" : "door")),
-        part(line, "reachable").equals("yes"),
-        part(line, "member"),
-        line.contains(TOKEN_BLOCKED));
-  }
-
-  private Quorums quorums() {
-    String[] sizes = value("quorums").split(" ", -1);
-    return new Quorums(Integer.parseInt(sizes[0]), Integer.parseInt(sizes[sizes.length - 1]));
-  }
-
-  private static List<ReplicaId> ids(String line) {
-    return Stream.of(line.split(" ", -1))
-        .filter(id -> !id.isEmpty())
-        .map(StatusFields::id)
-        .collect(Collectors.toList());
-  }
-
-  private static String part(String line, String name) {
-    for (String part : line.split(" ", -1)) {
-      if (part.startsWith(name + "=")) {
-        return part.substring(name.length() + 1);
-      }
-    }
-    throw new IllegalArgumentException("no " + name + " in '" + line + "'");
-  }
-
-  private String value(String name) {
-    String value = fields.get(name);
-    if (value == null) {
-      throw new IllegalArgumentException("the status has no field '" + name + "'");
-    }
-    return value;
-  }
-
-  private long number(String name) {
-    return Long.parseLong(value(name));
-  }
-
-  private static ReplicaId id(String text) {
-    return new ReplicaId(Integer.parseInt(text));
-  }
-
-  private static Ballot ballot(String text) {
-    return Ballot.parse(text);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.commands.Reply;
 import synod.commands.table.Wait;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -110,5 +111,12 @@ public record CommandSpec(
     return Wait.of(usage, arguments, 0).isPresent()
         ? Kind.EXCLUSIVE
         : resolve(arguments).usage().kind();
+  }
+
+  /** The error for a wrong number of arguments, or for an unknown subcommand. */
+  public Optional<Reply> mistake(Call call) {
+    return usage.accepts(call.size())
+        ? subcommands.flatMap(parts -> parts.refusal(call))
+        : Optional.of(usage.wrongArity().reply());
   }
 }

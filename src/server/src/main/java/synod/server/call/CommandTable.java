@@ -50,10 +50,6 @@ public final class CommandTable {
     return specs.values();
   }
 
-  public List<String> names() {
-    return List.copyOf(specs.keySet());
-  }
-
   /** All commands, and their subcommands as {@code client|list}. */
   public Map<String, CommandSpec> withSubcommands() {
     Map<String, CommandSpec> all = new TreeMap<>(specs);

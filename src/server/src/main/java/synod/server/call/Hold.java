@@ -5,7 +5,7 @@ import synod.store.log.Outcome;
 
 /** Holds back the requests of all clients for a time. Most of the time a server has none. */
 public interface Hold {
-  /** Whether a request may start now, if only to be refused. */
+  /** Whether a request may start now, if only to be refused. If not, its client is woken later. */
   boolean admits(Call call);
 
   /** The outcome of a request that has waited in vain. */

@@ -67,26 +67,6 @@ public record ServerSettings(
             Duration.ZERO,
             64 * KIB * KIB);
 
-    /** Limits under which no request is larger than {@code maxPipelinedBytes}. */
-    public Limits(
-        int maxKeyBytes,
-        int maxValueBytes,
-        int maxPipelinedBytes,
-        long maxMemoryBytes,
-        int maxElements,
-        int maxConnections,
-        Duration idleLimit) {
-      this(
-          maxKeyBytes,
-          maxValueBytes,
-          maxPipelinedBytes,
-          maxMemoryBytes,
-          maxElements,
-          maxConnections,
-          idleLimit,
-          maxPipelinedBytes);
-    }
-
     public Limits {
       check("max key bytes", maxKeyBytes, 1, 512 * KIB * KIB);
       check("max value bytes", maxValueBytes, maxKeyBytes, 512 * KIB * KIB);
@@ -100,7 +80,8 @@ public record ServerSettings(
 
     /** Clients of a sentinel need no password, and send only short requests. */
     private Limits ofSentinel() {
-      return new Limits(KIB, 4 * KIB, 16 * KIB, 8L * KIB * KIB, 64, maxConnections, idleLimit);
+      return new Limits(
+          KIB, 4 * KIB, 16 * KIB, 8L * KIB * KIB, 64, maxConnections, idleLimit, 16 * KIB);
     }
   }
 
@@ -113,12 +94,8 @@ public record ServerSettings(
    * @param metrics where the server writes its metrics
    */
   public record Monitoring(Duration slow, boolean allowMonitor, MetricsTarget metrics) {
-    public static final Monitoring DEFAULTS = new Monitoring(Duration.ofMillis(100), false);
-
-    /** Writes no metrics. */
-    public Monitoring(Duration slow, boolean allowMonitor) {
-      this(slow, allowMonitor, new MetricsTarget("synod", Optional.empty()));
-    }
+    public static final Monitoring DEFAULTS =
+        new Monitoring(Duration.ofMillis(100), false, new MetricsTarget("synod", Optional.empty()));
   }
 
   /**
@@ -181,63 +158,31 @@ public record ServerSettings(
     check("keep-alive (s)", keepAlive.toSeconds(), 0, 7200);
   }
 
-  /** Settings of a cluster with the default name. */
-  public ServerSettings(
-      String host, int port, Limits limits, Monitoring monitoring, Access access) {
-    this(
+  /** The defaults, without a password. */
+  public static ServerSettings of(String host, int port) {
+    return new ServerSettings(
         DEFAULT_CLUSTER,
         host,
         port,
-        limits,
-        monitoring,
-        access,
+        Limits.DEFAULTS,
+        Monitoring.DEFAULTS,
+        Access.DEFAULTS,
         DEFAULT_KEEP_ALIVE,
         Discovery.DEFAULTS,
         Databases.DEFAULT_COUNT);
   }
 
-  /** Settings without a password. */
-  public ServerSettings(String host, int port, Limits limits, Monitoring monitoring) {
-    this(host, port, limits, monitoring, Access.DEFAULTS);
-  }
-
-  /** Settings with the default monitoring, without a password. */
-  public ServerSettings(String host, int port, Limits limits) {
-    this(host, port, limits, Monitoring.DEFAULTS);
-  }
-
-  /** Settings with the default limits and monitoring. */
-  public static ServerSettings of(String host, int port) {
-    return new ServerSettings(host, port, Limits.DEFAULTS);
-  }
-
-  public ServerSettings with(Discovery other) {
-    return new ServerSettings(
-        cluster, host, port, limits, monitoring, access, keepAlive, other, databases);
-  }
-
-  public ServerSettings withDatabases(int count) {
-    return new ServerSettings(
-        cluster, host, port, limits, monitoring, access, keepAlive, discovery, count);
-  }
-
   /** The settings of the port that is only a sentinel. Any free port, if the client port is one. */
   public Optional<ServerSettings> ofSentinelPort() {
     int offset = discovery.sentinelPortOffset();
+    if (offset == 0) {
+      return Optional.empty();
+    }
     int at = port == 0 ? 0 : port + offset;
-    return offset == 0
-        ? Optional.empty()
-        : Optional.of(
-            new ServerSettings(
-                cluster,
-                host,
-                at,
-                limits.ofSentinel(),
-                monitoring,
-                access,
-                keepAlive,
-                discovery,
-                databases));
+    Limits small = limits.ofSentinel();
+    return Optional.of(
+        new ServerSettings(
+            cluster, host, at, small, monitoring, access, keepAlive, discovery, databases));
   }
 
   private static void check(String name, long value, long min, long max) {

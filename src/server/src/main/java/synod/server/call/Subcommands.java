@@ -59,7 +59,7 @@ public final class Subcommands {
   }
 
   /** The error for an unknown subcommand, or for a wrong number of arguments. */
-  public Optional<Reply> refusal(Call call) {
+  Optional<Reply> refusal(Call call) {
     if (call.size() == 1) {
       return Optional.empty();
     }

@@ -26,9 +26,8 @@ import synod.waiting.WaitingHost;
  * Runs the role {@link Waiters} on the event loop, and connects it with the replica and the clock.
  * Each step passes through {@link StoreEvents}, which runs one at a time.
  */
-@SuppressWarnings("FutureReturnValueIgnored")
-public // a tick that is not needed any more does nothing
-final class BlockedClients implements StoreEvents.Listener, WaitingHost {
+@SuppressWarnings("FutureReturnValueIgnored") // a tick that is not needed any more does nothing
+public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   private static final Logger LOG = LoggerFactory.getLogger(BlockedClients.class);
 
   private final ReplicatedStore replica;

@@ -50,9 +50,8 @@ public final class MetricsFile implements AutoCloseable {
   /**
    * @param directory exists already: one that is not mounted must not be mistaken for an empty one
    */
-  @SuppressWarnings("FutureReturnValueIgnored")
-  public // the task catches everything
-  MetricsFile(Path directory, Metrics metrics, EventLoopThread loop) {
+  @SuppressWarnings("FutureReturnValueIgnored") // the task catches everything
+  public MetricsFile(Path directory, Metrics metrics, EventLoopThread loop) {
     this.file = directory.resolve(metrics.name() + ".prom");
     this.draft = directory.resolve(metrics.name() + ".prom.tmp");
     this.metrics = metrics;

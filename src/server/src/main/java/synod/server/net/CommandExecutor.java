@@ -1,15 +1,12 @@
 package synod.server.net;
 
 import java.util.Optional;
-import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.commands.usage.Trait;
-import synod.commands.usage.Usage;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.ClientTracker;
-import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Hold;
 import synod.server.data.DoCommand;
@@ -22,7 +19,6 @@ import synod.store.log.Outcome;
 
 /** Executes the commands of all connections, or refuses them. */
 public final class CommandExecutor implements Dispatcher {
-  private final CommandTable commands;
   private final Hold holds;
   private final AccessControl access;
   private final TransactionCommands transactions;
@@ -32,7 +28,6 @@ public final class CommandExecutor implements Dispatcher {
   private final AuditLog audit;
 
   public CommandExecutor(
-      CommandTable commands,
       Hold holds,
       AccessControl access,
       TransactionCommands transactions,
@@ -41,23 +36,12 @@ public final class CommandExecutor implements Dispatcher {
       LockHolders locks,
       AuditLog audit) {
     this.audit = audit;
-    this.commands = commands;
     this.holds = holds;
     this.access = access;
     this.transactions = transactions;
     this.monitor = monitor;
     this.costs = costs;
     this.locks = locks;
-  }
-
-  @Override
-  public Optional<CommandSpec> find(Bytes name) {
-    return commands.find(name);
-  }
-
-  @Override
-  public boolean admits(Call call) {
-    return holds.admits(call);
   }
 
   @Override
@@ -92,23 +76,16 @@ public final class CommandExecutor implements Dispatcher {
     if (call.spec().isEmpty()) {
       return Optional.of(Reply.error(CommandTable.unknown(call.arguments())));
     }
-    Usage usage = call.spec().get().usage();
-    if (!usage.accepts(call.size())) {
-      return Optional.of(usage.wrongArity().reply());
-    }
-    Optional<Reply> wrongSubcommand =
-        call.spec().get().subcommands().flatMap(parts -> parts.refusal(call));
-    if (wrongSubcommand.isPresent()) {
-      return wrongSubcommand;
+    Optional<Reply> mistake = call.spec().get().mistake(call);
+    if (mistake.isPresent()) {
+      return mistake;
     }
     Optional<Outcome> held = holds.refusal(call);
     if (held.isPresent()) {
       return Optional.of(DoCommand.refusal(call, held.get()));
     }
     Optional<Reply> denial = access.refusal(call);
-    return denial.isEmpty() && call.connection().isSubscriber()
-        ? PubSubCommands.refusal(call)
-        : denial;
+    return denial.isPresent() ? denial : PubSubCommands.refusal(call);
   }
 
   /** Updates the statistics once the reply of a call has been written. */

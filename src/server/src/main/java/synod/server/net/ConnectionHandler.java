@@ -26,9 +26,11 @@ import synod.heap.Accounts;
 import synod.heap.Share;
 import synod.server.call.Call;
 import synod.server.call.Client;
+import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Feed;
+import synod.server.call.Hold;
 import synod.server.call.Request;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
@@ -88,6 +90,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public record Shared(
       ServerSettings settings,
       Connections connections,
+      CommandTable commands,
+      Hold holds,
       Dispatcher executor,
       PubSub pubSub,
       Tracking tracking,
@@ -215,7 +219,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       Request request = decoder.decode(input.current());
       if (request != null) {
         shared.stats().commands.increment();
-        return new Call(this, request, shared.executor().find(request.arguments().get(0)));
+        return new Call(this, request, shared.commands().find(request.arguments().get(0)));
       }
     } catch (ProtocolError error) {
       input.clear();
@@ -302,11 +306,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     loop().check();
     if (!inBatch && !wakeupPending) {
       wakeupPending = true;
-      execute(this::process);
+      post(this::process);
     }
   }
 
-  private void execute(Runnable task) {
+  private void post(Runnable task) {
     loop().post(() -> guard(task));
   }
 
@@ -438,7 +442,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public CompletableFuture<Void> finish() {
     CompletableFuture<Void> finished = new CompletableFuture<>();
     channel.closeFuture().addListener(closed -> finished.complete(null));
-    execute(
+    post(
         () -> {
           if (!inputEnded) {
             endAfter(
@@ -476,7 +480,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void rightsChanged() {
-    execute(
+    post(
         () -> {
           if (client.tracker().isPresent()) {
             client.tracker().get().distrust();
@@ -492,10 +496,6 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void sweep() {
-    execute(this::closeIfExpired);
-  }
-
-  private void closeIfExpired() {
     boolean waitsForMessages = isListening() || client.invalidations().isPresent();
     long idleLimit = shared.connections().idleLimit().toNanos();
     Optional<Timeout> timeout = timeouts.expired(System.nanoTime(), idleLimit, waitsForMessages);

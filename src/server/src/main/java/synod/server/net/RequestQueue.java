@@ -11,6 +11,7 @@ import synod.gateway.Pipeline;
 import synod.heap.Account;
 import synod.heap.Share;
 import synod.server.call.Call;
+import synod.server.call.Hold;
 
 /**
  * The requests of one client that have no reply yet. Only the event loop of its connection uses it.
@@ -28,6 +29,7 @@ final class RequestQueue {
   static final int CALL_OVERHEAD = 512;
 
   private final Dispatcher executor;
+  private final Hold holds;
   private final Share memory;
   private final InFlightRequests inFlight;
   private final Supplier<@Nullable Call> source;
@@ -39,6 +41,7 @@ final class RequestQueue {
   RequestQueue(ConnectionHandler.Shared shared, Share memory, Supplier<@Nullable Call> source) {
     this.source = source;
     this.executor = shared.executor();
+    this.holds = shared.holds();
     this.memory = memory;
     this.inFlight = new InFlightRequests(shared.settings().limits(), shared.pipelines(), memory);
   }
@@ -54,7 +57,7 @@ final class RequestQueue {
   /** Starts the requests that may start now. */
   void start() {
     for (Call call = peek();
-        call != null && inFlight.admits(call) && executor.admits(call);
+        call != null && inFlight.admits(call) && holds.admits(call);
         call = peek()) {
       waiting = null;
       started.add(call);

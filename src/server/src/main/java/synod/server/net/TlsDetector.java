@@ -15,9 +15,8 @@ import synod.server.call.Client;
  * refused. From this machine it may ask {@code SYNOD READY}, so that a health check needs neither a
  * certificate nor a password.
  */
-@SuppressWarnings("FutureReturnValueIgnored")
-public // a channel that fails is closed
-final class TlsDetector extends ChannelInboundHandlerAdapter {
+@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
+public final class TlsDetector extends ChannelInboundHandlerAdapter {
   /** A record with a handshake begins with this byte, and no request does: RFC 8446, 5.1. */
   private static final byte HANDSHAKE = 22;
 

@@ -45,6 +45,8 @@ public final class PubSubCommands {
               "[PREFIX] key [FROM version]: streams all changes, also those since a version")
           .in(Category.PUBSUB);
 
+  private static final String ONLY_FOR_SUBSCRIBERS =
+      "only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
   private static final String WATCH_USAGE = "SYNOD WATCH [PREFIX] key [FROM version]";
 
   private final PubSub pubSub;
@@ -88,14 +90,13 @@ public final class PubSubCommands {
 
   /** The error for a command that a subscriber cannot use in RESP2. */
   public static Optional<Reply> refusal(Call call) {
-    return call.client().protocol() == 3 || call.has(Trait.FOR_SUBSCRIBERS)
-        ? Optional.empty()
-        : Optional.of(
-            Reply.error(
-                "Can't execute '"
-                    + Arguments.quoted(call.argument(0)).toLowerCase(Locale.ROOT)
-                    + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed"
-                    + " in this context"));
+    if (!call.connection().isSubscriber()
+        || call.client().protocol() == 3
+        || call.has(Trait.FOR_SUBSCRIBERS)) {
+      return Optional.empty();
+    }
+    String name = Arguments.quoted(call.argument(0)).toLowerCase(Locale.ROOT);
+    return Optional.of(Reply.error("Can't execute '" + name + "': " + ONLY_FOR_SUBSCRIBERS));
   }
 
   // ---------------------------------------------------------------- channels

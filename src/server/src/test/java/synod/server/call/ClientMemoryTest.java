@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
 import synod.server.net.ConnectionHandler;
@@ -26,7 +27,7 @@ final class ClientMemoryTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(64, MIB, 2 * MIB, 2 * MIB, 64, 64, Duration.ZERO);
+    return ExampleSettings.limits(64, MIB, 2 * MIB, 2 * MIB, 64, 64);
   }
 
   /** Sends a SET of one MiB without its last byte. */

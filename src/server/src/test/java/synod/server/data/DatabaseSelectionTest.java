@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.base.Level;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.Server;
 import synod.server.WaitingFixture;
@@ -82,8 +83,8 @@ final class DatabaseSelectionTest extends WaitingFixture {
 
   @Test
   void monitorShowsTheDatabase() throws IOException {
-    var monitoring = new ServerSettings.Monitoring(Duration.ofSeconds(1), true);
-    restartWith(new ServerSettings("127.0.0.1", 0, limits(), monitoring));
+    var monitoring = ExampleSettings.monitoring(Duration.ofSeconds(1), true);
+    restartWith(ExampleSettings.of(limits(), monitoring));
     try (RawClient client = in(3);
         RawClient monitor = connect()) {
       say(monitor, "MONITOR");
@@ -96,7 +97,7 @@ final class DatabaseSelectionTest extends WaitingFixture {
 
   @Test
   void onlyACommandThatCanNameADatabaseCarriesTheirNumber() throws IOException {
-    restartWith(new ServerSettings("127.0.0.1", 0, limits()).withDatabases(40));
+    restartWith(ExampleSettings.withDatabases(limits(), 40));
     assertEquals("+OK", ask("SET", "k", "v"));
     assertEquals(16, lastLimits().databases());
 
@@ -115,7 +116,7 @@ final class DatabaseSelectionTest extends WaitingFixture {
   @Test
   void beforeTheUpgradeIsFinishedNothingOfDatabasesReachesTheLog() throws IOException {
     replica.stayAt(Level.DATABASES - 1);
-    restartWith(new ServerSettings("127.0.0.1", 0, limits()).withDatabases(40));
+    restartWith(ExampleSettings.withDatabases(limits(), 40));
     try (RawClient client = in(0)) {
       say(client, "SET k v");
       say(client, "EVAL return 0");

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.paxos.ReplicaId;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.Server;
 import synod.server.ServerFixture;
@@ -27,10 +28,13 @@ final class SentinelPortTest extends ServerFixture {
     server.close();
     var access =
         new ServerSettings.Access(true, Optional.of("pw"), Optional.empty(), Optional.empty());
-    var settings =
-        new ServerSettings("127.0.0.1", 0, limits(), ServerSettings.Monitoring.DEFAULTS, access);
+    var settings = ExampleSettings.of(limits(), ServerSettings.Monitoring.DEFAULTS, access);
     server =
-        Server.open(settings.with(new ServerSettings.Discovery(19378, true, false)), loop, replica);
+        Server.open(
+            ExampleSettings.withDiscovery(
+                limits(), access, new ServerSettings.Discovery(19378, true, false)),
+            loop,
+            replica);
   }
 
   private RawClient atSentinel() throws IOException {

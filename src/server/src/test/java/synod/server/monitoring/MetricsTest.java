@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.RoleName;
 import synod.fixtures.Tools;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.Server;
 import synod.server.ServerFixture;
@@ -168,7 +169,7 @@ final class MetricsTest extends ServerFixture {
             Duration.ofSeconds(9),
             false,
             new ServerSettings.MetricsTarget("shop", Optional.of(directory)));
-    server = Server.open(new ServerSettings("127.0.0.1", 0, limits(), monitoring), loop, replica);
+    server = Server.open(ExampleSettings.of(limits(), monitoring), loop, replica);
   }
 
   private static List<String> files(Path directory) throws IOException {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.RoleName;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.Server;
 import synod.server.ServerFixture;
@@ -19,7 +20,7 @@ final class MonitoringTest extends ServerFixture {
 
   private void restartWith(ServerSettings.Monitoring monitoring) {
     server.close();
-    server = Server.open(new ServerSettings("127.0.0.1", 0, limits(), monitoring), loop, replica);
+    server = Server.open(ExampleSettings.of(limits(), monitoring), loop, replica);
   }
 
   @Test
@@ -109,7 +110,7 @@ final class MonitoringTest extends ServerFixture {
 
   @Test
   void slowlogKeepsTheArgumentsAndTheClientOfACommand() throws Exception {
-    restartWith(new ServerSettings.Monitoring(Duration.ofNanos(1), false));
+    restartWith(ExampleSettings.monitoring(Duration.ofNanos(1), false));
     try (RawClient client = new RawClient(server)) {
       client.call("CLIENT", "SETNAME", "me").reply();
       client.call("SET", "k", "v".repeat(200)).reply();
@@ -162,7 +163,7 @@ final class MonitoringTest extends ServerFixture {
 
   @Test
   void monitorStreamsCommandsInTheFormatOfRedis() throws IOException {
-    restartWith(new ServerSettings.Monitoring(Duration.ofSeconds(9), true));
+    restartWith(ExampleSettings.monitoring(Duration.ofSeconds(9), true));
     try (RawClient monitor = new RawClient(server);
         RawClient client = new RawClient(server)) {
       assertEquals("+OK", monitor.call("MONITOR").reply());
@@ -176,7 +177,7 @@ final class MonitoringTest extends ServerFixture {
 
   @Test
   void monitorShowsTheCommandsOfAScriptAfterIt() throws IOException {
-    restartWith(new ServerSettings.Monitoring(Duration.ofSeconds(9), true));
+    restartWith(ExampleSettings.monitoring(Duration.ofSeconds(9), true));
     try (RawClient monitor = new RawClient(server);
         RawClient client = new RawClient(server)) {
       monitor.call("MONITOR").reply();
@@ -200,7 +201,7 @@ final class MonitoringTest extends ServerFixture {
 
   @Test
   void monitorKeepsOnlyTheFirstLargeCommandsOfAScript() throws IOException {
-    restartWith(new ServerSettings.Monitoring(Duration.ofSeconds(9), true));
+    restartWith(ExampleSettings.monitoring(Duration.ofSeconds(9), true));
     try (RawClient monitor = new RawClient(server);
         RawClient client = new RawClient(server)) {
       monitor.call("MONITOR").reply();
@@ -237,7 +238,7 @@ final class MonitoringTest extends ServerFixture {
   /** A thousand lines may wait for a slow reader, so they must be short. */
   @Test
   void monitorTruncatesLongArguments() throws IOException {
-    restartWith(new ServerSettings.Monitoring(Duration.ofSeconds(9), true));
+    restartWith(ExampleSettings.monitoring(Duration.ofSeconds(9), true));
     try (RawClient monitor = new RawClient(server);
         RawClient client = new RawClient(server)) {
       monitor.call("MONITOR").reply();

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.Server;
 import synod.server.ServerFixture;
@@ -16,7 +16,7 @@ final class ConnectionLimitsTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(64, 64, 4096, MIB, 64, 2, Duration.ZERO);
+    return ExampleSettings.limits(64, 64, 4096, MIB, 64, 2);
   }
 
   @Test
@@ -50,7 +50,6 @@ final class ConnectionLimitsTest extends ServerFixture {
     assertThrows(IllegalArgumentException.class, () -> ServerSettings.of("127.0.0.1", 65_536));
     assertThrows(IllegalArgumentException.class, () -> ServerSettings.of(" ", 0));
     assertThrows(
-        IllegalArgumentException.class,
-        () -> new ServerSettings.Limits(64, 64, 64, MIB, 64, 2, Duration.ZERO));
+        IllegalArgumentException.class, () -> ExampleSettings.limits(64, 64, 64, MIB, 64, 2));
   }
 }

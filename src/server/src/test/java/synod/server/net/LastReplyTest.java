@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
 import synod.server.call.ServerSettings;
@@ -20,7 +21,7 @@ final class LastReplyTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(64, MIB, 4 * MIB, 16 * MIB, 16 * 1024, 64, Duration.ZERO);
+    return ExampleSettings.limits(64, MIB, 4 * MIB, 16 * MIB, 16 * 1024, 64);
   }
 
   @Test

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import synod.server.ExampleSettings;
 import synod.server.call.ServerSettings;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
@@ -21,7 +21,7 @@ final class TrackingLimitsTest extends TrackingFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(4096, 4096, MIB, MIB, 64, 64, Duration.ZERO);
+    return ExampleSettings.limits(4096, 4096, MIB, MIB, 64, 64);
   }
 
   private static String key(int number) {

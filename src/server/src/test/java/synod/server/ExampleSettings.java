@@ -1,0 +1,60 @@
+package synod.server;
+
+import java.time.Duration;
+import synod.server.call.ServerSettings;
+import synod.server.call.ServerSettings.Access;
+import synod.server.call.ServerSettings.Discovery;
+import synod.server.call.ServerSettings.Limits;
+import synod.server.call.ServerSettings.Monitoring;
+
+/** The settings of a server at a free port of this machine, with defaults for what is not given. */
+public final class ExampleSettings {
+  private static final ServerSettings DEFAULTS = ServerSettings.of("127.0.0.1", 0);
+
+  private ExampleSettings() {}
+
+  public static ServerSettings of(Limits limits) {
+    return of(limits, DEFAULTS.monitoring());
+  }
+
+  public static ServerSettings of(Limits limits, Monitoring monitoring) {
+    return of(limits, monitoring, DEFAULTS.access());
+  }
+
+  public static ServerSettings of(Limits limits, Monitoring monitoring, Access access) {
+    return of(limits, monitoring, access, DEFAULTS.discovery(), DEFAULTS.databases());
+  }
+
+  public static ServerSettings withDiscovery(Limits limits, Access access, Discovery discovery) {
+    return of(limits, DEFAULTS.monitoring(), access, discovery, DEFAULTS.databases());
+  }
+
+  public static ServerSettings withDatabases(Limits limits, int count) {
+    return of(limits, DEFAULTS.monitoring(), DEFAULTS.access(), DEFAULTS.discovery(), count);
+  }
+
+  private static ServerSettings of(
+      Limits limits, Monitoring monitoring, Access access, Discovery discovery, int databases) {
+    return new ServerSettings(
+        DEFAULTS.cluster(),
+        DEFAULTS.host(),
+        DEFAULTS.port(),
+        limits,
+        monitoring,
+        access,
+        DEFAULTS.keepAlive(),
+        discovery,
+        databases);
+  }
+
+  /** Writes no metrics. */
+  public static Monitoring monitoring(Duration slow, boolean allowMonitor) {
+    return new Monitoring(slow, allowMonitor, DEFAULTS.monitoring().metrics());
+  }
+
+  /** No request is larger than the pipeline, and a client may be idle for ever. */
+  public static Limits limits(
+      int key, int value, int pipeline, long memory, int elements, int connections) {
+    return new Limits(key, value, pipeline, memory, elements, connections, Duration.ZERO, pipeline);
+  }
+}
