@@ -1,5 +1,6 @@
 package synod.commands;
 
+import java.util.Locale;
 import java.util.Optional;
 import synod.base.Rules;
 
@@ -28,6 +29,12 @@ public final class CommandError extends RuntimeException {
   /** An error with the code {@code ERR}. */
   public static CommandError of(String reason) {
     return new CommandError("ERR " + reason);
+  }
+
+  /** The same with a reason that {@link String#format} makes. */
+  @SuppressWarnings("AnnotateFormatMethod") // the pure packages use no annotations of Error Prone
+  public static CommandError formatted(String reason, Object... values) {
+    return of(String.format(Locale.ROOT, reason, values));
   }
 
   /** The error that gives this reply. */

@@ -2,13 +2,10 @@ package synod.server.admin;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
-import synod.commands.usage.Category;
 import synod.diagnostics.ReasonText;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
@@ -35,21 +32,13 @@ public final class AdminCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
-        CommandSpec.local("elect", 2, "Starts an election", this::elect).in(Category.OPERATOR),
-        CommandSpec.local("lead", 2, "Moves the leadership to this replica", this::lead)
-            .in(Category.OPERATOR),
-        CommandSpec.local(
-                "readmit",
-                2,
-                "Lets an acceptor with a lost disk answer again, if safe",
-                this::readmit)
-            .in(Category.OPERATOR),
-        CommandSpec.local("crash", 3, "role: makes the role throw", this::crash)
-            .in(Category.OPERATOR),
-        CommandSpec.local("cut", 3, "replica: drops all messages to and from it", this::cut)
-            .in(Category.OPERATOR),
-        CommandSpec.local("heal", -2, "[replica]: ends cut, for one or all", this::heal)
-            .in(Category.OPERATOR));
+        CommandSpec.act("elect", 2, "Starts an election", this::elect),
+        CommandSpec.act("lead", 2, "Moves the leadership to this replica", this::lead),
+        CommandSpec.act(
+            "readmit", 2, "Lets an acceptor with a lost disk answer again, if safe", this::readmit),
+        CommandSpec.act("crash", 3, "role: makes the role throw", this::crash),
+        CommandSpec.act("cut", 3, "replica: drops all messages to and from it", this::cut),
+        CommandSpec.act("heal", -2, "[replica]: ends cut, for one or all", this::heal));
   }
 
   // ---------------------------------------------------------------- elections and disks
@@ -62,12 +51,8 @@ public final class AdminCommands {
 
   private void requireVoter(String otherwise) {
     if (MemberCommands.isNonVoting(replica)) {
-      throw CommandError.of(
-          "replica "
-              + replica.self()
-              + " "
-              + otherwise
-              + ": it only learns; 'members' shows the voters");
+      throw CommandError.formatted(
+          "replica %s %s: it only learns; 'members' shows the voters", replica.self(), otherwise);
     }
   }
 
@@ -95,13 +80,9 @@ public final class AdminCommands {
             .findFirst()
             .orElse("unknown");
     if (!state.equals(QUARANTINED)) {
-      throw CommandError.of(
-          String.format(
-              Locale.ROOT,
-              "nothing to readmit: the disk of replica %s is %s, not %s",
-              replica.self(),
-              state,
-              QUARANTINED));
+      throw CommandError.formatted(
+          "nothing to readmit: the disk of replica %s is %s, not %s",
+          replica.self(), state, QUARANTINED);
     }
     Epoch now = replica.members();
     MemberPlan.requireMember(now, replica.self());
@@ -120,14 +101,10 @@ public final class AdminCommands {
   }
 
   private static CommandError unknownRole(Call call) {
-    return CommandError.of(
-        String.format(
-            Locale.ROOT,
-            "unknown role '%s'. Try one of: %s",
-            Arguments.quoted(call.argument(2)),
-            Arrays.stream(RoleName.values())
-                .map(RoleName::toString)
-                .collect(Collectors.joining(", "))));
+    return CommandError.formatted(
+        "unknown role '%s'. Try one of: %s",
+        call.quoted(2),
+        Arrays.stream(RoleName.values()).map(RoleName::toString).collect(Collectors.joining(", ")));
   }
 
   private void cut(Call call) {
@@ -155,13 +132,9 @@ public final class AdminCommands {
         .findFirst()
         .orElseThrow(
             () ->
-                CommandError.of(
-                    String.format(
-                        Locale.ROOT,
-                        "'%s' is no other replica. Try one of: %s",
-                        Arguments.quoted(call.argument(2)),
-                        peers.stream()
-                            .map(ReplicaId::toString)
-                            .collect(Collectors.joining(", ")))));
+                CommandError.formatted(
+                    "'%s' is no other replica. Try one of: %s",
+                    call.quoted(2),
+                    peers.stream().map(ReplicaId::toString).collect(Collectors.joining(", "))));
   }
 }

@@ -10,10 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
-import synod.commands.usage.Category;
 import synod.replica.api.Administration;
 import synod.replica.api.Administration.CopyResult;
 import synod.replica.api.BackupSource;
@@ -50,15 +48,13 @@ public final class BackupCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
-        CommandSpec.local("snapshot", 2, "Makes a snapshot and answers its slot", this::snapshot)
-            .in(Category.OPERATOR),
-        CommandSpec.local(
+        CommandSpec.act("snapshot", 2, "Makes a snapshot and answers its slot", this::snapshot),
+        CommandSpec.act(
                 "backup",
                 -2,
                 "[file | id offset]: a backup on this replica's machine, or for the client to read",
                 this::backup)
-            .onlyAsksIf(arguments -> arguments.size() == 4)
-            .in(Category.OPERATOR));
+            .onlyAsksIf(arguments -> arguments.size() == 4));
   }
 
   /** Answers when the snapshot is durable. */
@@ -155,7 +151,7 @@ public final class BackupCommands {
 
   private void read(Call call) {
     BackupSource backups = readableBackups(call);
-    long offset = Arguments.integer(call.argument(3));
+    long offset = call.integer(3);
     if (!call.text(2).matches("[0-9a-f]{16}") || offset < 0) {
       throw CommandError.of(
           "SYNOD BACKUP id offset takes the id of a backup, and a position in it");

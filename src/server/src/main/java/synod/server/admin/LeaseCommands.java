@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import synod.base.Level;
 import synod.commands.Reply;
-import synod.commands.usage.Category;
 import synod.paxos.Epoch;
 import synod.replica.api.Administration;
 import synod.replica.api.Diagnostics;
@@ -33,13 +32,12 @@ public final class LeaseCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
-        CommandSpec.local(
+        CommandSpec.act(
                 "leases",
                 -2,
                 "[ON|OFF]: whether the leader reads under a lease, or changes that",
                 this::leases)
-            .onlyAsksIf(arguments -> arguments.size() == 2)
-            .in(Category.OPERATOR));
+            .onlyAsksIf(arguments -> arguments.size() == 2));
   }
 
   /** The reply to {@code SYNOD LEASES}, which is also a part of the status and of INFO. */

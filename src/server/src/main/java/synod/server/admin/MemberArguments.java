@@ -100,11 +100,10 @@ record MemberArguments(
           skip("EPOCH") ? Optional.of(number("an epoch", 0, MAX_EPOCH)) : Optional.empty();
       boolean isDryRun = skip(DRY_RUN);
       if (at < arguments.size()) {
-        throw CommandError.of(
-            "'"
-                + arguments.get(at)
-                + "' is not understood there. A member is: ID [HOST ARTERY-PORT LINK-PORT"
-                + " CLIENT-PORT] [VOTER|NON-VOTING] [PRIORITY n] [ANNOUNCE HOST PORT]");
+        throw CommandError.formatted(
+            "'%s' is not understood there. A member is: ID [HOST ARTERY-PORT LINK-PORT"
+                + " CLIENT-PORT] [VOTER|NON-VOTING] [PRIORITY n] [ANNOUNCE HOST PORT]",
+            arguments.get(at));
       }
       return new MemberArguments(List.copyOf(members), quorums, epoch, isDryRun);
     }
@@ -196,14 +195,9 @@ record MemberArguments(
       String argument = isThere ? arguments.get(at++) : "";
       int number = argument.matches("[0-9]{1,9}") ? Integer.parseInt(argument) : -1;
       if (number < min || number > max) {
-        throw CommandError.of(
-            String.format(
-                Locale.ROOT,
-                "%s is a number from %d to %d%s",
-                what,
-                min,
-                max,
-                argument.isEmpty() ? ", and is missing" : ", not '" + argument + "'"));
+        throw CommandError.formatted(
+            "%s is a number from %d to %d%s",
+            what, min, max, argument.isEmpty() ? ", and is missing" : ", not '" + argument + "'");
       }
       return number;
     }

@@ -8,11 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Reply;
-import synod.commands.usage.Category;
 import synod.diagnostics.Status;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Epoch;
@@ -54,19 +52,15 @@ public final class MemberCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
-        CommandSpec.local("members", 2, "The members, and where they are", this::members)
-            .in(Category.CONNECTION),
-        CommandSpec.local(
+        CommandSpec.basic("members", 2, "The members, and where they are", this::members),
+        CommandSpec.act(
                 "member",
                 -4,
                 "ADD|REMOVE|REPLACE|MOVE|SET id... [DRYRUN]: changes the members",
                 this::member)
-            .onlyAsksIf(MemberArguments::endsWithDryRun)
-            .in(Category.OPERATOR),
-        CommandSpec.local(
-                "quorums", -4, "phase1 phase2 [DRYRUN]: changes the quorums", this::quorums)
-            .onlyAsksIf(MemberArguments::endsWithDryRun)
-            .in(Category.OPERATOR));
+            .onlyAsksIf(MemberArguments::endsWithDryRun),
+        CommandSpec.act("quorums", -4, "phase1 phase2 [DRYRUN]: changes the quorums", this::quorums)
+            .onlyAsksIf(MemberArguments::endsWithDryRun));
   }
 
   // ---------------------------------------------------------------- MEMBERS
@@ -156,7 +150,7 @@ public final class MemberCommands {
     if (what.equals("QUORUMS")) {
       throw CommandError.of("say SYNOD QUORUMS phase1 phase2, without MEMBER");
     }
-    MemberArguments arguments = MemberArguments.parse(texts(call, 3));
+    MemberArguments arguments = MemberArguments.parse(call.textsFrom(3));
     if (List.of("ADD", "REPLACE").contains(what) && !arguments.isDryRun()) {
       requireAccepted(arguments);
     }
@@ -177,11 +171,7 @@ public final class MemberCommands {
   }
 
   private void quorums(Call call) {
-    change(call, "QUORUMS", MemberArguments.parseQuorums(texts(call, 2)));
-  }
-
-  private static List<String> texts(Call call, int from) {
-    return call.arguments().subList(from, call.size()).stream().map(Bytes::utf8).toList();
+    change(call, "QUORUMS", MemberArguments.parseQuorums(call.textsFrom(2)));
   }
 
   private void change(Call call, String what, MemberArguments arguments) {

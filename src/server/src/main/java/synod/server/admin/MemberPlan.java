@@ -55,13 +55,9 @@ record MemberPlan(Epoch next, List<String> text) {
 
   private static void requireEpoch(Epoch now, ReplicaId here, int seen) {
     if (now.number() > seen) {
-      throw CommandError.of(
-          String.format(
-              Locale.ROOT,
-              "the members have changed since epoch %d. In epoch %d they are %s",
-              seen,
-              now.number(),
-              now.describe()));
+      throw CommandError.formatted(
+          "the members have changed since epoch %d. In epoch %d they are %s",
+          seen, now.number(), now.describe());
     }
     if (now.number() < seen) {
       throw elsewhere(
@@ -136,12 +132,10 @@ record MemberPlan(Epoch next, List<String> text) {
     private List<Member> add() {
       for (Named named : arguments.members()) {
         if (now.member(named.id()).isPresent()) {
-          throw CommandError.of(
-              String.format(
-                  Locale.ROOT,
-                  "replica %1$s is a member already: REPLACE %1$s takes its new disk, MOVE %1$s its"
-                      + " new address",
-                  named.id()));
+          throw CommandError.formatted(
+              "replica %1$s is a member already: REPLACE %1$s takes its new disk, MOVE %1$s its"
+                  + " new address",
+              named.id());
         }
       }
       return Stream.concat(now.members().stream(), arguments.members().stream().map(this::member))
@@ -209,12 +203,10 @@ record MemberPlan(Epoch next, List<String> text) {
     }
 
     private static CommandError withoutAddress(ReplicaId id) {
-      return CommandError.of(
-          String.format(
-              Locale.ROOT,
-              "where is replica %1$s? Name its host and ports: %1$s HOST ARTERY-PORT LINK-PORT"
-                  + " CLIENT-PORT",
-              id));
+      return CommandError.formatted(
+          "where is replica %1$s? Name its host and ports: %1$s HOST ARTERY-PORT LINK-PORT"
+              + " CLIENT-PORT",
+          id);
     }
 
     // -------------------------------------------------------------- what would stop the store
@@ -261,15 +253,13 @@ record MemberPlan(Epoch next, List<String> text) {
       Optional<Member> local = members.stream().filter(Maker::isLocal).findFirst();
       Optional<Member> remote = members.stream().filter(member -> !isLocal(member)).findFirst();
       if (local.isPresent() && remote.isPresent()) {
-        throw CommandError.of(
-            String.format(
-                Locale.ROOT,
-                "replica %s at %s could not reach replica %s at %s, an address of that machine"
-                    + " alone: give all members hosts that the others reach",
-                remote.get().id(),
-                remote.get().address().host(),
-                local.get().id(),
-                local.get().address().host()));
+        throw CommandError.formatted(
+            "replica %s at %s could not reach replica %s at %s, an address of that machine"
+                + " alone: give all members hosts that the others reach",
+            remote.get().id(),
+            remote.get().address().host(),
+            local.get().id(),
+            local.get().address().host());
       }
     }
 
@@ -278,14 +268,11 @@ record MemberPlan(Epoch next, List<String> text) {
     }
 
     private static CommandError taken(ReplicaId id, String address, ReplicaId other) {
-      return CommandError.of(
-          "replica "
-              + id
-              + " cannot listen at "
-              + address
-              + (other.equals(id)
-                  ? " for two things: give it three ports"
-                  : ": replica " + other + " does"));
+      String why =
+          other.equals(id)
+              ? " for two things: give it three ports"
+              : ": replica " + other + " does";
+      return CommandError.of("replica " + id + " cannot listen at " + address + why);
     }
 
     private static boolean isLocal(Member member) {
@@ -299,15 +286,10 @@ record MemberPlan(Epoch next, List<String> text) {
       Quorums quorums =
           arguments.quorums().orElse(asBefore ? now.quorums() : Quorums.majority(voters));
       if (!quorums.meet(voters)) {
-        throw CommandError.of(
-            String.format(
-                Locale.ROOT,
-                "quorums of %d and %d among %d voters need not meet, and writes could be lost:"
-                    + " neither may be more than %d, and together they must be more",
-                quorums.phase1(),
-                quorums.phase2(),
-                voters,
-                voters));
+        throw CommandError.formatted(
+            "quorums of %d and %d among %d voters need not meet, and writes could be lost:"
+                + " neither may be more than %d, and together they must be more",
+            quorums.phase1(), quorums.phase2(), voters, voters);
       }
       return quorums;
     }

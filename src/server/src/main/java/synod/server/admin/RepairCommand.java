@@ -3,7 +3,6 @@ package synod.server.admin;
 import java.util.List;
 import synod.commands.CommandError;
 import synod.commands.Reply;
-import synod.commands.usage.Category;
 import synod.diagnostics.RoleName;
 import synod.replica.api.Administration;
 import synod.server.call.Call;
@@ -23,12 +22,11 @@ public final class RepairCommand {
 
   public List<CommandSpec> specs() {
     return List.of(
-        CommandSpec.local(
-                "repair",
-                2,
-                "Ends this replica; its next start sets its state aside, and learns a new one",
-                this::repair)
-            .in(Category.OPERATOR));
+        CommandSpec.act(
+            "repair",
+            2,
+            "Ends this replica; its next start sets its state aside, and learns a new one",
+            this::repair));
   }
 
   private void repair(Call call) {
@@ -37,10 +35,9 @@ public final class RepairCommand {
             .noneMatch(
                 role -> role.name() == RoleName.ACCEPTOR && WITHOUT_VOTE.contains(role.state()));
     if (mayVote) {
-      throw CommandError.of(
-          "nothing to repair: replica "
-              + replica.self()
-              + " is a voter, and no majority has another state");
+      throw CommandError.formatted(
+          "nothing to repair: replica %s is a voter, and no majority has another state",
+          replica.self());
     }
     replica.repair(() -> call.postAnswer(Reply.OK));
   }

@@ -56,8 +56,7 @@ public final class SaveCommands {
   public List<CommandSpec> specs() {
     return List.of(
         CommandSpec.exclusive("save", 1, "Makes a snapshot at this replica", this::save)
-            .with(Trait.AUDITED)
-            .with(Trait.NOT_IN_TRANSACTION)
+            .with(Trait.AUDITED, Trait.NOT_IN_TRANSACTION)
             .in(Category.ADMIN),
         CommandSpec.exclusive("bgsave", -1, "[SCHEDULE]: begins a snapshot", this::beginSave)
             .with(Trait.AUDITED)
@@ -80,14 +79,14 @@ public final class SaveCommands {
   // ---------------------------------------------------------------- waits
 
   private void await(Call call) {
-    long wanted = Arguments.integer(call.argument(1));
+    long wanted = call.integer(1);
     checkTimeout(call, 2);
     call.answer(others(wanted));
   }
 
   /** One disk of the quorum counts as the local one, although it may not be this replica's. */
   private void awaitDisks(Call call) {
-    long local = Arguments.integer(call.argument(1));
+    long local = call.integer(1);
     if (local != 0 && local != 1) {
       throw CommandError.of("value is out of range, value must between 0 and 1");
     }

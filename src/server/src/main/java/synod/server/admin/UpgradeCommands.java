@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import synod.base.Level;
 import synod.commands.Reply;
-import synod.commands.usage.Category;
 import synod.paxos.Epoch;
 import synod.replica.api.Administration;
 import synod.server.call.Call;
@@ -29,23 +28,21 @@ public final class UpgradeCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
-        CommandSpec.local(
+        CommandSpec.act(
                 "upgrade",
                 -2,
                 "[FINISH]: the levels of log and version, or raises that of the log",
                 this::upgrade)
-            .onlyAsksIf(arguments -> arguments.size() == 2)
-            .in(Category.OPERATOR));
+            .onlyAsksIf(arguments -> arguments.size() == 2));
   }
 
   private void upgrade(Call call) {
-    if (call.arguments().size() == 2) {
+    if (call.size() == 2) {
       Map<String, String> fields = new LinkedHashMap<>();
       fields.put("log", String.valueOf(replica.level()));
       fields.put("version", String.valueOf(Level.NEWEST));
       call.answer(Reply.fields(fields));
-    } else if (call.arguments().size() == 3
-        && call.text(2).toLowerCase(Locale.ROOT).equals("finish")) {
+    } else if (call.size() == 3 && call.text(2).toLowerCase(Locale.ROOT).equals("finish")) {
       finish(call);
     } else {
       call.answer(Reply.error("say UPGRADE, or UPGRADE FINISH"));

@@ -76,26 +76,21 @@ public final class AclCommands {
                 CommandSpec.exclusive("deluser", -3, "user...: deletes users", this::deleteUsers)
                     .with(Trait.AUDITED)
                     .in(Category.ADMIN),
-                CommandSpec.local("getuser", 3, "user: its rules", this::getUser)
-                    .in(Category.ADMIN),
-                CommandSpec.local("list", 2, "All users with their rules", this::list)
-                    .in(Category.ADMIN),
-                CommandSpec.local("users", 2, "The names of all users", this::users)
-                    .in(Category.ADMIN),
+                CommandSpec.admin("getuser", 3, "user: its rules", this::getUser),
+                CommandSpec.admin("list", 2, "All users with their rules", this::list),
+                CommandSpec.admin("users", 2, "The names of all users", this::users),
                 CommandSpec.local("whoami", 2, "The user of this connection", AclCommands::whoAmI)
                     .in(Category.SLOW),
                 CommandSpec.local("cat", -2, "[category]: its commands, or all", this::categories)
                     .in(Category.SLOW),
-                CommandSpec.local(
+                CommandSpec.admin(
                         "log", -2, "[count|RESET]: refused log-ins and commands", this::log)
                     .with(Trait.AUDITED)
-                    .onlyAsksIf(arguments -> !isReset(arguments))
-                    .in(Category.ADMIN),
+                    .onlyAsksIf(arguments -> !isReset(arguments)),
                 CommandSpec.local("genpass", -2, "[bits]: a new password", this::newPassword)
                     .in(Category.SLOW),
-                CommandSpec.local(
-                        "dryrun", -4, "user command...: whether it may run it", this::dryRun)
-                    .in(Category.ADMIN)));
+                CommandSpec.admin(
+                    "dryrun", -4, "user command...: whether it may run it", this::dryRun)));
     return List.of(acl.spec("Users and their rights").with(Trait.HAS_SECRETS));
   }
 
@@ -117,7 +112,7 @@ public final class AclCommands {
     Optional<Bytes> before = access.users().stored(name);
     User user = access.users().toChange(name);
     Set<String> commands = table.withSubcommands().keySet();
-    List<Bytes> rules = UserRules.withWholeSelectors(call.arguments().subList(3, call.size()));
+    List<Bytes> rules = UserRules.withWholeSelectors(call.from(3));
     logins.hash(
         call,
         () -> withRules(user, rules, commands),
@@ -163,8 +158,7 @@ public final class AclCommands {
   }
 
   private void deleteUsers(Call call) {
-    List<String> names =
-        call.arguments().subList(2, call.size()).stream().map(Bytes::utf8).toList();
+    List<String> names = call.textsFrom(2);
     if (names.contains(User.DEFAULT)) {
       throw CommandError.of("The 'default' user cannot be removed");
     }
@@ -265,10 +259,7 @@ public final class AclCommands {
     }
     Category wanted =
         Category.find(call.text(2).toLowerCase(Locale.ROOT))
-            .orElseThrow(
-                () ->
-                    CommandError.of(
-                        "Unknown category '" + Arguments.quoted(call.argument(2)) + "'"));
+            .orElseThrow(() -> CommandError.of("Unknown category '" + call.quoted(2) + "'"));
     List<String> names = new ArrayList<>();
     table
         .withSubcommands()
@@ -286,13 +277,13 @@ public final class AclCommands {
       access.log().clear();
       call.answer(Reply.OK);
     } else {
-      long count = call.size() == 2 ? DEFAULT_ENTRIES : Arguments.integer(call.argument(2));
+      long count = call.size() == 2 ? DEFAULT_ENTRIES : call.integer(2);
       call.answer(access.log().latest((int) Math.max(0, Math.min(count, Integer.MAX_VALUE))));
     }
   }
 
   private void newPassword(Call call) {
-    long bits = call.size() == 2 ? DEFAULT_BITS : Arguments.integer(call.argument(2));
+    long bits = call.size() == 2 ? DEFAULT_BITS : call.integer(2);
     if (bits < 1 || bits > MAX_BITS) {
       throw CommandError.of(
           "ACL GENPASS argument must be the number of bits for the output password, a positive"
@@ -302,14 +293,12 @@ public final class AclCommands {
   }
 
   private void dryRun(Call call) {
-    List<Bytes> arguments = call.arguments().subList(3, call.size());
+    List<Bytes> arguments = call.from(3);
     User user =
         access
             .users()
             .find(call.text(2), false)
-            .orElseThrow(
-                () ->
-                    CommandError.of("User '" + Arguments.quoted(call.argument(2)) + "' not found"));
+            .orElseThrow(() -> CommandError.of("User '" + call.quoted(2) + "' not found"));
     CommandSpec spec =
         table
             .find(arguments.get(0))

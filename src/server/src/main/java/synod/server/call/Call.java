@@ -156,9 +156,23 @@ public final class Call {
     return text(index).equalsIgnoreCase(keyword);
   }
 
-  /** All arguments after the name. */
-  public List<Bytes> afterName() {
-    return request.arguments().subList(1, size());
+  /** The arguments from this index on. */
+  public List<Bytes> from(int index) {
+    return request.arguments().subList(index, size());
+  }
+
+  public List<String> textsFrom(int index) {
+    return from(index).stream().map(Bytes::utf8).toList();
+  }
+
+  /** Throws a {@link CommandError} if the argument is no integer. */
+  public long integer(int index) {
+    return Arguments.integer(argument(index));
+  }
+
+  /** The argument as an error may repeat it. */
+  public String quoted(int index) {
+    return Arguments.quoted(argument(index));
   }
 
   /** Sets the RESP version of the reply. A later HELLO in the pipeline must not change it. */
@@ -315,9 +329,7 @@ public final class Call {
       answer(bad.reply());
     } catch (RuntimeException fault) {
       LOG.error(
-          "closing a connection after an internal error in {}",
-          UserText.inLine(Arguments.quoted(argument(0))),
-          fault);
+          "closing a connection after an internal error in {}", UserText.inLine(quoted(0)), fault);
       connection.close();
     }
   }

@@ -48,6 +48,23 @@ public record CommandSpec(
     return new CommandSpec(new Usage(name, arity, Kind.LOCAL, Keys.NONE, summary), handler);
   }
 
+  /** A local command that administers or watches the server. */
+  public static CommandSpec admin(String name, int arity, String summary, Consumer<Call> handler) {
+    return local(name, arity, summary, handler).in(Category.ADMIN);
+  }
+
+  /**
+   * A local command that changes the replica or the cluster. The log records it: {@link #isAct}.
+   */
+  public static CommandSpec act(String name, int arity, String summary, Consumer<Call> handler) {
+    return local(name, arity, summary, handler).in(Category.OPERATOR);
+  }
+
+  /** A local command in the category {@code connection}, which any ordinary client needs. */
+  public static CommandSpec basic(String name, int arity, String summary, Consumer<Call> handler) {
+    return local(name, arity, summary, handler).in(Category.CONNECTION);
+  }
+
   public CommandSpec in(Category... categories) {
     return withUsage(usage.in(categories));
   }

@@ -155,7 +155,7 @@ public final class Outcomes {
   public static Reply outcomeOfCommand(Answer answer) {
     SessionAnswer outcome = (SessionAnswer) answer;
     if (outcome instanceof SessionAnswer.Applied was) {
-      return new Reply.Array(List.of(Reply.text("done"), ofAnswer(was.answer(), reply -> reply)));
+      return Reply.array(Reply.text("done"), ofAnswer(was.answer(), reply -> reply));
     }
     return switch (((SessionAnswer.Refusal) outcome).reason()) {
       case SEALED -> Reply.texts(List.of("not-done"));

@@ -4,9 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -65,20 +63,12 @@ public final class Subcommands {
     }
     Optional<Usage> usage = find(call.arguments()).map(CommandSpec::usage);
     if (usage.isEmpty()) {
-      return Optional.of(unknown(call));
+      String help = "Try " + parent.toUpperCase(Locale.ROOT) + " HELP.";
+      return Optional.of(Reply.error("unknown subcommand '" + call.quoted(1) + "'. " + help));
     }
     return usage
         .filter(known -> !known.accepts(call.size()))
         .map(known -> known.named(parent + " " + known.name()).wrongArity().reply());
-  }
-
-  private Reply unknown(Call call) {
-    return Reply.error(
-        String.format(
-            Locale.ROOT,
-            "unknown subcommand '%s'. Try %s HELP.",
-            Arguments.quoted(call.argument(1)),
-            parent.toUpperCase(Locale.ROOT)));
   }
 
   private void help(Call call) {
@@ -86,6 +76,6 @@ public final class Subcommands {
         Reply.texts(
             table.all().stream()
                 .map(spec -> parent + " " + spec.usage().name() + " - " + spec.usage().summary())
-                .collect(Collectors.toList())));
+                .toList()));
   }
 }

@@ -66,9 +66,7 @@ public final class DoCommand {
       if (below > number) {
         throw CommandError.of("a number that is not answered yet cannot be acknowledged");
       }
-      return new Numbered(
-          new CommandId(session, number, below),
-          call.arguments().subList(at + (acked ? 3 : 1), call.size()));
+      return new Numbered(new CommandId(session, number, below), call.from(at + (acked ? 3 : 1)));
     }
   }
 

@@ -155,10 +155,9 @@ public final class StoreAccess {
   void requireLevel(RedisCommand command) {
     int level = replica.level();
     if (level > 0 && level < command.level()) {
-      throw CommandError.of(
-          "'"
-              + command.usage().name()
-              + "' is new in this version: 'upgrade finish' in the console permits it");
+      throw CommandError.formatted(
+          "'%s' is new in this version: 'upgrade finish' in the console permits it",
+          command.usage().name());
     }
   }
 

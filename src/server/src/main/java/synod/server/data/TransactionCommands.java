@@ -195,7 +195,7 @@ public final class TransactionCommands {
     if (transaction.isOpen()) {
       throw CommandError.of("WATCH inside MULTI is not allowed");
     }
-    List<Bytes> keys = call.afterName();
+    List<Bytes> keys = call.from(1);
     store.databases().requireLevel(call.database());
     if (!transaction.reserveWatch(call.database(), keys)) {
       throw CommandError.of("the watched keys take too much memory; EXEC is refused until UNWATCH");
@@ -213,7 +213,7 @@ public final class TransactionCommands {
       call.answer(Outcomes.ofOutcome(read, confirmed -> Reply.OK));
       return;
     }
-    List<Bytes> keys = call.afterName();
+    List<Bytes> keys = call.from(1);
     if (replica.state().hasDueKey(call.database(), keys, Confirmation.timeOf(read))) {
       replica.readAfterSlot(thenWatch(call));
       return;

@@ -1,11 +1,12 @@
 package synod.server.general;
 
+import static synod.server.call.CommandSpec.basic;
+
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.Reply;
@@ -43,11 +44,11 @@ public final class ClientCommands {
             "client",
             Category.CONNECTION,
             List.of(
-                own("reply", 3, "ON, OFF or SKIP: which requests get a reply", this::reply)
+                basic("reply", 3, "ON, OFF or SKIP: which requests get a reply", this::reply)
                     .with(Trait.NOT_IN_TRANSACTION),
                 ofAll("no-evict", 3, "ON or OFF: is closed last if memory runs out", this::noEvict),
-                own("no-touch", 3, "ON or OFF: reads never touch a key", this::onOrOff),
-                own(
+                basic("no-touch", 3, "ON or OFF: reads never touch a key", this::onOrOff),
+                basic(
                     "capa",
                     -3,
                     "redirect: no client is ever redirected",
@@ -58,8 +59,7 @@ public final class ClientCommands {
                 ofAll("pause", -3, "ms [WRITE|ALL]: the clients of this replica wait", this::pause)
                     .with(Trait.AUDITED),
                 ofAll("unpause", 2, "Ends a pause", this::unpause)
-                    .with(Trait.AUDITED)
-                    .with(Trait.PASSES_PAUSE),
+                    .with(Trait.AUDITED, Trait.PASSES_PAUSE),
                 ofAll("unblock", -3, "id [TIMEOUT|ERROR]: ends the wait of a client", this::unblock)
                     .with(Trait.AUDITED)));
     all.add(ownSpecs());
@@ -70,19 +70,15 @@ public final class ClientCommands {
   /** Those that describe the connection itself. */
   static List<CommandSpec> ownSpecs() {
     return List.of(
-        own("id", 2, "The id of this connection", ClientCommands::id),
-        own("info", 2, "Describes this connection", ClientCommands::info),
-        own("getname", 2, "The name of this connection", ClientCommands::getName),
-        own("setname", 3, "Names this connection", ClientCommands::setName),
-        own("setinfo", 4, "lib-name or lib-ver", ClientCommands::setInfo));
-  }
-
-  private static CommandSpec own(String name, int arity, String summary, Consumer<Call> handler) {
-    return CommandSpec.local(name, arity, summary, handler).in(Category.CONNECTION);
+        basic("id", 2, "The id of this connection", ClientCommands::id),
+        basic("info", 2, "Describes this connection", ClientCommands::info),
+        basic("getname", 2, "The name of this connection", ClientCommands::getName),
+        basic("setname", 3, "Names this connection", ClientCommands::setName),
+        basic("setinfo", 4, "lib-name or lib-ver", ClientCommands::setInfo));
   }
 
   private static CommandSpec ofAll(String name, int arity, String summary, Consumer<Call> handler) {
-    return CommandSpec.local(name, arity, summary, handler).in(Category.ADMIN, Category.CONNECTION);
+    return CommandSpec.admin(name, arity, summary, handler).in(Category.CONNECTION);
   }
 
   // ---------------------------------------------------------------- this connection
@@ -109,7 +105,7 @@ public final class ClientCommands {
   private static void setInfo(Call call) {
     boolean isName = call.is(2, "lib-name");
     if (!isName && !call.is(2, "lib-ver")) {
-      throw CommandError.of("Unrecognized option '" + Arguments.quoted(call.argument(2)) + "'");
+      throw CommandError.of("Unrecognized option '" + call.quoted(2) + "'");
     }
     check(call.argument(3), call.text(2));
     if (isName) {
@@ -149,14 +145,14 @@ public final class ClientCommands {
       client.setReplies(client.replies() == Replies.NONE ? Replies.NONE : Replies.NOT_NEXT);
       call.setSilent(true);
     } else {
-      throw CommandError.of("syntax error");
+      throw CommandError.syntax();
     }
     call.answer(Reply.OK);
   }
 
   private void onOrOff(Call call) {
     if (!call.is(2, "ON") && !call.is(2, "OFF")) {
-      throw CommandError.of("syntax error");
+      throw CommandError.syntax();
     }
     call.answer(Reply.OK);
   }
@@ -219,7 +215,7 @@ public final class ClientCommands {
   }
 
   private void unblock(Call call) {
-    long id = Arguments.integer(call.argument(2));
+    long id = call.integer(2);
     if (call.size() > 3 && !call.is(3, "TIMEOUT") && !call.is(3, "ERROR")) {
       throw CommandError.of("CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
     }

@@ -97,7 +97,7 @@ final class ClientFilters {
   private Predicate<Connection> ids(Bytes first) {
     Set<Long> ids = new HashSet<>(Set.of(Decimal.parse(first).orElse(0)));
     while (next < call.size() && Decimal.parse(call.argument(next)).isPresent()) {
-      ids.add(Arguments.integer(call.argument(next++)));
+      ids.add(call.integer(next++));
     }
     if (ids.stream().anyMatch(id -> id <= 0)) {
       throw CommandError.of(kills ? "client-id should be greater than 0" : "Invalid client ID");

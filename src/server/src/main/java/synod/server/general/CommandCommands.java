@@ -26,7 +26,7 @@ import synod.server.monitoring.ReplicaInfo;
 
 /** {@code COMMAND}: tells clients what the table of commands says. */
 public final class CommandCommands {
-  private static final Reply NONE = new Reply.Array(List.of());
+  private static final Reply NONE = Reply.array();
 
   private final CommandTable table;
   private final Subcommands command;
@@ -38,26 +38,20 @@ public final class CommandCommands {
             "command",
             Category.CONNECTION,
             List.of(
-                CommandSpec.local("count", 2, "The number of commands", this::commandCount)
-                    .in(Category.CONNECTION),
-                CommandSpec.local(
-                        "list",
-                        -2,
-                        "[FILTERBY MODULE name|ACLCAT category|PATTERN pattern]: names of commands",
-                        this::commandList)
-                    .in(Category.CONNECTION),
-                CommandSpec.local("getkeys", -3, "command...: its keys", this::commandKeys)
-                    .in(Category.CONNECTION),
-                CommandSpec.local(
-                        "getkeysandflags",
-                        -3,
-                        "command...: its keys, and its use of each",
-                        this::keysAndFlags)
-                    .in(Category.CONNECTION),
-                CommandSpec.local("info", -2, "The usage of commands", this::commandInfo)
-                    .in(Category.CONNECTION),
-                CommandSpec.local("docs", -2, "Summaries of commands", this::commandDocs)
-                    .in(Category.CONNECTION)));
+                CommandSpec.basic("count", 2, "The number of commands", this::commandCount),
+                CommandSpec.basic(
+                    "list",
+                    -2,
+                    "[FILTERBY MODULE name|ACLCAT category|PATTERN pattern]: names of commands",
+                    this::commandList),
+                CommandSpec.basic("getkeys", -3, "command...: its keys", this::commandKeys),
+                CommandSpec.basic(
+                    "getkeysandflags",
+                    -3,
+                    "command...: its keys, and its use of each",
+                    this::keysAndFlags),
+                CommandSpec.basic("info", -2, "The usage of commands", this::commandInfo),
+                CommandSpec.basic("docs", -2, "Summaries of commands", this::commandDocs)));
   }
 
   public CommandSpec spec() {
@@ -86,7 +80,7 @@ public final class CommandCommands {
       return;
     }
     if (call.size() != 5 || !call.is(2, "FILTERBY")) {
-      throw CommandError.of("syntax error");
+      throw CommandError.syntax();
     }
     Predicate<Usage> isWanted = filter(call);
     call.answer(
@@ -107,19 +101,19 @@ public final class CommandCommands {
         Glob pattern = new Glob(Bytes.utf8(value));
         yield usage -> pattern.matches(Bytes.utf8(usage.name()));
       }
-      default -> throw CommandError.of("syntax error");
+      default -> throw CommandError.syntax();
     };
   }
 
   private void commandKeys(Call call) {
-    List<Bytes> arguments = call.arguments().subList(2, call.size());
+    List<Bytes> arguments = call.from(2);
     List<Bytes> keys = usageWithKeys(arguments).keys().of(new Arguments(arguments));
     call.answer(new Reply.Array(keys.stream().<Reply>map(Reply.Bulk::new).toList()));
   }
 
   /** The table does not say how a key is changed, so every change is an update. */
   private void keysAndFlags(Call call) {
-    Arguments arguments = new Arguments(call.arguments().subList(2, call.size()));
+    Arguments arguments = new Arguments(call.from(2));
     Usage usage = usageWithKeys(arguments.all());
     List<Reply> found = new ArrayList<>();
     for (Bytes key : usage.keys().of(arguments)) {
@@ -156,7 +150,7 @@ public final class CommandCommands {
     }
     List<Reply> found = new ArrayList<>();
     Map<String, CommandSpec> all = table.withSubcommands();
-    for (Bytes argument : call.arguments().subList(2, call.size())) {
+    for (Bytes argument : call.from(2)) {
       String name = Arguments.lowerCase(argument).utf8();
       found.add(all.containsKey(name) ? infoOf(name, all.get(name)) : Reply.NIL);
     }
@@ -177,18 +171,17 @@ public final class CommandCommands {
             .flatMap(subcommands -> subcommands.all().stream())
             .map(each -> infoOf(name + "|" + each.usage().name(), each))
             .toList();
-    return new Reply.Array(
-        List.of(
-            Reply.text(name),
-            new Reply.Int(usage.arity()),
-            flags(usage),
-            new Reply.Int(usage.keys().first()),
-            new Reply.Int(usage.keys().last()),
-            new Reply.Int(usage.keys().step()),
-            categories(usage),
-            NONE,
-            NONE,
-            new Reply.Array(below)));
+    return Reply.array(
+        Reply.text(name),
+        new Reply.Int(usage.arity()),
+        flags(usage),
+        new Reply.Int(usage.keys().first()),
+        new Reply.Int(usage.keys().last()),
+        new Reply.Int(usage.keys().step()),
+        categories(usage),
+        NONE,
+        NONE,
+        new Reply.Array(below));
   }
 
   private static Reply flags(Usage usage) {
@@ -219,7 +212,7 @@ public final class CommandCommands {
     if (call.size() == 2) {
       table.all().forEach(spec -> addDocs(docs, spec.usage()));
     } else {
-      call.arguments().subList(2, call.size()).stream()
+      call.from(2).stream()
           .flatMap(name -> table.find(name).stream())
           .forEach(spec -> addDocs(docs, spec.usage()));
     }

@@ -35,14 +35,11 @@ public final class ConnectionCommands {
   }
 
   public List<CommandSpec> specs() {
-    return Stream.concat(basicSpecs().stream(), stateSpecs().stream()).toList();
-  }
-
-  private List<CommandSpec> stateSpecs() {
-    return List.of(
-        CommandSpec.local("reset", 1, "Resets the connection", this::reset)
+    CommandSpec reset =
+        CommandSpec.basic("reset", 1, "Resets the connection", this::reset)
             .with(Trait.NEEDS_NO_LOGIN, Trait.NOT_QUEUED, Trait.FOR_SUBSCRIBERS)
-            .in(Category.FAST, Category.CONNECTION));
+            .in(Category.FAST);
+    return Stream.concat(basicSpecs().stream(), Stream.of(reset)).toList();
   }
 
   private static void ping(Call call) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import synod.acl.User;
 import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.Reply;
@@ -130,8 +129,7 @@ public final class LoginCommands {
         ClientCommands.checkName(call.argument(++i));
         name = Optional.of(call.text(i));
       } else {
-        throw CommandError.of(
-            "Syntax error in HELLO option '" + Arguments.quoted(call.argument(i)) + "'");
+        throw CommandError.of("Syntax error in HELLO option '" + call.quoted(i) + "'");
       }
     }
     return new Options((int) version, name, login);
@@ -172,7 +170,7 @@ public final class LoginCommands {
                 Reply.text("id"), new Reply.Int(client.id()),
                 Reply.text("mode"), Reply.text(self.mode())));
     self.role().ifPresent(name -> fields.addAll(List.of(Reply.text("role"), Reply.text(name))));
-    fields.addAll(List.of(Reply.text("modules"), new Reply.Array(List.of())));
+    fields.addAll(List.of(Reply.text("modules"), Reply.array()));
     call.answer(new Reply.Pairs(fields));
   }
 }

@@ -65,6 +65,6 @@ public final class SentinelPortCommands {
   }
 
   private void role(Call call) {
-    call.answer(new Reply.Array(List.of(Reply.text("sentinel"), Reply.texts(List.of(cluster)))));
+    call.answer(Reply.array(Reply.text("sentinel"), Reply.texts(List.of(cluster))));
   }
 }

@@ -2,7 +2,6 @@ package synod.server.general;
 
 import java.time.Instant;
 import java.util.List;
-import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
@@ -17,7 +16,7 @@ import synod.server.monitoring.ReplicaInfo;
 
 /** The commands about the server: {@code INFO}, {@code CONFIG} and their like. */
 public final class ServerCommands {
-  private static final Reply NONE = new Reply.Array(List.of());
+  private static final Reply NONE = Reply.array();
 
   private final CommandTable table;
   private final InfoText info;
@@ -33,10 +32,9 @@ public final class ServerCommands {
             "config",
             Category.SLOW,
             List.of(
-                CommandSpec.local(
+                CommandSpec.admin(
                         "resetstat", 2, "Sets the counters of INFO to 0", this::resetStats)
-                    .with(Trait.AUDITED)
-                    .in(Category.ADMIN)));
+                    .with(Trait.AUDITED)));
   }
 
   public List<CommandSpec> specs() {
@@ -52,14 +50,13 @@ public final class ServerCommands {
                 "module",
                 Category.SLOW,
                 List.of(
-                    CommandSpec.local("list", 2, "None", call -> call.answer(ServerCommands.NONE))
-                        .in(Category.ADMIN)))
+                    CommandSpec.admin("list", 2, "None", call -> call.answer(ServerCommands.NONE))))
             .spec("There are no modules"));
   }
 
   private static void version(Call call) {
     if (call.size() > 2 && call.is(1, "VERSION")) {
-      Arguments.integer(call.argument(2));
+      call.integer(2);
     }
     call.answer(new Reply.Verbatim("Synod ver. " + ReplicaInfo.SYNOD_VERSION + "\n"));
   }

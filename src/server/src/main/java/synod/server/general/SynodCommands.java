@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -89,32 +88,23 @@ public final class SynodCommands {
 
   private List<CommandSpec> readers() {
     return List.of(
-        CommandSpec.local(
-                "ready",
-                -2,
-                "[VOTER|WHY]: answers OK once the store serves here, and this replica votes",
-                this::ready)
-            .in(Category.CONNECTION),
-        CommandSpec.local("leader", 2, "The id of the leader, or nil", this::leader)
-            .in(Category.CONNECTION),
-        CommandSpec.local("status", 2, "The status of this replica", this::status)
-            .in(Category.CONNECTION),
-        CommandSpec.local("log", -2, "[from] [count]: applied slots, the last 20", this::log)
-            .in(Category.ADMIN),
-        CommandSpec.local("hash", -2, "[from] [count]: hashes of applied slots", this::hash)
-            .in(Category.ADMIN),
-        CommandSpec.local("audit", 2, "Compares the whole store with its hash", this::audit)
-            .in(Category.ADMIN),
-        CommandSpec.local(
-                "costs",
-                -2,
-                "[count]: the clients, commands and keys that cost the most in the last minute",
-                this::costs)
-            .in(Category.ADMIN),
-        CommandSpec.local("events", -2, "[FIELDS]: streams every event", this::events)
-            .in(Category.ADMIN),
-        CommandSpec.local("trace", -2, "[FIELDS]: streams every message", this::trace)
-            .in(Category.ADMIN),
+        CommandSpec.basic(
+            "ready",
+            -2,
+            "[VOTER|WHY]: answers OK once the store serves here, and this replica votes",
+            this::ready),
+        CommandSpec.basic("leader", 2, "The id of the leader, or nil", this::leader),
+        CommandSpec.basic("status", 2, "The status of this replica", this::status),
+        CommandSpec.admin("log", -2, "[from] [count]: applied slots, the last 20", this::log),
+        CommandSpec.admin("hash", -2, "[from] [count]: hashes of applied slots", this::hash),
+        CommandSpec.admin("audit", 2, "Compares the whole store with its hash", this::audit),
+        CommandSpec.admin(
+            "costs",
+            -2,
+            "[count]: the clients, commands and keys that cost the most in the last minute",
+            this::costs),
+        CommandSpec.admin("events", -2, "[FIELDS]: streams every event", this::events),
+        CommandSpec.admin("trace", -2, "[FIELDS]: streams every message", this::trace),
         new CommandSpec(
             new Usage(
                     "stale",
@@ -163,7 +153,7 @@ public final class SynodCommands {
   }
 
   private void costs(Call call) {
-    long count = call.size() > 2 ? Arguments.integer(call.argument(2)) : DEFAULT_COSTS;
+    long count = call.size() > 2 ? call.integer(2) : DEFAULT_COSTS;
     if (count < 1 || count > MAX_COSTS || call.size() > 3) {
       throw CommandError.of("SYNOD COSTS [count] takes a number from 1 to " + MAX_COSTS);
     }
@@ -297,6 +287,6 @@ public final class SynodCommands {
         replica.summaries(applied, 1).stream().mapToLong(replica::age).findFirst().orElse(-1);
     Reply value =
         replica.state().read(List.of(Bytes.utf8("get"), call.argument(3)), store.limits(call));
-    return new Reply.Array(List.of(value, new Reply.Int(slots), new Reply.Int(age)));
+    return Reply.array(value, new Reply.Int(slots), new Reply.Int(age));
   }
 }

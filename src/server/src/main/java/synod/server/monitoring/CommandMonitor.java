@@ -118,7 +118,7 @@ public final class CommandMonitor {
    */
   private int openArguments(Call call) {
     int at = DoCommand.nameOfCarried(call, commands).orElse(0);
-    List<Bytes> arguments = call.arguments().subList(at, call.size());
+    List<Bytes> arguments = call.from(at);
     return commands
         .find(arguments.get(0))
         .filter(spec -> spec.has(Trait.HAS_SECRETS, arguments))

@@ -80,9 +80,8 @@ public final class ExplainCommands {
                 .with(Trait.PASSES_CATCH_UP)
                 .in(Category.ADMIN),
             this::explain),
-        CommandSpec.local(
-                "history", -2, "[count]: elections and crashes of the last hour", this::history)
-            .in(Category.ADMIN));
+        CommandSpec.admin(
+            "history", -2, "[count]: elections and crashes of the last hour", this::history));
   }
 
   private void explain(Call call) {
@@ -188,7 +187,7 @@ public final class ExplainCommands {
   // ---------------------------------------------------------------- HISTORY
 
   private void history(Call call) {
-    long count = call.size() > 2 ? Arguments.integer(call.argument(2)) : DEFAULT_ENTRIES;
+    long count = call.size() > 2 ? call.integer(2) : DEFAULT_ENTRIES;
     if (count < 1 || call.size() > 3) {
       throw CommandError.of("SYNOD HISTORY [count] takes a number of 1 or more");
     }

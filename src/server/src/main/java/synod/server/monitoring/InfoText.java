@@ -52,7 +52,7 @@ public final class InfoText {
   /** Answers {@code INFO [section...]}. */
   public void answer(Call call) {
     List<String> names =
-        call.afterName().stream().map(name -> name.utf8().toLowerCase(Locale.ROOT)).toList();
+        call.from(1).stream().map(name -> name.utf8().toLowerCase(Locale.ROOT)).toList();
     call.answer(new Reply.Verbatim(of(names, call)));
   }
 

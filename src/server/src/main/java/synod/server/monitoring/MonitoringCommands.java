@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -54,10 +53,8 @@ public final class MonitoringCommands {
   public List<CommandSpec> specs() {
     return List.of(
         latency().spec("The latency of commands and syncs"),
-        CommandSpec.local("monitor", 1, "Streams every command, if allowed", this::monitor)
-            .with(Trait.AUDITED)
-            .with(Trait.NOT_IN_TRANSACTION)
-            .in(Category.ADMIN));
+        CommandSpec.admin("monitor", 1, "Streams every command, if allowed", this::monitor)
+            .with(Trait.AUDITED, Trait.NOT_IN_TRANSACTION));
   }
 
   private Subcommands latency() {
@@ -65,21 +62,15 @@ public final class MonitoringCommands {
         "latency",
         Category.SLOW,
         List.of(
-            CommandSpec.local(
-                    "latest", 2, "The last and the worst spike of each event", this::latest)
-                .in(Category.ADMIN),
-            CommandSpec.local("history", 3, "event: its spikes, one a second", this::history)
-                .in(Category.ADMIN),
-            CommandSpec.local("reset", -2, "[event...]: removes the spikes", this::resetSpikes)
-                .with(Trait.AUDITED)
-                .in(Category.ADMIN),
-            CommandSpec.local(
-                    "histogram", -2, "[command...]: latencies of commands", this::histograms)
-                .in(Category.ADMIN),
-            CommandSpec.local("graph", 3, "event: its spikes as bars", this::graph)
-                .in(Category.ADMIN),
-            CommandSpec.local("doctor", 2, "Explains the spikes", this::doctor)
-                .in(Category.ADMIN)));
+            CommandSpec.admin(
+                "latest", 2, "The last and the worst spike of each event", this::latest),
+            CommandSpec.admin("history", 3, "event: its spikes, one a second", this::history),
+            CommandSpec.admin("reset", -2, "[event...]: removes the spikes", this::resetSpikes)
+                .with(Trait.AUDITED),
+            CommandSpec.admin(
+                "histogram", -2, "[command...]: latencies of commands", this::histograms),
+            CommandSpec.admin("graph", 3, "event: its spikes as bars", this::graph),
+            CommandSpec.admin("doctor", 2, "Explains the spikes", this::doctor)));
   }
 
   private void monitor(Call call) {
@@ -118,12 +109,11 @@ public final class MonitoringCommands {
     }
     LatencySpikes.Spike last = all.get(all.size() - 1);
     return Optional.of(
-        new Reply.Array(
-            List.of(
-                Reply.text(event),
-                new Reply.Int(last.unixSeconds()),
-                new Reply.Int(last.ms()),
-                new Reply.Int(spikes.worst()))));
+        Reply.array(
+            Reply.text(event),
+            new Reply.Int(last.unixSeconds()),
+            new Reply.Int(last.ms()),
+            new Reply.Int(spikes.worst())));
   }
 
   private List<LatencySpikes.Spike> spikes(Call call) {
@@ -140,8 +130,7 @@ public final class MonitoringCommands {
   private void graph(Call call) {
     List<LatencySpikes.Spike> spikes = spikes(call);
     if (spikes.isEmpty()) {
-      throw CommandError.of(
-          "No samples available for event '" + Arguments.quoted(call.argument(2)) + "'");
+      throw CommandError.of("No samples available for event '" + call.quoted(2) + "'");
     }
     long worst = spikes.stream().mapToLong(LatencySpikes.Spike::ms).reduce(1, Math::max);
     StringBuilder text = new StringBuilder();
@@ -154,13 +143,12 @@ public final class MonitoringCommands {
   }
 
   private static Reply reply(LatencySpikes.Spike spike) {
-    return new Reply.Array(List.of(new Reply.Int(spike.unixSeconds()), new Reply.Int(spike.ms())));
+    return Reply.array(new Reply.Int(spike.unixSeconds()), new Reply.Int(spike.ms()));
   }
 
   /** Answers the number of events that had spikes. */
   private void resetSpikes(Call call) {
-    List<String> names =
-        call.arguments().stream().skip(2).map(argument -> argument.utf8()).toList();
+    List<String> names = call.textsFrom(2);
     long reset =
         events().entrySet().stream()
             .filter(
@@ -198,8 +186,7 @@ public final class MonitoringCommands {
   // ---------------------------------------------------------------- LATENCY HISTOGRAM
 
   private void histograms(Call call) {
-    List<String> names =
-        call.afterName().stream().skip(1).map(argument -> argument.utf8()).toList();
+    List<String> names = call.textsFrom(2);
     List<Reply> found = new ArrayList<>();
     commands
         .stats()

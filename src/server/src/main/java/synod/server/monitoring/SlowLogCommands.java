@@ -33,13 +33,10 @@ public final class SlowLogCommands {
         "slowlog",
         Category.SLOW,
         List.of(
-            CommandSpec.local("get", -2, "[count]: slow commands, the last 10", this::slow)
-                .in(Category.ADMIN),
-            CommandSpec.local("len", 2, "The number of entries", this::slowCount)
-                .in(Category.ADMIN),
-            CommandSpec.local("reset", 2, "Removes all entries", this::clearSlow)
-                .with(Trait.AUDITED)
-                .in(Category.ADMIN)));
+            CommandSpec.admin("get", -2, "[count]: slow commands, the last 10", this::slow),
+            CommandSpec.admin("len", 2, "The number of entries", this::slowCount),
+            CommandSpec.admin("reset", 2, "Removes all entries", this::clearSlow)
+                .with(Trait.AUDITED)));
   }
 
   private Subcommands commandLog() {
@@ -47,13 +44,10 @@ public final class SlowLogCommands {
         "commandlog",
         Category.SLOW,
         List.of(
-            CommandSpec.local("get", 4, "count type: the last entries", this::entries)
-                .in(Category.ADMIN),
-            CommandSpec.local("len", 3, "type: the number of entries", this::length)
-                .in(Category.ADMIN),
-            CommandSpec.local("reset", 3, "type: removes all entries", this::reset)
-                .with(Trait.AUDITED)
-                .in(Category.ADMIN)));
+            CommandSpec.admin("get", 4, "count type: the last entries", this::entries),
+            CommandSpec.admin("len", 3, "type: the number of entries", this::length),
+            CommandSpec.admin("reset", 3, "type: removes all entries", this::reset)
+                .with(Trait.AUDITED)));
   }
 
   // ---------------------------------------------------------------- SLOWLOG
@@ -79,14 +73,13 @@ public final class SlowLogCommands {
   }
 
   private static Reply reply(CommandMonitor.SlowCommand slow) {
-    return new Reply.Array(
-        List.of(
-            new Reply.Int(slow.id()),
-            new Reply.Int(slow.unixSeconds()),
-            new Reply.Int(slow.micros()),
-            new Reply.Array(slow.arguments().stream().<Reply>map(Reply.Bulk::new).toList()),
-            Reply.text(slow.client().address()),
-            Reply.text(slow.client().name())));
+    return Reply.array(
+        new Reply.Int(slow.id()),
+        new Reply.Int(slow.unixSeconds()),
+        new Reply.Int(slow.micros()),
+        new Reply.Array(slow.arguments().stream().<Reply>map(Reply.Bulk::new).toList()),
+        Reply.text(slow.client().address()),
+        Reply.text(slow.client().name()));
   }
 
   private void slowCount(Call call) {

@@ -95,7 +95,7 @@ public final class PubSubCommands {
         || call.has(Trait.FOR_SUBSCRIBERS)) {
       return Optional.empty();
     }
-    String name = Arguments.quoted(call.argument(0)).toLowerCase(Locale.ROOT);
+    String name = call.quoted(0).toLowerCase(Locale.ROOT);
     return Optional.of(Reply.error("Can't execute '" + name + "': " + ONLY_FOR_SUBSCRIBERS));
   }
 
@@ -116,12 +116,12 @@ public final class PubSubCommands {
   /** Answers once for each name. */
   private static void subscribe(Call call, String command, Topic.Kind kind) {
     ClientSubscriptions client = call.connection().subscriptions();
-    if (!client.hasRoomFor(call.afterName())) {
+    if (!client.hasRoomFor(call.from(1))) {
       throw new CommandError(
           "OOM subscriptions take all memory that they may (clients.max-memory)");
     }
     List<Reply> replies = new ArrayList<>();
-    for (Bytes name : call.afterName()) {
+    for (Bytes name : call.from(1)) {
       client.subscribe(new Topic(kind, name));
       replies.add(confirmation(command, new Reply.Bulk(name), count(client, kind)));
     }
@@ -131,7 +131,7 @@ public final class PubSubCommands {
   private static void unsubscribe(Call call, String command, Topic.Kind kind) {
     ClientSubscriptions client = call.connection().subscriptions();
     List<Reply> replies = new ArrayList<>();
-    for (Bytes name : call.size() > 1 ? call.afterName() : client.all(kind)) {
+    for (Bytes name : call.size() > 1 ? call.from(1) : client.all(kind)) {
       client.unsubscribe(new Topic(kind, name));
       replies.add(confirmation(command, new Reply.Bulk(name), count(client, kind)));
     }
@@ -189,7 +189,7 @@ public final class PubSubCommands {
       throw CommandError.of(WATCH_USAGE);
     }
     long next = pubSub.nextVersion();
-    long from = hasStart ? Arguments.integer(call.argument(options + 1)) : next;
+    long from = hasStart ? call.integer(options + 1) : next;
     Bytes key = call.argument(options - 1);
     if (!call.connection()
         .subscriptions()

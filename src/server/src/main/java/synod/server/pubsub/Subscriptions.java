@@ -156,7 +156,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
           }
         });
     Runnable answer = () -> call.answer(new Reply.Several(replies));
-    if (call.afterName().equals(List.of(Topic.NEW_LEADER.name()))) {
+    if (call.from(1).equals(List.of(Topic.NEW_LEADER.name()))) {
       answer.run();
     } else {
       pubSub.counter().whenCounted(answer);

@@ -83,11 +83,9 @@ final class WatchStream implements Feed {
    */
   boolean begin(DatabaseKey key, boolean isPrefix, long from, long passed) {
     if (count() > 0 && key.database() != database) {
-      throw CommandError.of(
-          "this connection watches keys of database "
-              + database
-              + ": use another connection for database "
-              + key.database());
+      throw CommandError.formatted(
+          "this connection watches keys of database %d: use another connection for database %d",
+          database, key.database());
     }
     if (!history.isKnown(from)) {
       return false;

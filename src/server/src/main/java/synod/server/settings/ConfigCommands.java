@@ -63,13 +63,12 @@ public final class ConfigCommands {
 
   public List<CommandSpec> belowConfig() {
     return List.of(
-        CommandSpec.local("get", -3, "pattern...: settings by name", this::get).in(Category.ADMIN),
+        CommandSpec.admin("get", -3, "pattern...: settings by name", this::get),
         CommandSpec.exclusive(
                 "set", -4, "name value...: changes this replica's settings", this::set)
             .with(Trait.AUDITED)
             .in(Category.ADMIN),
-        CommandSpec.local("rewrite", 2, "Fails if the file lacks a change", this::rewrite)
-            .in(Category.ADMIN));
+        CommandSpec.admin("rewrite", 2, "Fails if the file lacks a change", this::rewrite));
   }
 
   public List<CommandSpec> belowSynod() {
@@ -86,9 +85,7 @@ public final class ConfigCommands {
 
   private void get(Call call) {
     List<Glob> patterns =
-        call.arguments().subList(2, call.size()).stream()
-            .map(pattern -> new Glob(Arguments.lowerCase(pattern)))
-            .toList();
+        call.from(2).stream().map(pattern -> new Glob(Arguments.lowerCase(pattern))).toList();
     List<Reply> found = new ArrayList<>();
     all()
         .forEach(
@@ -214,11 +211,8 @@ public final class ConfigCommands {
   }
 
   private static CommandError failure(Bytes name, String why) {
-    return CommandError.of(
-        "CONFIG SET failed (possibly related to argument '"
-            + Arguments.quoted(name)
-            + "') - "
-            + why);
+    return CommandError.formatted(
+        "CONFIG SET failed (possibly related to argument '%s') - %s", Arguments.quoted(name), why);
   }
 
   private void reload(Call call) {

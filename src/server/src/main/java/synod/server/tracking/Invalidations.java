@@ -97,7 +97,7 @@ final class Invalidations implements Feed {
     if (keys.isEmpty()) {
       dropKeys();
     }
-    return message(new Reply.Array(List.of(new Reply.Bulk(key))));
+    return message(Reply.array(new Reply.Bulk(key)));
   }
 
   /** In RESP2 only a subscriber can tell a message from a reply. */

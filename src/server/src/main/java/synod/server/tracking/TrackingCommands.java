@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import synod.acl.User;
 import synod.base.Bytes;
 import synod.commands.CommandError;
@@ -29,25 +28,24 @@ public final class TrackingCommands {
 
   /** {@code TRACKING} is exclusive, so the options do not change while a read or write runs. */
   public List<CommandSpec> specs() {
-    return Stream.of(
-            CommandSpec.exclusive(
-                    "tracking",
-                    -3,
-                    "ON|OFF [REDIRECT id] [BCAST] [PREFIX prefix...] [OPTIN|OPTOUT] [NOLOOP]:"
-                        + " messages when cached keys change",
-                    this::tracking)
-                .with(Trait.NOT_IN_TRANSACTION),
-            CommandSpec.local(
-                    "caching", 3, "YES or NO: whether the next command is tracked", this::caching)
-                .with(Trait.NOT_IN_TRANSACTION),
-            CommandSpec.local(
-                "getredir",
-                2,
-                "The connection that gets the messages of tracking",
-                call -> call.answer(new Reply.Int(call.client().redirect()))),
-            CommandSpec.local("trackinginfo", 2, "The options of tracking", this::info))
-        .map(spec -> spec.in(Category.CONNECTION))
-        .toList();
+    return List.of(
+        CommandSpec.exclusive(
+                "tracking",
+                -3,
+                "ON|OFF [REDIRECT id] [BCAST] [PREFIX prefix...] [OPTIN|OPTOUT] [NOLOOP]:"
+                    + " messages when cached keys change",
+                this::tracking)
+            .in(Category.CONNECTION)
+            .with(Trait.NOT_IN_TRANSACTION),
+        CommandSpec.basic(
+                "caching", 3, "YES or NO: whether the next command is tracked", this::caching)
+            .with(Trait.NOT_IN_TRANSACTION),
+        CommandSpec.basic(
+            "getredir",
+            2,
+            "The connection that gets the messages of tracking",
+            call -> call.answer(new Reply.Int(call.client().redirect()))),
+        CommandSpec.basic("trackinginfo", 2, "The options of tracking", this::info));
   }
 
   private void tracking(Call call) {
@@ -57,7 +55,7 @@ public final class TrackingCommands {
     } else if (call.is(2, "OFF")) {
       tracking.stop(call.client());
     } else {
-      throw CommandError.of("syntax error");
+      throw CommandError.syntax();
     }
     call.answer(Reply.OK);
   }
@@ -82,17 +80,13 @@ public final class TrackingCommands {
               + " OPTOUT mode enabled");
     }
     if (!call.is(2, "YES") && !call.is(2, "NO")) {
-      throw CommandError.of("syntax error");
+      throw CommandError.syntax();
     }
     Flag mode = call.is(2, "YES") ? Flag.OPTIN : Flag.OPTOUT;
     if (!tracker.get().options().has(mode)) {
       String argument = call.text(2).toUpperCase(Locale.ROOT);
-      throw CommandError.of(
-          "CLIENT CACHING "
-              + argument
-              + " is only valid when tracking is enabled in "
-              + mode
-              + " mode.");
+      throw CommandError.formatted(
+          "CLIENT CACHING %s is only valid when tracking is enabled in %s mode.", argument, mode);
     }
     tracker.get().opt();
     call.answer(Reply.OK);

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +38,7 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
         prefixes.add(call.argument(++i));
       } else if (call.is(i, "REDIRECT") && hasValue) {
         refuseIf(redirect != 0, "A client can only redirect to a single other client");
-        redirect = Arguments.integer(call.argument(++i));
+        redirect = call.integer(++i);
         if (redirect <= 0) {
           throw noSuchClient();
         }
@@ -54,7 +53,7 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
     return Stream.of(Flag.values())
         .filter(flag -> flag.name().equalsIgnoreCase(argument))
         .findFirst()
-        .orElseThrow(() -> CommandError.of("syntax error"));
+        .orElseThrow(() -> CommandError.syntax());
   }
 
   static CommandError noSuchClient() {
@@ -119,14 +118,10 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
   }
 
   private static void refuseOverlap(Bytes prefix, String kind, Bytes other) {
-    throw CommandError.of(
-        String.format(
-            Locale.ROOT,
-            "Prefix '%s' overlaps with %s prefix '%s'. Prefixes for a single client must not"
-                + " overlap.",
-            Arguments.quoted(prefix),
-            kind,
-            Arguments.quoted(other)));
+    throw CommandError.formatted(
+        "Prefix '%s' overlaps with %s prefix '%s'. Prefixes for a single client must not"
+            + " overlap.",
+        Arguments.quoted(prefix), kind, Arguments.quoted(other));
   }
 
   private static void refuseIf(boolean isWrong, String error) {

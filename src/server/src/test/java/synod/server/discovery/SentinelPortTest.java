@@ -28,7 +28,6 @@ final class SentinelPortTest extends ServerFixture {
     server.close();
     var access =
         new ServerSettings.Access(true, Optional.of("pw"), Optional.empty(), Optional.empty());
-    var settings = ExampleSettings.of(limits(), ServerSettings.Monitoring.DEFAULTS, access);
     server =
         Server.open(
             ExampleSettings.withDiscovery(
