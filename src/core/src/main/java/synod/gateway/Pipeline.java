@@ -18,7 +18,6 @@ import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 import synod.store.log.ReplyCodec;
-import synod.store.tables.ByteSink;
 
 /**
  * The unfinished reads of one connection. A later write need not wait for them: they <em>ride</em>
@@ -151,7 +150,7 @@ public final class Pipeline {
     for (Read read = nextRider(last); read != null; read = nextRider(last)) {
       Optional<Reply> reply =
           frozen == null ? state.read(read.arguments, read.limits) : Optional.empty();
-      long bytes = reply.isPresent() ? sizeOf(reply.get()) : 0;
+      long bytes = reply.isPresent() ? ReplyCodec.size(reply.get()) : 0;
       long more = bytes - read.ownBytes;
       if (reply.isPresent() && (more <= SMALL_REPLY || fitsIntoHalf(more))) {
         arrive(read, new Ready(reply.get()), bytes);
@@ -159,12 +158,6 @@ public final class Pipeline {
         freeze(read, last, state);
       }
     }
-  }
-
-  private static long sizeOf(Reply reply) {
-    ByteSink.Counter size = new ByteSink.Counter();
-    ReplyCodec.encode(reply, size);
-    return size.size();
   }
 
   /** This read and the other riders of the write share one frozen state. */

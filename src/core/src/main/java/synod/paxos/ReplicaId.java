@@ -1,11 +1,18 @@
 package synod.paxos;
 
+import java.util.Collection;
+import java.util.stream.Collectors;
+
 /**
  * The configured number of a replica, 1 or more. 0 stands for none, in {@link Ballot#NONE} only.
  */
 public record ReplicaId(int number) implements Comparable<ReplicaId> {
   public ReplicaId {
     Invariant.check(number >= 0, "a replica's id is never negative: %s", number);
+  }
+
+  public static String join(String separator, Collection<ReplicaId> ids) {
+    return ids.stream().map(ReplicaId::toString).collect(Collectors.joining(separator));
   }
 
   @Override

@@ -59,6 +59,15 @@ public record Status(
         || ring.stream().anyMatch(peer -> peer.id().equals(id) && peer.reachable());
   }
 
+  /** The state of a role, in one word; empty if the replica does not have that role. */
+  public String stateOf(RoleName name) {
+    return roles.stream()
+        .filter(role -> role.name() == name)
+        .map(Role::state)
+        .findFirst()
+        .orElse("");
+  }
+
   /**
    * How the state compares with those of the other replicas.
    *

@@ -9,11 +9,9 @@ import synod.heap.Accounts;
 import synod.replica.api.Replica;
 import synod.server.admin.AdminCommands;
 import synod.server.admin.BackupCommands;
-import synod.server.admin.LeaseCommands;
+import synod.server.admin.EpochCommands;
 import synod.server.admin.MemberCommands;
-import synod.server.admin.RepairCommand;
 import synod.server.admin.SaveCommands;
-import synod.server.admin.UpgradeCommands;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
 import synod.server.auth.AclCommands;
@@ -217,13 +215,11 @@ final class ServerParts implements Port, AutoCloseable {
         new MonitoringCommands(monitor, replica.flightRecorder().slowSyncs(), commands).specs());
     var synod = new SynodCommands(replica, store, stats.eventsDropped, costs, pause);
     synod.add(new AdminCommands(replica).specs());
-    synod.add(new RepairCommand(replica).specs());
     synod.add(new BackupCommands(replica, replica).specs());
     synod.add(metrics.specs());
     synod.add(config.belowSynod());
     synod.add(new MemberCommands(replica).specs());
-    synod.add(new UpgradeCommands(replica).specs());
-    synod.add(new LeaseCommands(replica, replica).specs());
+    synod.add(new EpochCommands(replica, replica).specs());
     synod.add(new ExplainCommands(replica, replica, locks, connections).specs());
     synod.add(
         new SessionCommands(replica, new DoCommand(replica, access, commands, audit)).specs());

@@ -119,4 +119,11 @@ public final class ReplyCodec {
   private static Reply items(Function<List<Reply>, Reply> constructor, ByteReader from) {
     return constructor.apply(new ArrayList<>(from.readList(1, ReplyCodec::decode)));
   }
+
+  /** The number of bytes that {@link #encode} writes. */
+  public static long size(Reply reply) {
+    ByteSink.Counter size = new ByteSink.Counter();
+    encode(reply, size);
+    return size.size();
+  }
 }

@@ -18,11 +18,14 @@ import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 
 /**
- * The subcommands of {@code SYNOD} that control this replica: elections, readmission, and faults
- * for tests and demonstrations.
+ * The subcommands of {@code SYNOD} that control this replica: elections, its disk, and faults for
+ * tests and demonstrations.
  */
 public final class AdminCommands {
   private static final String QUARANTINED = "quarantined";
+
+  /** The states of an acceptor whose disk no quorum counts on. */
+  private static final List<String> WITHOUT_VOTE = List.of("diverged", QUARANTINED, "learning");
 
   private final Administration replica;
 
@@ -36,6 +39,11 @@ public final class AdminCommands {
         CommandSpec.act("lead", 2, "Moves the leadership to this replica", this::lead),
         CommandSpec.act(
             "readmit", 2, "Lets an acceptor with a lost disk answer again, if safe", this::readmit),
+        CommandSpec.act(
+            "repair",
+            2,
+            "Ends this replica; its next start sets its state aside, and learns a new one",
+            this::repair),
         CommandSpec.act("crash", 3, "role: makes the role throw", this::crash),
         CommandSpec.act("cut", 3, "replica: drops all messages to and from it", this::cut),
         CommandSpec.act("heal", -2, "[replica]: ends cut, for one or all", this::heal));
@@ -73,12 +81,7 @@ public final class AdminCommands {
   }
 
   private void readmit(Call call) {
-    String state =
-        replica.status().roles().stream()
-            .filter(role -> role.name() == RoleName.ACCEPTOR)
-            .map(Status.Role::state)
-            .findFirst()
-            .orElse("unknown");
+    String state = replica.status().stateOf(RoleName.ACCEPTOR);
     if (!state.equals(QUARANTINED)) {
       throw CommandError.formatted(
           "nothing to readmit: the disk of replica %s is %s, not %s",
@@ -90,6 +93,16 @@ public final class AdminCommands {
         now.next(now.level(), now.members(), now.quorums()),
         Set.of(replica.self()),
         outcome -> call.answer(Outcomes.ofChange(outcome, Reply.OK)));
+  }
+
+  /** The first half of the console's {@code repair}. */
+  private void repair(Call call) {
+    if (!WITHOUT_VOTE.contains(replica.status().stateOf(RoleName.ACCEPTOR))) {
+      throw CommandError.formatted(
+          "nothing to repair: replica %s is a voter, and no majority has another state",
+          replica.self());
+    }
+    replica.repair(() -> call.postAnswer(Reply.OK));
   }
 
   // ---------------------------------------------------------------- faults
@@ -134,7 +147,6 @@ public final class AdminCommands {
             () ->
                 CommandError.formatted(
                     "'%s' is no other replica. Try one of: %s",
-                    call.quoted(2),
-                    peers.stream().map(ReplicaId::toString).collect(Collectors.joining(", "))));
+                    call.quoted(2), ReplicaId.join(", ", peers)));
   }
 }

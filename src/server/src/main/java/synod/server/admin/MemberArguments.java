@@ -55,6 +55,10 @@ record MemberArguments(
     }
   }
 
+  List<ReplicaId> ids() {
+    return members.stream().map(Named::id).toList();
+  }
+
   static boolean endsWithDryRun(List<Bytes> arguments) {
     return arguments.get(arguments.size() - 1).utf8().equalsIgnoreCase(DRY_RUN);
   }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import synod.paxos.Epoch;
 import synod.paxos.Epoch.Address;
 import synod.paxos.Epoch.Member;
@@ -23,46 +22,34 @@ record MemberChangeText(Epoch now, Epoch next, List<ReplicaId> onNewDisks) {
       lines.add("an election needs " + count(next.quorums().phase1(), "voter"));
     }
     next.members().forEach(member -> addTo(lines, member));
-    now.members().stream()
-        .filter(member -> next.member(member.id()).isEmpty())
-        .forEach(
-            member ->
-                lines.add(
-                    "replica "
-                        + member.id()
-                        + " leaves: stop it and erase its disk after the OK, not before"));
+    for (ReplicaId id : now.ids()) {
+      if (next.member(id).isEmpty()) {
+        lines.add("replica " + id + " leaves: stop it and erase its disk after the OK, not before");
+      }
+    }
     return List.copyOf(lines);
   }
 
   private String voters() {
-    String before = voters(now);
-    String after = voters(next);
+    String before = ReplicaId.join(" ", now.voters().replicas());
+    String after = ReplicaId.join(" ", next.voters().replicas());
     return before.equals(after)
         ? "voters " + after + " as before"
         : "voters " + after + " in place of " + before;
   }
 
-  private static String voters(Epoch epoch) {
-    return epoch.voters().replicas().stream()
-        .map(ReplicaId::toString)
-        .collect(Collectors.joining(" "));
-  }
-
   private String cost() {
-    String failures = compared(mayFail(now), mayFail(next), number(mayFail(now)));
     int disks = next.quorums().phase2();
-    String before = now.quorums().phase2() == disks ? "" : number(now.quorums().phase2());
-    return String.format(
-        Locale.ROOT,
-        "%s may fail%s, and a write waits for %s%s",
-        number(mayFail(next)),
-        failures,
-        count(disks, "disk"),
-        before.isEmpty() ? "" : " instead of " + before);
+    return number(mayFail(next))
+        + " may fail"
+        + insteadOf(mayFail(now), mayFail(next))
+        + ", and a write waits for "
+        + count(disks, "disk")
+        + insteadOf(now.quorums().phase2(), disks);
   }
 
-  private static String compared(int before, int after, String word) {
-    return before == after ? "" : " instead of " + word;
+  private static String insteadOf(int before, int after) {
+    return before == after ? "" : " instead of " + number(before);
   }
 
   /** An election and the first slot of the new leader need both quorums. */

@@ -132,9 +132,9 @@ public final class MemberCommands {
             .collect(Collectors.joining(" "));
     fields.put("non_voting", nonVoters);
     fields.put("learners", nonVoters);
-    fields.put("maxmemory_of", StatusFields.line(replica.leastMemory()));
+    fields.put("maxmemory_of", ReplicaId.join(" ", replica.leastMemory()));
     fields.put("disk_wait_ms", Long.toString(replica.flightRecorder().waitsForDisk() / 1_000));
-    fields.putAll(LeaseCommands.fields(replica));
+    fields.putAll(EpochCommands.leaseFields(replica));
     fields.putAll(BackupFields.of(replica));
     if (isNonVoting(replica)) {
       fields.computeIfPresent(
@@ -160,14 +160,11 @@ public final class MemberCommands {
   /** The change would wait in vain, since a refused replica cannot tell its disk. */
   private void requireAccepted(MemberArguments arguments) {
     Map<ReplicaId, String> refused = replica.status().refused();
-    arguments.members().stream()
-        .map(MemberArguments.Named::id)
-        .filter(refused::containsKey)
-        .findFirst()
-        .ifPresent(
-            id -> {
-              throw CommandError.of("replica " + id + " is refused: " + refused.get(id));
-            });
+    for (ReplicaId id : arguments.ids()) {
+      if (refused.containsKey(id)) {
+        throw CommandError.of("replica " + id + " is refused: " + refused.get(id));
+      }
+    }
   }
 
   private void quorums(Call call) {
@@ -184,12 +181,7 @@ public final class MemberCommands {
       List<String> done = new ArrayList<>(plan.text());
       done.add("OK");
       // A silent member would keep the disk that it had.
-      boolean isReplaced = what.equals("REPLACE");
-      Set<ReplicaId> needed =
-          arguments.members().stream()
-              .map(MemberArguments.Named::id)
-              .filter(id -> isReplaced)
-              .collect(Collectors.toSet());
+      Set<ReplicaId> needed = what.equals("REPLACE") ? Set.copyOf(arguments.ids()) : Set.of();
       change(plan, needed, call, Reply.texts(done));
     }
   }

@@ -1,13 +1,11 @@
 package synod.server.admin;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Level;
 import synod.commands.CommandError;
@@ -68,7 +66,7 @@ record MemberPlan(Epoch next, List<String> text) {
 
   /** {@code others} may be asked. */
   private static CommandError elsewhere(String why, List<ReplicaId> others) {
-    String ids = others.stream().map(ReplicaId::toString).collect(Collectors.joining(", "));
+    String ids = ReplicaId.join(", ", others);
     return new CommandError(Outcomes.ELSEWHERE + " " + why + ": ask another member (" + ids + ")");
   }
 
@@ -107,10 +105,7 @@ record MemberPlan(Epoch next, List<String> text) {
           && !change.equals("REPLACE")) {
         throw CommandError.of("nothing would change: the members are " + now.describe());
       }
-      List<ReplicaId> onNewDisks =
-          change.equals("REPLACE")
-              ? arguments.members().stream().map(Named::id).toList()
-              : List.of();
+      List<ReplicaId> onNewDisks = change.equals("REPLACE") ? arguments.ids() : List.of();
       return new MemberPlan(next, new MemberChangeText(now, next, onNewDisks).lines());
     }
 
@@ -178,12 +173,13 @@ record MemberPlan(Epoch next, List<String> text) {
           throw CommandError.of("SYNOD MEMBER " + change + " takes ids only");
         }
       }
-      return arguments.members().stream().map(Named::id).toList();
+      return arguments.ids();
     }
 
     private void known(ReplicaId id) {
       if (now.member(id).isEmpty()) {
-        throw CommandError.of("replica " + id + " is no member. The members are " + ids(now));
+        throw CommandError.of(
+            "replica " + id + " is no member. The members are " + ReplicaId.join(" ", now.ids()));
       }
     }
 
@@ -293,11 +289,5 @@ record MemberPlan(Epoch next, List<String> text) {
       }
       return quorums;
     }
-  }
-
-  static String ids(Epoch epoch) {
-    List<String> ids = new ArrayList<>();
-    epoch.ids().forEach(id -> ids.add(id.toString()));
-    return String.join(" ", ids);
   }
 }

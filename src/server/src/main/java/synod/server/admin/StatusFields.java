@@ -1,10 +1,8 @@
 package synod.server.admin;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import synod.diagnostics.Status;
 import synod.paxos.ReplicaId;
 
@@ -80,7 +78,7 @@ public final class StatusFields {
     fields.put("uptime_ms", Long.toString(status.uptimeMs()));
     fields.put("commands", Long.toString(status.commands()));
     fields.put("quorums", status.quorums().phase1() + " " + status.quorums().phase2());
-    fields.put("cut", line(status.cut()));
+    fields.put("cut", ReplicaId.join(" ", status.cut()));
     fields.put("clock", status.clock());
     fields.put("clock_rate", status.clockRate());
     fields.put("memory", Long.toString(status.resources().memory()));
@@ -89,15 +87,11 @@ public final class StatusFields {
     fields.put("full", status.resources().full());
     fields.put("pauses", status.resources().pauses());
     fields.put("diverged", status.comparison().diverged());
-    fields.put("differs_from", line(status.comparison().differsFrom()));
+    fields.put("differs_from", ReplicaId.join(" ", status.comparison().differsFrom()));
     status.refused().forEach((replica, why) -> fields.put(REFUSED + replica, why));
     status.roles().forEach(role -> fields.put(ROLE + role.name(), line(role)));
     status.ring().forEach(peer -> fields.put(PEER + peer.id(), line(peer)));
     return fields;
-  }
-
-  static String line(List<ReplicaId> replicas) {
-    return replicas.stream().map(ReplicaId::toString).collect(Collectors.joining(" "));
   }
 
   private static String line(Status.Role role) {

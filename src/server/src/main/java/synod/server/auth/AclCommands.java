@@ -26,16 +26,15 @@ import synod.server.call.StoreEvents;
 import synod.server.call.Subcommands;
 import synod.store.log.Answer;
 import synod.store.log.Command;
-import synod.store.log.Outcome;
 
 /**
  * {@code ACL}: users as Redis has them. {@code SETUSER} computes the new rules here, and replaces
  * the old ones in the state if they are still the same. Otherwise it begins anew.
  */
 public final class AclCommands {
-  /** Others would have to change the same user as often at the same time. */
   private static final Answer CHANGED = new Answer.Replied(Reply.of(true));
 
+  /** Others would have to change the same user as often at the same time. */
   private static final int MAX_TRIES = 20;
 
   private static final int MAX_BITS = 4096;
@@ -184,23 +183,13 @@ public final class AclCommands {
 
   /** Runs work once this replica knows all earlier changes. */
   private void withNewestUsers(Call call, Runnable work) {
-    replica.read(events.after(outcome -> continueAfter(call, outcome, answer -> work.run())));
+    replica.read(events.after(Outcomes.ifDone(call, done -> work.run())));
   }
 
   private void change(Call call, Command.ChangeUser change, Consumer<Boolean> then) {
     replica.write(
         change,
-        events.after(
-            outcome ->
-                continueAfter(call, outcome, answer -> then.accept(answer.equals(CHANGED)))));
-  }
-
-  private void continueAfter(Call call, Outcome outcome, Consumer<Answer> then) {
-    if (outcome instanceof Outcome.Done done) {
-      call.run(() -> then.accept(done.answer()));
-    } else {
-      call.answer(Outcomes.ofOutcome(outcome, answer -> Reply.NIL));
-    }
+        events.after(Outcomes.ifDone(call, done -> then.accept(done.answer().equals(CHANGED)))));
   }
 
   // ---------------------------------------------------------------- users
@@ -260,16 +249,7 @@ public final class AclCommands {
     Category wanted =
         Category.find(call.text(2).toLowerCase(Locale.ROOT))
             .orElseThrow(() -> CommandError.of("Unknown category '" + call.quoted(2) + "'"));
-    List<String> names = new ArrayList<>();
-    table
-        .withSubcommands()
-        .forEach(
-            (name, spec) -> {
-              if (spec.usage().rights().categories().contains(wanted)) {
-                names.add(name);
-              }
-            });
-    call.answer(Reply.texts(names));
+    call.answer(Reply.texts(table.names(usage -> usage.isIn(wanted))));
   }
 
   private void log(Call call) {

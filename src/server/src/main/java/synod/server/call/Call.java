@@ -23,6 +23,7 @@ import synod.commands.usage.Usage.Kind;
 import synod.heap.Account;
 import synod.store.log.Command;
 import synod.store.log.CommandId;
+import synod.store.log.Outcome;
 
 /**
  * One request, from its arrival until its reply is written.
@@ -213,17 +214,14 @@ public final class Call {
     return written;
   }
 
-  /** See {@link synod.store.log.Outcome.Done}. */
-  void setCost(long steps) {
-    whole.cost = steps;
+  /** Notes what a command of this call has cost, and what it has cleared. */
+  void hasRun(Outcome.Done done) {
+    whole.cost = done.cost() > 0 ? done.cost() : whole.cost;
+    whole.clearings = done.clearings().isEmpty() ? whole.clearings : done.clearings();
   }
 
   public long cost() {
     return cost;
-  }
-
-  void setClearings(List<Clearing> done) {
-    whole.clearings = done;
   }
 
   /** What the command has done to whole databases, also through scripts. */

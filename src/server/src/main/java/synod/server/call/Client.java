@@ -289,7 +289,6 @@ public final class Client {
     name = "";
     memory.payLast(false);
     transaction.end();
-    transaction.release();
   }
 
   /**

@@ -1,5 +1,6 @@
 package synod.server.call;
 
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +95,10 @@ public record CommandSpec(
     CommandSpec named = resolve(arguments);
     return (named.usage.has(Trait.AUDITED) || named.usage.isIn(Category.OPERATOR))
         && !named.isQuestion.test(arguments);
+  }
+
+  public Collection<CommandSpec> below() {
+    return subcommands.map(Subcommands::all).orElse(List.of());
   }
 
   /** The subcommand that the request names, or else this command. */

@@ -10,9 +10,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.commands.usage.Usage;
 
 /** Commands by name. Names are case-insensitive. */
 public final class CommandTable {
@@ -53,16 +55,20 @@ public final class CommandTable {
   /** All commands, and their subcommands as {@code client|list}. */
   public Map<String, CommandSpec> withSubcommands() {
     Map<String, CommandSpec> all = new TreeMap<>(specs);
-    specs.forEach(
-        (name, spec) ->
-            spec.subcommands()
-                .ifPresent(
-                    parts ->
-                        parts
-                            .table()
-                            .specs
-                            .forEach((part, sub) -> all.put(name + "|" + part, sub))));
+    for (CommandSpec parent : specs.values()) {
+      for (CommandSpec sub : parent.below()) {
+        all.put(parent.usage().name() + "|" + sub.usage().name(), sub);
+      }
+    }
     return all;
+  }
+
+  /** The names of some of these. The filter gets each usage under that name. */
+  public List<String> names(Predicate<Usage> isWanted) {
+    return withSubcommands().entrySet().stream()
+        .filter(each -> isWanted.test(each.getValue().usage().named(each.getKey())))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** The statistics of each command, by the same names. */

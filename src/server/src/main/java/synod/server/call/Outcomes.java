@@ -1,7 +1,6 @@
 package synod.server.call;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,14 +51,22 @@ public final class Outcomes {
   /** Answers a call. {@code done} converts every answer, also a refusal. */
   public static Consumer<Outcome> toAny(Call call, Function<Answer, Reply> done) {
     return outcome -> {
-      if (outcome instanceof Outcome.Done ended && ended.cost() > 0) {
-        call.setCost(ended.cost());
-      }
-      if (outcome instanceof Outcome.Done ended && !ended.clearings().isEmpty()) {
-        call.setClearings(ended.clearings());
+      if (outcome instanceof Outcome.Done ended) {
+        call.hasRun(ended);
       }
       // The gateway calls back, and an exception there would end the process.
       call.run(() -> call.answer(ofOutcome(outcome, done)));
+    };
+  }
+
+  /** Goes on with a call if the outcome is done, and else answers it with the error. */
+  public static Consumer<Outcome> ifDone(Call call, Consumer<Outcome.Done> step) {
+    return outcome -> {
+      if (outcome instanceof Outcome.Done done) {
+        call.run(() -> step.accept(done));
+      } else {
+        call.answer(ofOutcome(outcome, none -> Reply.NIL));
+      }
     };
   }
 
@@ -71,13 +78,8 @@ public final class Outcomes {
       return notDone(not);
     }
     Outcome.Unknown unknown = (Outcome.Unknown) outcome;
-    return new Reply.Failure(
-        String.format(
-            Locale.ROOT,
-            "UNKNOWN session=%d number=%d %s",
-            unknown.session(),
-            unknown.number(),
-            unknown.reason()));
+    String id = "session=" + unknown.session() + " number=" + unknown.number();
+    return new Reply.Failure("UNKNOWN " + id + " " + unknown.reason());
   }
 
   public static Reply notDone(Outcome.NotDone refusal) {

@@ -31,12 +31,8 @@ public final class Subcommands {
     table.add(more);
   }
 
-  public Collection<CommandSpec> all() {
+  Collection<CommandSpec> all() {
     return table.all();
-  }
-
-  CommandTable table() {
-    return table;
   }
 
   /** The parent command. */

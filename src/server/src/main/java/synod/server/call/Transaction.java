@@ -13,10 +13,7 @@ import synod.heap.Share;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 
-/**
- * The keys that a client watches, and the commands that it has queued since {@code MULTI}. Only the
- * event loop of the connection changes it.
- */
+/** The keys that a client watches, and the commands that it has queued since {@code MULTI}. */
 public final class Transaction {
   private static final int NOT_OPEN = -1;
 
@@ -36,7 +33,7 @@ public final class Transaction {
   private long bytes;
   private long arguments;
 
-  /** The memory that is counted for queued commands, until {@link #release}. */
+  /** The memory that is counted for queued commands, until {@link #takeMemory}. */
   private long held;
 
   /** The memory that is counted for watched keys. */
@@ -190,14 +187,10 @@ public final class Transaction {
     return () -> memory.add(Account.REQUESTS, -taken);
   }
 
-  /** The queued commands are no longer in memory. */
-  public void release() {
-    takeMemory().run();
-  }
-
   /** Forgets the queued commands and the watched keys. */
   public void end() {
     unwatch();
+    takeMemory().run();
     calls = new ArrayList<>();
     ofServer = new ArrayList<>();
     bytes = 0;

@@ -82,7 +82,7 @@ public final class DoCommand {
     Optional<Outcome.NotDone> unread = call.request().refusal();
     Optional<Reply> denial = access.refusal(call, spec, arguments);
     if (unread.isPresent()) {
-      refuseUnread(carried, numbered.id(), unread.get());
+      send(carried, SessionRequest.Refuse.ofUnread(numbered.id(), unread.get().error()), false);
     } else if (denial.isPresent()) {
       refuse(carried, numbered.id(), (Reply.Failure) denial.get(), false);
     } else {
@@ -119,16 +119,13 @@ public final class DoCommand {
       return;
     }
     Command command = new Command.Call(call.arguments(), CallLimits.NONE.in(call.database()));
-    new NumberedCommand(replica, access, call, reply -> reply)
-        .refuse(
-            SessionRequest.Refuse.of(new Command.Numbered(id, command), refusal.text()),
-            isPermitted);
+    Command.Numbered numbered = new Command.Numbered(id, command);
+    send(call, SessionRequest.Refuse.of(numbered, refusal.text()), isPermitted);
   }
 
-  /** Refuses a command with arguments that were too long to be read. */
-  private void refuseUnread(Call call, CommandId id, Outcome.NotDone refusal) {
-    new NumberedCommand(replica, access, call, reply -> reply)
-        .refuse(SessionRequest.Refuse.ofUnread(id, refusal.error()), false);
+  /** Has the log refuse the command, unless an earlier copy was done. */
+  private void send(Call call, SessionRequest.Refuse refusal, boolean isPermitted) {
+    new NumberedCommand(replica, access, call, reply -> reply).send(refusal, isPermitted);
   }
 
   /**
@@ -178,7 +175,7 @@ public final class DoCommand {
   static long nonNegative(Bytes argument) {
     long value = Arguments.integer(argument);
     if (value < 0) {
-      throw CommandError.of("value is not an integer or out of range");
+      throw CommandError.notAnInteger();
     }
     return value;
   }

@@ -13,7 +13,6 @@ import synod.server.call.Call;
 import synod.server.call.Outcomes;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
-import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
 import synod.store.log.Outcome;
@@ -50,20 +49,8 @@ final class NumberedCommand {
     this.reply = reply;
   }
 
-  void execute(Command.Numbered command) {
-    send(new SessionRequest.Execute(command), true);
-  }
-
-  /**
-   * Has the log refuse the command, unless an earlier copy was done.
-   *
-   * @param isPermitted whether the user may run the command
-   */
-  void refuse(SessionRequest.Refuse refusal, boolean isPermitted) {
-    send(refusal, isPermitted);
-  }
-
-  private void send(SessionRequest request, boolean isPermitted) {
+  /** {@code isPermitted}: whether the user may run the command. */
+  void send(SessionRequest request, boolean isPermitted) {
     Consumer<Outcome> then = Outcomes.toAny(call, answer -> ofFirstAnswer(answer, isPermitted));
     Riders riders = call.connection().pipeline().riders();
     replica.write(request, riders, outcome -> then.accept(withIdOfClient(outcome)));

@@ -37,33 +37,21 @@ public final class SessionCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
+        spec("session", -3, Kind.EXCLUSIVE, "OPEN | RESUME id | CLOSE id", this::session),
         spec(
-            new Usage("session", -3, Kind.EXCLUSIVE, Keys.NONE, "OPEN | RESUME id | CLOSE id")
-                .in(Category.TRANSACTION),
-            this::session),
-        spec(
-            new Usage(
-                    "do",
-                    -4,
-                    Kind.REMOVE,
-                    Keys.NONE,
-                    "[session] number [ACKED below] command...: does it once under this number")
-                .in(Category.TRANSACTION),
+            "do",
+            -4,
+            Kind.REMOVE,
+            "[session] number [ACKED below] command...: does it once under this number",
             numbered::execute),
         spec(
-            new Usage(
-                    "outcome",
-                    4,
-                    Kind.REMOVE,
-                    Keys.NONE,
-                    "session number: done, not-done or expired")
-                .in(Category.TRANSACTION),
-            this::outcome));
+            "outcome", 4, Kind.REMOVE, "session number: done, not-done or expired", this::outcome));
   }
 
-  private static CommandSpec spec(Usage usage, Consumer<Call> handler) {
+  private static CommandSpec spec(
+      String name, int arity, Kind kind, String summary, Consumer<Call> handler) {
     return new CommandSpec(
-        usage,
+        new Usage(name, arity, kind, Keys.NONE, summary).in(Category.TRANSACTION),
         call -> {
           if (call.commandId().isPresent()) {
             throw CommandError.of("SYNOD DO does a command of the store");
@@ -77,18 +65,16 @@ public final class SessionCommands {
     if (action.equals("OPEN") && call.size() == 3) {
       send(call, new SessionRequest.Open(replica.sessionLimits()), enter(call, false));
     } else if (action.equals("RESUME") && call.size() == 4) {
-      send(
-          call,
-          new SessionRequest.Resume(DoCommand.nonNegative(call.argument(3))),
-          enter(call, true));
+      send(call, new SessionRequest.Resume(sessionAt(call, 3)), enter(call, true));
     } else if (action.equals("CLOSE") && call.size() == 4) {
-      send(
-          call,
-          new SessionRequest.Close(DoCommand.nonNegative(call.argument(3))),
-          closed -> Reply.OK);
+      send(call, new SessionRequest.Close(sessionAt(call, 3)), closed -> Reply.OK);
     } else {
       throw CommandError.of("SYNOD SESSION OPEN | RESUME id | CLOSE id");
     }
+  }
+
+  private static long sessionAt(Call call, int index) {
+    return DoCommand.nonNegative(call.argument(index));
   }
 
   private void send(Call call, SessionRequest request, Function<Answer, Reply> done) {
@@ -113,8 +99,7 @@ public final class SessionCommands {
 
   private void outcome(Call call) {
     SessionRequest.GetOutcome question =
-        new SessionRequest.GetOutcome(
-            DoCommand.nonNegative(call.argument(2)), DoCommand.number(call.argument(3)));
+        new SessionRequest.GetOutcome(sessionAt(call, 2), DoCommand.number(call.argument(3)));
     Consumer<Outcome> answer = Outcomes.toAny(call, Outcomes::outcomeOfCommand);
     replica.write(question, outcome -> answer.accept(withIdOf(question, outcome)));
   }

@@ -30,9 +30,9 @@ import synod.server.call.Subcommands;
 import synod.store.StoreReader;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
 import synod.store.log.ReplyCodec;
-import synod.store.tables.ByteSink;
 
 /** Runs the commands of the replicated store. */
 public final class StoreAccess {
@@ -49,7 +49,7 @@ public final class StoreAccess {
   private final ReplicatedStore replica;
   private final AccessControl access;
   private final ServerSettings.Limits limits;
-  private final StoreRead.Starter reads;
+  private final ServerStats stats;
   private final DatabaseSelection databases;
 
   public StoreAccess(
@@ -62,7 +62,7 @@ public final class StoreAccess {
     this.replica = replica;
     this.access = access;
     this.limits = limits;
-    this.reads = new StoreRead.Starter(replica, stats);
+    this.stats = stats;
   }
 
   AccessControl access() {
@@ -82,19 +82,17 @@ public final class StoreAccess {
         all.add(spec(command.usage(), call -> execute(call, command)));
       }
     }
-    all.add(
-        new Subcommands("script", Category.SCRIPTING, specsBelow("script")).spec("Scripts in Lua"));
-    all.add(
-        new Subcommands("function", Category.SCRIPTING, specsBelow("function"))
-            .spec("Libraries of functions in Lua"));
-    all.add(
-        new Subcommands("object", Category.KEYSPACE, specsBelow("object")).spec("About a value"));
-    all.add(
-        new Subcommands("memory", Category.SLOW, specsBelow("memory")).spec("The memory of a key"));
-    all.add(
-        new Subcommands("xgroup", Category.STREAM, specsBelow("xgroup")).spec("Consumer groups"));
-    all.add(new Subcommands("xinfo", Category.STREAM, specsBelow("xinfo")).spec("About a stream"));
+    all.add(parent("script", Category.SCRIPTING, "Scripts in Lua"));
+    all.add(parent("function", Category.SCRIPTING, "Libraries of functions in Lua"));
+    all.add(parent("object", Category.KEYSPACE, "About a value"));
+    all.add(parent("memory", Category.SLOW, "The memory of a key"));
+    all.add(parent("xgroup", Category.STREAM, "Consumer groups"));
+    all.add(parent("xinfo", Category.STREAM, "About a stream"));
     return all;
+  }
+
+  private CommandSpec parent(String name, Category ofHelp, String summary) {
+    return new Subcommands(name, ofHelp, specsBelow(name)).spec(summary);
   }
 
   /** The subcommands of a command. */
@@ -145,9 +143,9 @@ public final class StoreAccess {
     Usage usage = command.usage();
     CallLimits limits = databases.limitsOf(usage, limits(call));
     if (usage.kind() == Usage.Kind.READ) {
-      reads.begin(call, usage, limits);
+      new StoreRead(call, usage, limits, replica, stats).begin();
     } else {
-      write(call, new Command.Call(call.arguments(), limits));
+      write(call, new Command.Call(call.arguments(), limits), reply -> reply);
     }
   }
 
@@ -199,10 +197,6 @@ public final class StoreAccess {
     replica.read(then);
   }
 
-  void write(Call call, Command command) {
-    write(call, command, reply -> reply);
-  }
-
   /** {@code done} converts the reply of the command. */
   public void write(Call call, Command command, UnaryOperator<Reply> done) {
     databases.requireLevel(call.database());
@@ -210,8 +204,9 @@ public final class StoreAccess {
     call.writes(command);
     call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
     if (call.commandId().isPresent()) {
-      new NumberedCommand(replica, access, call, held)
-          .execute(new Command.Numbered(call.commandId().get(), command));
+      var request =
+          new SessionRequest.Execute(new Command.Numbered(call.commandId().get(), command));
+      new NumberedCommand(replica, access, call, held).send(request, true);
     } else {
       replica.write(command, call.connection().pipeline().riders(), Outcomes.to(call, held));
     }
@@ -222,15 +217,14 @@ public final class StoreAccess {
     if (reply instanceof Reply.Simple || reply instanceof Reply.Int) {
       return reply;
     }
-    ByteSink.Counter size = new ByteSink.Counter();
-    ReplyCodec.encode(reply, size);
-    if (size.size() <= LARGE_REPLY) {
+    long size = ReplyCodec.size(reply);
+    if (size <= LARGE_REPLY) {
       return reply;
     }
-    if (!call.client().memory().mayTake(Account.ANSWERS, size.size())) {
+    if (!call.client().memory().mayTake(Account.ANSWERS, size)) {
       return DROPPED;
     }
-    call.countAnswer(size.size());
+    call.countAnswer(size);
     return reply;
   }
 }

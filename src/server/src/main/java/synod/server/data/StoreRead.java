@@ -1,6 +1,7 @@
 package synod.server.data;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Keys;
@@ -12,6 +13,7 @@ import synod.server.call.ClientTracker;
 import synod.server.call.Outcomes;
 import synod.server.call.ServerStats;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Outcome;
 
 /**
  * A command that reads the store. It runs when the client can receive the reply, so that the value
@@ -27,29 +29,20 @@ final class StoreRead {
   private final Optional<ClientTracker> tracker;
   private final Pipeline.Read read;
 
-  private StoreRead(
-      Call call, Usage usage, CallLimits limits, ReplicatedStore replica, ServerStats stats) {
+  StoreRead(Call call, Usage usage, CallLimits limits, ReplicatedStore replica, ServerStats stats) {
     this.call = call;
     this.usage = usage;
     this.replica = replica;
     this.stats = stats;
     this.tracker = call.client().tracker().filter(ClientTracker::tracksReads);
-    this.read =
-        call.connection()
-            .pipeline()
-            .read(
-                call.arguments(),
-                limits,
-                Outcomes.to(call, confirmed -> new Reply.Deferred(this::reply)));
+    Consumer<Outcome> then = Outcomes.to(call, confirmed -> new Reply.Deferred(this::reply));
+    this.read = call.connection().pipeline().read(call.arguments(), limits, then);
   }
 
-  /** Begins the reads of all connections. */
-  record Starter(ReplicatedStore replica, ServerStats stats) {
-    void begin(Call call, Usage usage, CallLimits limits) {
-      Pipeline.Read read = new StoreRead(call, usage, limits, replica, stats).read;
-      call.afterAnswer(read::end);
-      replica.read(read);
-    }
+  /** Asks the replica to confirm the read. */
+  void begin() {
+    call.afterAnswer(read::end);
+    replica.read(read);
   }
 
   private Reply reply() {

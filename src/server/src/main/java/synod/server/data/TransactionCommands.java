@@ -107,7 +107,6 @@ public final class TransactionCommands {
       return refusal;
     }
     transaction.end();
-    transaction.release();
     return refusal instanceof Reply.Failure error
             && (error.hasCode("ERR") || error.hasCode("NOPERM"))
         ? new Reply.Failure(
@@ -156,8 +155,8 @@ public final class TransactionCommands {
     Command.Transaction command =
         transaction.command(store.databases().limitsOf(calls, store.limits(call)));
     List<Transaction.OfServer> ofServer = transaction.ofServer();
-    transaction.end();
     call.afterAnswer(transaction.takeMemory());
+    transaction.end();
     if (hasFailed) {
       throw new CommandError("EXECABORT Transaction discarded because of previous errors.");
     }
@@ -176,9 +175,7 @@ public final class TransactionCommands {
   }
 
   private static void discard(Call call) {
-    Transaction transaction = open(call, "DISCARD");
-    transaction.end();
-    transaction.release();
+    open(call, "DISCARD").end();
     call.answer(Reply.OK);
   }
 
@@ -204,15 +201,11 @@ public final class TransactionCommands {
   }
 
   private Consumer<Outcome> thenWatch(Call call) {
-    return events.after(outcome -> call.run(() -> watchAfter(outcome, call)));
+    return events.after(Outcomes.ifDone(call, read -> watchAfter(read, call)));
   }
 
   /** A key that is due has to end first. Otherwise its end would count as a change. */
   private void watchAfter(Outcome read, Call call) {
-    if (!(read instanceof Outcome.Done)) {
-      call.answer(Outcomes.ofOutcome(read, confirmed -> Reply.OK));
-      return;
-    }
     List<Bytes> keys = call.from(1);
     if (replica.state().hasDueKey(call.database(), keys, Confirmation.timeOf(read))) {
       replica.readAfterSlot(thenWatch(call));

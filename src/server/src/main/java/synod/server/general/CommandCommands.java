@@ -75,20 +75,10 @@ public final class CommandCommands {
   }
 
   private void commandList(Call call) {
-    if (call.size() == 2) {
-      call.answer(Reply.texts(List.copyOf(table.withSubcommands().keySet())));
-      return;
-    }
-    if (call.size() != 5 || !call.is(2, "FILTERBY")) {
+    if (call.size() != 2 && (call.size() != 5 || !call.is(2, "FILTERBY"))) {
       throw CommandError.syntax();
     }
-    Predicate<Usage> isWanted = filter(call);
-    call.answer(
-        Reply.texts(
-            table.withSubcommands().entrySet().stream()
-                .filter(each -> isWanted.test(each.getValue().usage().named(each.getKey())))
-                .map(Map.Entry::getKey)
-                .toList()));
+    call.answer(Reply.texts(table.names(call.size() == 2 ? usage -> true : filter(call))));
   }
 
   private static Predicate<Usage> filter(Call call) {
@@ -167,10 +157,7 @@ public final class CommandCommands {
   private static Reply infoOf(String name, CommandSpec spec) {
     Usage usage = spec.usage();
     List<Reply> below =
-        spec.subcommands().stream()
-            .flatMap(subcommands -> subcommands.all().stream())
-            .map(each -> infoOf(name + "|" + each.usage().name(), each))
-            .toList();
+        spec.below().stream().map(each -> infoOf(name + "|" + each.usage().name(), each)).toList();
     return Reply.array(
         Reply.text(name),
         new Reply.Int(usage.arity()),

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.CommandError;
@@ -17,7 +16,6 @@ import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.diagnostics.LogLine;
 import synod.diagnostics.RoleName;
-import synod.diagnostics.Status;
 import synod.paxos.DiskStatus;
 import synod.replica.api.Diagnostics;
 import synod.server.admin.MemberCommands;
@@ -131,11 +129,7 @@ public final class SynodCommands {
   }
 
   private Reply voter() {
-    String state =
-        replica.status().roles().stream()
-            .filter(role -> role.name() == RoleName.ACCEPTOR)
-            .map(Status.Role::state)
-            .collect(Collectors.joining());
+    String state = replica.status().stateOf(RoleName.ACCEPTOR);
     return state.equals(VOTING) || MemberCommands.isNonVoting(replica)
         ? Reply.OK
         : new Reply.Failure("NOTVOTING its acceptor is " + state);

@@ -104,14 +104,10 @@ public final class ExplainCommands {
   private void explainKey(Call call, DatabaseKey key) {
     data.read(
         time -> data.state().hasDueKey(key.database(), List.of(key.name()), time),
-        outcome -> call.run(() -> explainKey(call, key, outcome)));
+        Outcomes.ifDone(call, read -> explainKey(call, key, read)));
   }
 
   private void explainKey(Call call, DatabaseKey key, Outcome read) {
-    if (!(read instanceof Outcome.Done)) {
-      call.answer(Outcomes.ofOutcome(read, confirmed -> Reply.NIL));
-      return;
-    }
     long version = data.state().versions(key.database(), List.of(key.name())).get(0);
     long newest = version > 0 ? version >> PLACE_BITS : replica.status().applied();
     Map<String, String> fields = ofKey(key, version, Confirmation.timeOf(read));

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import synod.diagnostics.FlightRecorder;
 import synod.diagnostics.ReasonText;
 import synod.diagnostics.Status;
@@ -106,7 +105,7 @@ final class ExplainFields {
     moment("accepted", timeline.accepted(), "sync");
     moment("counted", timeline.counted(), "");
     if (timeline.counted().isPresent()) {
-      put("counted.by", ids(timeline.quorum()));
+      put("counted.by", ReplicaId.join(" ", timeline.quorum()));
     }
     timeline.applied().ifPresent(moment -> put("applied.at", moment.at()));
   }
@@ -170,14 +169,9 @@ final class ExplainFields {
   private void status(Diagnostics replica, Status status) {
     fields.putAll(MemberCommands.statusFields(replica, status));
     status.roles().forEach(role -> put(role.name().toString(), role.state()));
-    put("replicas", ids(status.ring().stream().map(Status.Peer::id).toList()));
-    put(
-        "reached",
-        ids(
-            status.ring().stream()
-                .filter(peer -> peer.reachable() || peer.id().equals(status.self()))
-                .map(Status.Peer::id)
-                .toList()));
+    List<ReplicaId> ring = status.ring().stream().map(Status.Peer::id).toList();
+    put("replicas", ReplicaId.join(" ", ring));
+    put("reached", ReplicaId.join(" ", ring.stream().filter(status::reaches).toList()));
   }
 
   private void event(FlightRecorder.HistoryEntry past) {
@@ -193,7 +187,7 @@ final class ExplainFields {
       put("elected.why", ReasonText.of(e));
     } else if (event instanceof Event.RingClosed e) {
       put("closed.round", e.round());
-      put("closed.path", ids(e.path()));
+      put("closed.path", ReplicaId.join(" ", e.path()));
     } else if (event instanceof Event.Led e) {
       put("led.ballot", e.ballot());
     } else if (event instanceof Event.StoodDown e) {
@@ -207,9 +201,5 @@ final class ExplainFields {
 
   private void put(String name, Object value) {
     fields.put(name.toLowerCase(Locale.ROOT), value.toString());
-  }
-
-  private static String ids(List<ReplicaId> replicas) {
-    return replicas.stream().map(ReplicaId::toString).collect(Collectors.joining(" "));
   }
 }

@@ -81,21 +81,13 @@ public final class Metrics {
       return of.replica;
     }
 
-    private String state(RoleName role) {
-      return status.roles().stream()
-          .filter(one -> one.name() == role)
-          .map(Status.Role::state)
-          .findFirst()
-          .orElse("");
-    }
-
     private boolean isLeading() {
       return status.leader().equals(Optional.of(status.self()))
-          && state(RoleName.PROPOSER).equals("leading");
+          && status.stateOf(RoleName.PROPOSER).equals("leading");
     }
 
     private boolean isCatchingUp() {
-      return List.of("catching-up", "receiving").contains(state(RoleName.LEARNER));
+      return List.of("catching-up", "receiving").contains(status.stateOf(RoleName.LEARNER));
     }
 
     private double ahead() {
@@ -388,7 +380,7 @@ public final class Metrics {
         .forEach(
             (kind, all) -> {
               long failed = sum(all, CommandStats::failed);
-              long done = Math.max(0, sum(all, CommandStats::calls) - failed);
+              long done = sum(all, CommandStats::calls) - failed;
               to.sample(done, "kind", kind, "outcome", "done");
               to.sample(failed, "kind", kind, "outcome", "failed");
               to.sample(sum(all, CommandStats::rejected), "kind", kind, "outcome", "refused");

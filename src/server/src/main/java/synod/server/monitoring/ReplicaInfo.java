@@ -15,7 +15,7 @@ import synod.diagnostics.Status;
 import synod.diagnostics.Version;
 import synod.replica.api.Diagnostics;
 import synod.server.admin.BackupFields;
-import synod.server.admin.LeaseCommands;
+import synod.server.admin.EpochCommands;
 import synod.server.admin.StatusFields;
 import synod.server.call.Call;
 import synod.server.call.ServerSettings;
@@ -124,7 +124,7 @@ public final class ReplicaInfo {
     Map<String, Object> lines = new LinkedHashMap<>();
     StatusFields.of(replica.status())
         .forEach((name, value) -> lines.put(name.replace('.', '_'), value));
-    lines.putAll(LeaseCommands.fields(replica));
+    lines.putAll(EpochCommands.leaseFields(replica));
     lines.putAll(BackupFields.of(replica));
     return lines;
   }

@@ -53,8 +53,10 @@ public final class SlowLogCommands {
   // ---------------------------------------------------------------- SLOWLOG
 
   private void slow(Call call) {
-    long count = call.size() == 2 ? DEFAULT_SLOW : count(call);
-    call.answer(latest(count));
+    if (call.size() > 3) {
+      throw new Arguments(call.arguments()).wrongSubcommand();
+    }
+    call.answer(latest(call.size() == 2 ? DEFAULT_SLOW : count(call)));
   }
 
   private Reply latest(long count) {
@@ -62,9 +64,6 @@ public final class SlowLogCommands {
   }
 
   private static long count(Call call) {
-    if (call.size() > 3) {
-      throw new Arguments(call.arguments()).wrongSubcommand();
-    }
     long count = Decimal.parse(call.argument(2)).orElse(Long.MIN_VALUE);
     if (count < -1) {
       throw CommandError.of("count should be greater than or equal to -1");
@@ -94,11 +93,7 @@ public final class SlowLogCommands {
   // ---------------------------------------------------------------- COMMANDLOG
 
   private void entries(Call call) {
-    long count = Decimal.parse(call.argument(2)).orElse(Long.MIN_VALUE);
-    if (count < -1) {
-      throw CommandError.of("count should be greater than or equal to -1");
-    }
-    long wanted = count == -1 ? Long.MAX_VALUE : count;
+    long wanted = count(call);
     call.answer(latest(isSlow(call, 3) ? wanted : 0));
   }
 

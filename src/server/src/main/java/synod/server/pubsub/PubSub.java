@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
@@ -142,16 +141,11 @@ public final class PubSub implements StoreEvents.Listener {
     }
   }
 
-  /** The version from which a new watch misses nothing. */
-  long nextVersion() {
-    return history.next();
-  }
-
   // ---------------------------------------------------------------- statistics
 
-  /** Asks a question about the subscribers at this replica alone. */
-  <T> T ask(Function<Topic.Subscribers, T> question) {
-    return question.apply(topics);
+  /** The subscribers at this replica alone. */
+  Topic.Subscribers local() {
+    return topics;
   }
 
   /** The number of topics of a kind that have subscribers at this replica. */

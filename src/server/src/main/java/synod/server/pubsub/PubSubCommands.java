@@ -157,9 +157,7 @@ public final class PubSubCommands {
         call,
         new Command.Call(call.arguments(), store.limits(call)),
         reply ->
-            areShared
-                ? reply
-                : new Reply.Int(pubSub.ask(here -> MessageCommands.receivers(channel, here))));
+            areShared ? reply : new Reply.Int(MessageCommands.receivers(channel, pubSub.local())));
   }
 
   private CommandSpec orLocal(CommandSpec ofStore) {
@@ -169,11 +167,8 @@ public final class PubSubCommands {
           if (counts.areShared()) {
             ofStore.handler().accept(call);
           } else {
-            call.answer(
-                pubSub.ask(
-                    here ->
-                        MessageCommands.pubSub(
-                            new Arguments(call.arguments()), here, MemoryLimit.none())));
+            Arguments arguments = new Arguments(call.arguments());
+            call.answer(MessageCommands.pubSub(arguments, pubSub.local(), MemoryLimit.none()));
           }
         });
   }
@@ -188,7 +183,7 @@ public final class PubSubCommands {
     if (call.size() != options && !hasStart) {
       throw CommandError.of(WATCH_USAGE);
     }
-    long next = pubSub.nextVersion();
+    long next = pubSub.history().next();
     long from = hasStart ? call.integer(options + 1) : next;
     Bytes key = call.argument(options - 1);
     if (!call.connection()

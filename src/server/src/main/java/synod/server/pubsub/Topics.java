@@ -15,7 +15,7 @@ import synod.commands.Glob;
 import synod.commands.Topic;
 import synod.server.pubsub.PubSub.Subscriber;
 
-/** The subscribers of each topic at this replica. {@link PubSub} guards it. */
+/** The subscribers of each topic at this replica. */
 final class Topics implements Topic.Subscribers {
   /** The memory of a subscription besides its name: here, at its client and in the reporter. */
   private static final int OVERHEAD = 512;

@@ -1,6 +1,5 @@
 package synod.server.pubsub;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,9 +107,9 @@ final class WatchStream implements Feed {
         : ready.first().version();
   }
 
-  /** Returns whether there was such a watch. */
-  boolean end(Bytes key, boolean isPrefix) {
-    return watched(isPrefix).remove(key) != null;
+  /** Ends a watch, if there is one. */
+  void end(Bytes key, boolean isPrefix) {
+    watched(isPrefix).remove(key);
   }
 
   private boolean wants(KeyChange change) {
@@ -131,12 +130,7 @@ final class WatchStream implements Feed {
   private boolean wants(Bytes key, long version) {
     return keys.getOrDefault(key, Long.MAX_VALUE) <= version
         || prefixes.entrySet().stream()
-            .anyMatch(watch -> watch.getValue() <= version && begins(key, watch.getKey()));
-  }
-
-  private static boolean begins(Bytes key, Bytes prefix) {
-    int length = prefix.size();
-    return key.size() >= length && Arrays.equals(key.array(), 0, length, prefix.array(), 0, length);
+            .anyMatch(watch -> watch.getValue() <= version && key.startsWith(watch.getKey()));
   }
 
   // ---------------------------------------------------------------- changes

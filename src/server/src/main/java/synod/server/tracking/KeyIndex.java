@@ -25,10 +25,6 @@ final class KeyIndex {
     return (long) OVERHEAD + name.size();
   }
 
-  static boolean startsWith(Bytes key, Bytes prefix) {
-    return commonLength(key, prefix) == prefix.size();
-  }
-
   private static int commonLength(Bytes one, Bytes other) {
     int mismatch = Arrays.mismatch(one.array(), other.array());
     return mismatch < 0 ? one.size() : mismatch;

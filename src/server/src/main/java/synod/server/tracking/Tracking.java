@@ -139,14 +139,10 @@ public final class Tracking implements StoreEvents.Listener {
       redirectingTo(client).forEach(Tracker::distrust);
     }
     List<Reply> last = new ArrayList<>();
-    client
-        .invalidations()
-        .ifPresent(
-            queue -> {
-              while (queue.hasNext()) {
-                last.add(queue.next());
-              }
-            });
+    Invalidations queue = receivers.get(client.id());
+    while (queue != null && queue.hasNext()) {
+      last.add(queue.next());
+    }
     return new Reply.Several(last);
   }
 
@@ -191,9 +187,7 @@ public final class Tracking implements StoreEvents.Listener {
 
   @Override
   public void skipped() {
-    if (!trackers.isEmpty()) {
-      tellAll(Tracker::distrust);
-    }
+    tellAll(Tracker::distrust);
   }
 
   /** Ends all caches if this replica may have missed changes for too long. */

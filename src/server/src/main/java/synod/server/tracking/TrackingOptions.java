@@ -87,8 +87,7 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
   boolean hasPrefixOf(Bytes key) {
     int found = Collections.binarySearch(prefixes, key);
     int floor = found >= 0 ? found : -found - 2;
-    return floor >= 0
-        && (prefixes.get(0).size() == 0 || KeyIndex.startsWith(key, prefixes.get(floor)));
+    return floor >= 0 && (prefixes.get(0).size() == 0 || key.startsWith(prefixes.get(floor)));
   }
 
   private void checkFlags(TrackingOptions before) {
@@ -110,11 +109,11 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
 
   private static Optional<Bytes> overlap(Bytes prefix, NavigableSet<Bytes> others) {
     return Optional.ofNullable(others.floor(prefix))
-        .filter(shorter -> KeyIndex.startsWith(prefix, shorter))
+        .filter(shorter -> prefix.startsWith(shorter))
         .or(
             () ->
                 Optional.ofNullable(others.higher(prefix))
-                    .filter(longer -> KeyIndex.startsWith(longer, prefix)));
+                    .filter(longer -> longer.startsWith(prefix)));
   }
 
   private static void refuseOverlap(Bytes prefix, String kind, Bytes other) {

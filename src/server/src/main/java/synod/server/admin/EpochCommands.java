@@ -14,18 +14,24 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
-import synod.store.log.Outcome;
 
 /**
- * {@code SYNOD LEASES}: shows whether the cluster reads under leases, and turns them on or off. The
- * choice is a part of the {@link Epoch}, so it changes as the members do.
+ * The subcommands of {@code SYNOD} that show and change what an {@link Epoch} holds besides the
+ * members.
+ *
+ * <ul>
+ *   <li>{@code LEASES}: whether the cluster reads under leases.
+ *   <li>{@code UPGRADE}: the {@link Level} of the log. After an upgrade, replicas of the new
+ *       version keep to the level of the one before, so that it can return. {@code UPGRADE FINISH}
+ *       ends that.
+ * </ul>
  */
-public final class LeaseCommands {
+public final class EpochCommands {
 
   private final Administration replica;
   private final ReplicatedStore store;
 
-  public LeaseCommands(Administration replica, ReplicatedStore store) {
+  public EpochCommands(Administration replica, ReplicatedStore store) {
     this.store = store;
     this.replica = replica;
   }
@@ -37,11 +43,17 @@ public final class LeaseCommands {
                 -2,
                 "[ON|OFF]: whether the leader reads under a lease, or changes that",
                 this::leases)
+            .onlyAsksIf(arguments -> arguments.size() == 2),
+        CommandSpec.act(
+                "upgrade",
+                -2,
+                "[FINISH]: the levels of log and version, or raises that of the log",
+                this::upgrade)
             .onlyAsksIf(arguments -> arguments.size() == 2));
   }
 
   /** The reply to {@code SYNOD LEASES}, which is also a part of the status and of INFO. */
-  public static Map<String, String> fields(Diagnostics replica) {
+  public static Map<String, String> leaseFields(Diagnostics replica) {
     Diagnostics.LeaseUse use = replica.leaseUse();
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put("leases", replica.members().leases() ? "on" : "off");
@@ -53,21 +65,13 @@ public final class LeaseCommands {
   private void leases(Call call) {
     String choice = call.size() == 3 ? call.text(2).toLowerCase(Locale.ROOT) : "";
     if (call.size() == 2) {
-      call.answer(Reply.fields(fields(replica)));
+      call.answer(Reply.fields(leaseFields(replica)));
     } else if (choice.equals("on") || choice.equals("off")) {
       MemberPlan.requireMember(replica.members(), replica.self());
       // A replica that is behind would say OK to a choice that the cluster no longer has.
-      store.read(outcome -> call.run(() -> turnAfter(outcome, call, choice.equals("on"))));
+      store.read(Outcomes.ifDone(call, read -> turn(call, choice.equals("on"))));
     } else {
       call.answer(Reply.error("say LEASES, LEASES ON or LEASES OFF"));
-    }
-  }
-
-  private void turnAfter(Outcome read, Call call, boolean on) {
-    if (read instanceof Outcome.NotDone refusal) {
-      call.answer(Outcomes.notDone(refusal));
-    } else {
-      turn(call, on);
     }
   }
 
@@ -82,10 +86,35 @@ public final class LeaseCommands {
           Reply.error(
               "leases are new in this version: 'upgrade finish' in the console permits them"));
     } else {
-      replica.change(
-          now.next(level, now.members(), now.quorums()).withLeases(on),
-          Set.of(),
-          outcome -> call.answer(Outcomes.ofChange(outcome, Reply.OK)));
+      change(call, now.next(level, now.members(), now.quorums()).withLeases(on));
     }
+  }
+
+  private void upgrade(Call call) {
+    if (call.size() == 2) {
+      Map<String, String> fields = new LinkedHashMap<>();
+      fields.put("log", String.valueOf(replica.level()));
+      fields.put("version", String.valueOf(Level.NEWEST));
+      call.answer(Reply.fields(fields));
+    } else if (call.size() == 3 && call.is(2, "FINISH")) {
+      finish(call);
+    } else {
+      call.answer(Reply.error("say UPGRADE, or UPGRADE FINISH"));
+    }
+  }
+
+  /** With nothing to finish it succeeds too, so that one script serves for all upgrades. */
+  private void finish(Call call) {
+    if (replica.level() >= Level.NEWEST) {
+      call.answer(Reply.OK);
+      return;
+    }
+    Epoch now = replica.members();
+    MemberPlan.requireMember(now, replica.self());
+    change(call, now.next(Level.NEWEST, now.members(), now.quorums()));
+  }
+
+  private void change(Call call, Epoch next) {
+    replica.change(next, Set.of(), outcome -> call.answer(Outcomes.ofChange(outcome, Reply.OK)));
   }
 }
