@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import synod.base.Bytes;
@@ -138,11 +139,16 @@ public sealed interface Reply {
   }
 
   static Reply fields(Map<String, String> fields) {
+    return pairs(fields, Reply::text);
+  }
+
+  /** A map from names to the replies for their values. */
+  static <T> Reply pairs(Map<String, T> fields, Function<T, Reply> reply) {
     List<Reply> flat = new ArrayList<>(2 * fields.size());
     fields.forEach(
         (name, value) -> {
           flat.add(text(name));
-          flat.add(text(value));
+          flat.add(reply.apply(value));
         });
     return new Pairs(flat);
   }

@@ -249,7 +249,7 @@ final class RollCall {
     if (ready.size() >= quorum) {
       return Optional.empty();
     }
-    String voters = ready.stream().map(ReplicaId::toString).collect(Collectors.joining(", "));
+    String voters = ReplicaId.join(", ", ready);
     return refusal(
         Cause.NO_QUORUM,
         "the store would stand still: of the new voters %s answer and have caught up, and the"

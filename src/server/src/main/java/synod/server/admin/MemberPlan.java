@@ -155,15 +155,9 @@ record MemberPlan(Epoch next, List<String> text) {
           throw withoutAddress(named.id());
         }
       }
-      return now.members().stream()
-          .map(
-              member ->
-                  arguments.members().stream()
-                      .filter(named -> named.id().equals(member.id()))
-                      .findFirst()
-                      .map(this::member)
-                      .orElse(member))
-          .toList();
+      Map<ReplicaId, Member> moved = new TreeMap<>();
+      arguments.members().forEach(named -> moved.put(named.id(), member(named)));
+      return now.members().stream().map(member -> moved.getOrDefault(member.id(), member)).toList();
     }
 
     private List<ReplicaId> knownPlainIds(String change) {

@@ -1,9 +1,7 @@
 package synod.server.auth;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -64,9 +62,7 @@ public final class AccessLog {
 
   /** The newest entries first. */
   Reply latest(int count) {
-    List<Reply> latest = new ArrayList<>();
-    entries.stream().limit(count).forEach(entry -> latest.add(reply(entry)));
-    return new Reply.Array(latest);
+    return new Reply.Array(entries.stream().limit(count).map(AccessLog::reply).toList());
   }
 
   private static Reply reply(Entry entry) {
@@ -82,12 +78,6 @@ public final class AccessLog {
     fields.put("entry-id", new Reply.Int(entry.id()));
     fields.put("timestamp-created", new Reply.Int(entry.createdAt()));
     fields.put("timestamp-last-updated", new Reply.Int(entry.updatedAt()));
-    List<Reply> flat = new ArrayList<>();
-    fields.forEach(
-        (name, value) -> {
-          flat.add(Reply.text(name));
-          flat.add(value);
-        });
-    return new Reply.Pairs(flat);
+    return Reply.pairs(fields, value -> value);
   }
 }

@@ -69,11 +69,6 @@ public final class Passwords {
     }
   }
 
-  /** Computes a salted hash in the form of {@link UserRules#HASH}. */
-  private String hash(String digest) {
-    return hash(digest, ITERATIONS);
-  }
-
   /**
    * A hash of a password that this process knows anyway. It protects nothing, and costs nothing.
    */
@@ -81,6 +76,7 @@ public final class Passwords {
     return hash(digest(Bytes.utf8(password)), 1);
   }
 
+  /** Computes a salted hash in the form of {@link UserRules#HASH}. */
   private String hash(String digest, int iterations) {
     byte[] salt = randomBytes(SALT_BYTES);
     String hash = iterations + ":" + HEX.formatHex(salt) + ":" + derive(digest, salt, iterations);
@@ -118,7 +114,7 @@ public final class Passwords {
   private String seal(boolean adds, String digest, List<String> hashes) {
     Optional<String> known = find(hashes, digest);
     if (adds) {
-      return "#" + known.orElseGet(() -> hash(digest));
+      return "#" + known.orElseGet(() -> hash(digest, ITERATIONS));
     }
     return "!"
         + known.orElseThrow(

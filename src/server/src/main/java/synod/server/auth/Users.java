@@ -52,12 +52,11 @@ public final class Users implements StoreEvents.Listener {
     this.passwords = passwords;
     this.configured = access.password().map(passwords::hashOfConfigured);
     this.rescue =
-        access.rescue().map(passwords::hashOfConfigured).map(hash -> unlimited(RESCUE, hash));
+        access
+            .rescue()
+            .map(passwords::hashOfConfigured)
+            .map(hash -> User.unlimited(RESCUE, Optional.of(hash)));
     this.changed = changed;
-  }
-
-  private static User unlimited(String name, String password) {
-    return User.unlimited(name, Optional.of(password));
   }
 
   @Override

@@ -88,10 +88,6 @@ public final class Client {
     return address;
   }
 
-  public String localAddress() {
-    return localAddress;
-  }
-
   public void setLastCommand(String command) {
     lastCommand = command;
     modeProbe.asks(command);

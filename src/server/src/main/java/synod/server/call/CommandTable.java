@@ -71,10 +71,11 @@ public final class CommandTable {
         .toList();
   }
 
-  /** The statistics of each command, by the same names. */
+  /** The statistics of the commands that were used since the last reset, by the same names. */
   public Map<String, CommandStats> stats() {
     Map<String, CommandStats> all = new TreeMap<>();
     withSubcommands().forEach((name, spec) -> all.put(name, spec.stats()));
+    all.values().removeIf(stats -> stats.calls() + stats.scripted() + stats.rejected() == 0);
     return all;
   }
 

@@ -1,7 +1,6 @@
 package synod.server.call;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -123,19 +122,13 @@ public final class Outcomes {
     if (answer instanceof Answer.Refused refused) {
       return new Reply.Failure(refused.reason());
     }
-    SessionAnswer ofSession = (SessionAnswer) answer;
-    return ofSession instanceof SessionAnswer.Alive alive
-        ? new Reply.Int(alive.session())
-        : refusal(ofSession).orElse(Reply.OK);
+    if (answer instanceof SessionAnswer.Refusal refusal) {
+      return new Reply.Failure(text(refusal.reason()));
+    }
+    return answer instanceof SessionAnswer.Alive alive ? new Reply.Int(alive.session()) : Reply.OK;
   }
 
   // ---------------------------------------------------------------- sessions
-
-  private static Optional<Reply> refusal(SessionAnswer answer) {
-    return answer instanceof SessionAnswer.Refusal refusal
-        ? Optional.of(new Reply.Failure(text(refusal.reason())))
-        : Optional.empty();
-  }
 
   private static String text(SessionAnswer.Reason reason) {
     return switch (reason) {
@@ -163,7 +156,7 @@ public final class Outcomes {
       case SEALED -> Reply.texts(List.of("not-done"));
       case ANSWER_NOT_SAVED -> Reply.texts(List.of("done"));
       case EXPIRED, FORGOTTEN -> Reply.texts(List.of("expired"));
-      default -> refusal(outcome).orElseThrow();
+      default -> ofAnswer(outcome, reply -> reply);
     };
   }
 }

@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -28,7 +27,6 @@ import synod.server.data.StoreAccess;
 import synod.server.discovery.Topology.Node;
 import synod.store.StoreReader;
 import synod.store.log.Command.CallLimits;
-import synod.store.log.Outcome;
 
 /**
  * {@code CLUSTER}, and the commands with which clients of a cluster begin. The cluster has one
@@ -130,17 +128,15 @@ public final class ClusterCommands {
   private void slots(Call call) {
     Topology topology = topology();
     List<Reply> range = new ArrayList<>(List.of(new Reply.Int(0), new Reply.Int(LAST_SLOT)));
-    Stream.concat(Stream.of(topology.master()), topology.replicas().stream().filter(Node::isUp))
-        .forEach(
-            node ->
-                range.add(
-                    new Reply.Array(
-                        List.of(
-                            Reply.text(node.host()),
-                            new Reply.Int(node.port()),
-                            Reply.text(node.name()),
-                            new Reply.Pairs(List.of())))));
-    call.answer(new Reply.Array(List.of(new Reply.Array(range))));
+    range.add(addressOf(topology.master()));
+    topology.replicas().stream().filter(Node::isUp).forEach(node -> range.add(addressOf(node)));
+    call.answer(Reply.array(new Reply.Array(range)));
+  }
+
+  private static Reply addressOf(Node node) {
+    Reply noMore = new Reply.Pairs(List.of());
+    return Reply.array(
+        Reply.text(node.host()), new Reply.Int(node.port()), Reply.text(node.name()), noMore);
   }
 
   private void shards(Call call) {
@@ -150,11 +146,10 @@ public final class ClusterCommands {
             topology.nodes().stream()
                 .map(node -> shardNode(node, node.equals(topology.master())))
                 .toList());
-    Reply slots = new Reply.Array(List.of(new Reply.Int(0), new Reply.Int(LAST_SLOT)));
+    Reply slots = Reply.array(new Reply.Int(0), new Reply.Int(LAST_SLOT));
     call.answer(
-        new Reply.Array(
-            List.of(
-                new Reply.Pairs(List.of(Reply.text("slots"), slots, Reply.text("nodes"), nodes)))));
+        Reply.array(
+            new Reply.Pairs(List.of(Reply.text("slots"), slots, Reply.text("nodes"), nodes))));
   }
 
   private Reply shardNode(Node node, boolean isMaster) {
@@ -243,7 +238,7 @@ public final class ClusterCommands {
       throw CommandError.of(
           topology.nodes().stream().anyMatch(node -> node.name().equals(call.text(2)))
               ? "The specified node is not a master"
-              : "Unknown node " + Arguments.quoted(call.argument(2)));
+              : "Unknown node " + call.quoted(2));
     }
     call.answer(
         Reply.texts(
@@ -257,7 +252,7 @@ public final class ClusterCommands {
   }
 
   private void count(Call call) {
-    long slot = Arguments.integer(call.argument(2));
+    long slot = call.integer(2);
     if (slot < 0 || slot > LAST_SLOT) {
       throw CommandError.of("Invalid slot");
     }
@@ -265,8 +260,8 @@ public final class ClusterCommands {
   }
 
   private void keys(Call call) {
-    long slot = Arguments.integer(call.argument(2));
-    long count = Arguments.integer(call.argument(3));
+    long slot = call.integer(2);
+    long count = call.integer(3);
     if (slot < 0 || slot > LAST_SLOT || count < 0) {
       throw CommandError.of("Invalid slot or number of keys");
     }
@@ -289,13 +284,7 @@ public final class ClusterCommands {
         };
     data.read(
         time -> data.state().read(COUNT, limits, time) instanceof Reply.NeedsSlot,
-        outcome -> {
-          if (outcome instanceof Outcome.Done) {
-            call.answerAsync(search);
-          } else {
-            Outcomes.to(call, reply -> reply).accept(outcome);
-          }
-        });
+        Outcomes.ifDone(call, read -> call.answerAsync(search)));
   }
 
   private record Page(Bytes cursor, List<Reply> keys) {}

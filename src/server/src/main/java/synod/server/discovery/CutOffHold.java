@@ -1,6 +1,5 @@
 package synod.server.discovery;
 
-import java.util.List;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
@@ -45,7 +44,7 @@ public final class CutOffHold implements Hold {
       return;
     }
     holds.add(this);
-    for (Connection each : List.copyOf(connections.all())) {
+    for (Connection each : connections.all()) {
       if (each.isSubscriber() || each.unanswered().anyMatch(CutOffHold::belongsElsewhere)) {
         each.close();
       }

@@ -57,19 +57,18 @@ public final class ReplicationRole {
     Reply offset = new Reply.Int(followersAreReplicas ? replica.status().applied() : 0);
     if (claim.master().isPresent()) {
       Node master = claim.master().get();
-      return new Reply.Array(
-          List.of(
-              Reply.text("slave"),
-              Reply.text(master.host()),
-              new Reply.Int(master.port()),
-              Reply.text("connected"),
-              offset));
+      return Reply.array(
+          Reply.text("slave"),
+          Reply.text(master.host()),
+          new Reply.Int(master.port()),
+          Reply.text("connected"),
+          offset);
     }
     List<Reply> replicas =
         claim.replicas().stream()
             .<Reply>map(node -> Reply.texts(List.of(node.host(), String.valueOf(node.port()), "0")))
             .toList();
-    return new Reply.Array(List.of(Reply.text("master"), offset, new Reply.Array(replicas)));
+    return Reply.array(Reply.text("master"), offset, new Reply.Array(replicas));
   }
 
   /** The section Replication of {@code INFO}. */
@@ -78,16 +77,14 @@ public final class ReplicationRole {
     long applied = replica.status().applied();
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("role", claim.master().isPresent() ? "slave" : "master");
-    claim
-        .master()
-        .ifPresent(
-            master -> {
-              lines.put("master_host", master.host());
-              lines.put("master_port", master.port());
-              lines.put("master_link_status", master.isUp() ? "up" : "down");
-              lines.put("slave_repl_offset", applied);
-              lines.put("slave_read_only", 0);
-            });
+    if (claim.master().isPresent()) {
+      Node master = claim.master().get();
+      lines.put("master_host", master.host());
+      lines.put("master_port", master.port());
+      lines.put("master_link_status", master.isUp() ? "up" : "down");
+      lines.put("slave_repl_offset", applied);
+      lines.put("slave_read_only", 0);
+    }
     lines.put("connected_slaves", claim.replicas().size());
     for (int i = 0; i < claim.replicas().size(); i++) {
       Node node = claim.replicas().get(i);

@@ -63,28 +63,24 @@ public final class SentinelCommands {
             Category.ADMIN,
             List.of(
                 about("get-master-addr-by-name", "The host and port of the leader", this::address),
-                local("masters", 2, "The leader, as the only master", this::masters),
+                CommandSpec.admin("masters", 2, "The leader, as the only master", this::masters),
                 about("master", "The leader", this::master),
                 about(
                     "get-primary-addr-by-name",
                     "The same as GET-MASTER-ADDR-BY-NAME",
                     this::address),
-                local("primaries", 2, "The same as MASTERS", this::masters),
+                CommandSpec.admin("primaries", 2, "The same as MASTERS", this::masters),
                 about("primary", "The same as MASTER", this::master),
                 about("replicas", "The members that do not lead", this::replicas),
                 about("slaves", "The members that do not lead", this::replicas),
                 about("sentinels", "The other members", this::sentinels),
                 about("ckquorum", "Whether enough members answer for an election", this::quorum),
-                local("myid", 2, "The id of this replica", this::myId)))
+                CommandSpec.admin("myid", 2, "The id of this replica", this::myId)))
         .spec("For clients that find the leader by Sentinel");
   }
 
-  private static CommandSpec local(String name, int arity, String summary, Consumer<Call> handler) {
-    return CommandSpec.local(name, arity, summary, handler).in(Category.ADMIN);
-  }
-
   private CommandSpec about(String name, String summary, Consumer<Call> handler) {
-    return local(
+    return CommandSpec.admin(
         name,
         3,
         "name: " + summary,
@@ -128,7 +124,7 @@ public final class SentinelCommands {
     if (portOffset == 0 && ModeProbe.isRedisInsight(call.client().name())) {
       throw CommandError.of("This instance is no sentinel");
     }
-    call.answer(new Reply.Array(List.of(describeMaster(Topology.of(replica)))));
+    call.answer(Reply.array(describeMaster(Topology.of(replica))));
   }
 
   private void master(Call call) {

@@ -148,9 +148,7 @@ public final class CommandCommands {
   }
 
   private static Reply infoOf(Collection<CommandSpec> specs) {
-    List<Reply> all = new ArrayList<>();
-    specs.forEach(spec -> all.add(infoOf(spec.usage().name(), spec)));
-    return new Reply.Array(all);
+    return new Reply.Array(specs.stream().map(spec -> infoOf(spec.usage().name(), spec)).toList());
   }
 
   /** The ten fields of Redis 7. There are no tips and no specifications of keys. */

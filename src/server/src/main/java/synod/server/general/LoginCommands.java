@@ -142,21 +142,16 @@ public final class LoginCommands {
 
   /** {@code HELLO} at the port that is only a sentinel. It ignores a password, and has no role. */
   static void ofSentinel(Call call, Diagnostics replica) {
-    greet(call, options(call), Self.of(replica, "sentinel", Optional.empty()));
+    greet(call, options(call), replica, Optional.empty());
   }
 
   private void greet(Call call, Options options) {
-    greet(call, options, Self.of(replica, "standalone", Optional.of(role.name())));
+    greet(call, options, replica, Optional.of(role.name()));
   }
 
-  /** What the server says about itself. */
-  private record Self(String version, String mode, Optional<String> role) {
-    static Self of(Diagnostics replica, String mode, Optional<String> role) {
-      return new Self(ReplicaInfo.redisVersion(replica), mode, role);
-    }
-  }
-
-  private static void greet(Call call, Options options, Self self) {
+  /** A sentinel has no role. */
+  private static void greet(
+      Call call, Options options, Diagnostics replica, Optional<String> role) {
     Client client = call.client();
     options.name().ifPresent(client::setName);
     client.setProtocol(options.version());
@@ -165,11 +160,11 @@ public final class LoginCommands {
         new ArrayList<>(
             List.of(
                 Reply.text("server"), Reply.text("synod"),
-                Reply.text("version"), Reply.text(self.version()),
+                Reply.text("version"), Reply.text(ReplicaInfo.redisVersion(replica)),
                 Reply.text("proto"), new Reply.Int(client.protocol()),
                 Reply.text("id"), new Reply.Int(client.id()),
-                Reply.text("mode"), Reply.text(self.mode())));
-    self.role().ifPresent(name -> fields.addAll(List.of(Reply.text("role"), Reply.text(name))));
+                Reply.text("mode"), Reply.text(role.isPresent() ? "standalone" : "sentinel")));
+    role.ifPresent(name -> fields.addAll(List.of(Reply.text("role"), Reply.text(name))));
     fields.addAll(List.of(Reply.text("modules"), Reply.array()));
     call.answer(new Reply.Pairs(fields));
   }

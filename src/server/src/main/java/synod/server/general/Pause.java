@@ -3,7 +3,6 @@ package synod.server.general;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -27,14 +26,11 @@ public final class Pause implements Hold {
   private final Holds holds;
   private final EventLoopThread loop;
   private final Runnable ended;
-  private Optional<Period> period = Optional.empty();
 
-  /** Until when, by {@link System#nanoTime}, and for which requests. */
-  private record Period(long end, boolean isOfWrites) {
-    boolean holds(Call call) {
-      return (!isOfWrites || mayWrite(call)) && System.nanoTime() - end < 0;
-    }
-  }
+  /** The pause lasts until then, by {@link System#nanoTime}. */
+  private long end = System.nanoTime();
+
+  private boolean isOfWrites;
 
   /** As in Redis, {@code PUBLISH} and scripts count as writes. */
   private static boolean mayWrite(Call call) {
@@ -70,7 +66,8 @@ public final class Pause implements Hold {
   public boolean admits(Call call) {
     return call.answered()
         || call.spec().filter(spec -> passes(spec, call)).isPresent()
-        || period.filter(now -> now.holds(call)).isEmpty();
+        || (isOfWrites && !mayWrite(call))
+        || remainingNanos() <= 0;
   }
 
   private static boolean passes(CommandSpec spec, Call call) {
@@ -80,37 +77,40 @@ public final class Pause implements Hold {
 
   /** Names the pause in the status of this replica; empty if there is none. */
   String describe() {
-    return period
-        .filter(now -> now.end() - System.nanoTime() > 0)
-        .map(
-            now ->
-                String.format(
-                    Locale.ROOT,
-                    "%s of its clients wait for another %d s, as CLIENT PAUSE asked for; CLIENT"
-                        + " UNPAUSE ends that",
-                    now.isOfWrites() ? "writes" : "all commands",
-                    TimeUnit.NANOSECONDS.toSeconds(now.end() - System.nanoTime())))
-        .orElse("");
+    long left = remainingNanos();
+    if (left <= 0) {
+      return "";
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s of its clients wait for another %d s, as CLIENT PAUSE asked for; CLIENT UNPAUSE"
+            + " ends that",
+        isOfWrites ? "writes" : "all commands",
+        TimeUnit.NANOSECONDS.toSeconds(left));
+  }
+
+  private long remainingNanos() {
+    return end - System.nanoTime();
   }
 
   void begin(long ms, boolean onlyWrites) {
     if (ms > MAX_MS) {
       throw badTimeout();
     }
-    period =
-        Optional.of(new Period(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms), onlyWrites));
+    end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+    isOfWrites = onlyWrites;
     holds.add(this);
     var unused = loop.after(Duration.ofMillis(ms + 1), this::endIfOver);
   }
 
   private void endIfOver() {
-    if (period.filter(now -> now.end() - System.nanoTime() > 0).isEmpty()) {
+    if (remainingNanos() <= 0) {
       end();
     }
   }
 
   void end() {
-    period = Optional.empty();
+    end = System.nanoTime();
     holds.remove(this);
     ended.run();
   }

@@ -16,42 +16,32 @@ import synod.server.monitoring.ReplicaInfo;
 
 /** The commands about the server: {@code INFO}, {@code CONFIG} and their like. */
 public final class ServerCommands {
-  private static final Reply NONE = Reply.array();
 
   private final CommandTable table;
   private final InfoText info;
-  private final Subcommands config;
   private final ServerStats stats;
 
   public ServerCommands(CommandTable table, InfoText info, ServerStats stats) {
     this.stats = stats;
     this.table = table;
     this.info = info;
-    this.config =
-        new Subcommands(
-            "config",
-            Category.SLOW,
-            List.of(
-                CommandSpec.admin(
-                        "resetstat", 2, "Sets the counters of INFO to 0", this::resetStats)
-                    .with(Trait.AUDITED)));
   }
 
   public List<CommandSpec> specs() {
+    CommandSpec resetStat =
+        CommandSpec.admin("resetstat", 2, "Sets the counters of INFO to 0", this::resetStats);
+    CommandSpec modules = CommandSpec.admin("list", 2, "None", call -> call.answer(Reply.array()));
     return List.of(
         CommandSpec.local("info", -1, "The state of the server", info::answer)
             .in(Category.DANGEROUS),
-        config.spec("Settings").with(Trait.HAS_SECRETS),
+        new Subcommands("config", Category.SLOW, List.of(resetStat.with(Trait.AUDITED)))
+            .spec("Settings")
+            .with(Trait.HAS_SECRETS),
         CommandSpec.local("lolwut", -1, "The version of Synod", ServerCommands::version)
             .in(Category.READ, Category.FAST),
         CommandSpec.local("time", 1, "Seconds since 1970, and microseconds", ServerCommands::time)
             .in(Category.FAST),
-        new Subcommands(
-                "module",
-                Category.SLOW,
-                List.of(
-                    CommandSpec.admin("list", 2, "None", call -> call.answer(ServerCommands.NONE))))
-            .spec("There are no modules"));
+        new Subcommands("module", Category.SLOW, List.of(modules)).spec("There are no modules"));
   }
 
   private static void version(Call call) {

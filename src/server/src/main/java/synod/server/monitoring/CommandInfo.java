@@ -16,14 +16,7 @@ public final class CommandInfo {
 
   Map<String, Object> counts() {
     Map<String, Object> lines = new LinkedHashMap<>();
-    commands
-        .stats()
-        .forEach(
-            (name, stats) -> {
-              if (stats.calls() + stats.scripted() + stats.rejected() > 0) {
-                lines.put("cmdstat_" + name, counts(stats));
-              }
-            });
+    commands.stats().forEach((name, stats) -> lines.put("cmdstat_" + name, counts(stats)));
     return lines;
   }
 

@@ -1,8 +1,9 @@
 package synod.server.monitoring;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -44,19 +45,14 @@ public final class MemoryCommands {
     Status status = replica.status();
     long heap = stats.sampleHeap();
     long data = status.resources().memory();
-    List<Reply> fields = new ArrayList<>();
-    add(fields, "peak.allocated", stats.peakHeap());
-    add(fields, "total.allocated", heap);
-    add(fields, "clients.normal", clients.used());
-    add(fields, "keys.count", status.keys());
-    add(fields, "keys.bytes-per-key", status.keys() == 0 ? 0 : data / status.keys());
-    add(fields, "dataset.bytes", data);
-    return new Reply.Pairs(fields);
-  }
-
-  private static void add(List<Reply> fields, String name, long value) {
-    fields.add(Reply.text(name));
-    fields.add(new Reply.Int(value));
+    Map<String, Long> fields = new LinkedHashMap<>();
+    fields.put("peak.allocated", stats.peakHeap());
+    fields.put("total.allocated", heap);
+    fields.put("clients.normal", clients.used());
+    fields.put("keys.count", status.keys());
+    fields.put("keys.bytes-per-key", status.keys() == 0 ? 0 : data / status.keys());
+    fields.put("dataset.bytes", data);
+    return Reply.pairs(fields, Reply.Int::new);
   }
 
   private Reply doctor() {

@@ -187,17 +187,11 @@ public final class MonitoringCommands {
 
   private void histograms(Call call) {
     List<String> names = call.textsFrom(2);
-    List<Reply> found = new ArrayList<>();
-    commands
-        .stats()
-        .forEach(
-            (name, stats) -> {
-              if (stats.calls() > 0 && isSelected(name, names)) {
-                found.add(Reply.text(name));
-                found.add(histogram(stats));
-              }
-            });
-    call.answer(new Reply.Pairs(found));
+    Map<String, CommandStats> found = commands.stats();
+    found
+        .entrySet()
+        .removeIf(each -> each.getValue().calls() == 0 || !isSelected(each.getKey(), names));
+    call.answer(Reply.pairs(found, MonitoringCommands::histogram));
   }
 
   private static boolean isSelected(String command, List<String> names) {

@@ -2,7 +2,6 @@ package synod.server.settings;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import synod.config.LiveSettings;
 
 /**
@@ -25,16 +24,12 @@ public record Change(
   /** For the log and the console. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    after
-        .values()
-        .forEach(
-            (key, value) -> {
-              String old = before.values().get(key);
-              if (!value.equals(old)) {
-                lines.add(
-                    String.format(Locale.ROOT, "%s = %s (was %s), %s", key, value, old, span()));
-              }
-            });
+    for (var now : after.values().entrySet()) {
+      String old = before.values().get(now.getKey());
+      if (!now.getValue().equals(old)) {
+        lines.add(now.getKey() + " = " + now.getValue() + " (was " + old + "), " + span());
+      }
+    }
     if (!needRestart.isEmpty()) {
       lines.add("needs a restart: " + String.join(", ", needRestart));
     }

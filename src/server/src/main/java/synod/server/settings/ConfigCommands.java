@@ -1,6 +1,5 @@
 package synod.server.settings;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -86,16 +85,11 @@ public final class ConfigCommands {
   private void get(Call call) {
     List<Glob> patterns =
         call.from(2).stream().map(pattern -> new Glob(Arguments.lowerCase(pattern))).toList();
-    List<Reply> found = new ArrayList<>();
-    all()
-        .forEach(
-            (name, value) -> {
-              if (patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(name)))) {
-                found.add(Reply.text(name));
-                found.add(Reply.text(value));
-              }
-            });
-    call.answer(new Reply.Pairs(found));
+    Map<String, String> found = all();
+    found
+        .keySet()
+        .removeIf(name -> patterns.stream().noneMatch(glob -> glob.matches(Bytes.utf8(name))));
+    call.answer(Reply.fields(found));
   }
 
   /**
