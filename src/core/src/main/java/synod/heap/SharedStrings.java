@@ -1,6 +1,6 @@
 package synod.heap;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -12,7 +12,7 @@ import synod.base.Bytes;
  */
 final class SharedStrings {
   private final Accounts accounts;
-  private final Map<Long, Copy> copies = new HashMap<>();
+  private final Map<Long, Copy> copies = new LinkedHashMap<>();
 
   /** One string, which counts in {@link Account#REPLIES} while a client holds it. */
   static final class Copy {
