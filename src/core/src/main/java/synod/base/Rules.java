@@ -219,6 +219,16 @@ public record Rules(int level, Prices prices) {
     return level >= Level.IMPORTS;
   }
 
+  /** {@code PUBLISH} neither visits nor pays for most patterns that cannot match. */
+  public boolean skipsPatterns() {
+    return level >= Level.COUNTED_LIMITS;
+  }
+
+  /** Deep calls of a script go on with a stack on the heap, where they overflowed before. */
+  public boolean callsOnHeap() {
+    return level >= Level.COROUTINES;
+  }
+
   /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
   public boolean codesRefusals() {
     return level >= Level.COUNTED_LIMITS;

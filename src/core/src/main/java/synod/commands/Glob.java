@@ -1,5 +1,7 @@
 package synod.commands;
 
+import java.util.Arrays;
+import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Rules;
 
@@ -20,10 +22,19 @@ public final class Glob {
    */
   private static final long MOST = 50_000_000;
 
+  /** The bytes that begin an item with a meaning of its own. */
+  private static final byte[] SPECIAL = {'*', '?', '[', '\\'};
+
   private final byte[] pattern;
   private final Rules rules;
   private long left;
   private long compared;
+
+  /** The position of the first item that the last text did not get past. */
+  private int reached;
+
+  /** The least byte above that item's which the text has offered in its place, or else 0xff. */
+  private int offered;
 
   public Glob(Bytes pattern) {
     this(pattern, MOST, Rules.NEWEST);
@@ -65,6 +76,7 @@ public final class Glob {
     int in = 0;
     int star = -1;
     int retry = 0;
+    reached = -1;
     int often = rules.takesLargeCommands() ? Math.min(bytes.length, LONG_TEXT) : bytes.length;
     long free = (long) EACH * often + (bytes.length - often);
     while (in < bytes.length) {
@@ -75,6 +87,7 @@ public final class Glob {
         left += free;
         free = 0;
         if (left <= 0) {
+          reached = pattern.length;
           return false;
         }
       }
@@ -84,17 +97,57 @@ public final class Glob {
       } else if (at < pattern.length && matchesOne(at, bytes[in])) {
         at = after(at);
         in++;
-      } else if (star >= 0) {
+      } else {
+        stopsAt(at, bytes[in] & 0xff);
+        if (star < 0) {
+          return false;
+        }
         at = star + 1;
         in = ++retry;
-      } else {
-        return false;
       }
     }
     while (at < pattern.length && pattern[at] == '*') {
       at++;
     }
+    stopsAt(at, 0xff);
     return at == pattern.length;
+  }
+
+  private void stopsAt(int at, int value) {
+    if (at > reached) {
+      reached = at;
+      offered = 0xff;
+    }
+    if (at == reached && at < pattern.length && value > (pattern[at] & 0xff)) {
+      offered = Math.min(offered, value);
+    }
+  }
+
+  /**
+   * Tells a search through sorted patterns where to go on after {@link #matches}. No pattern
+   * between this one and the result matches that text, since each fails at the same item. So {@code
+   * news:1} is compared with only one of thousands of patterns such as {@code *:room:17}.
+   *
+   * @return greater than this pattern; empty if the very next one may match
+   */
+  public Optional<Bytes> nextCandidate() {
+    if (reached >= pattern.length) {
+      return Optional.empty();
+    }
+    boolean isLiteral = pattern[reached] != '[' && pattern[reached] != '\\';
+    int end = after(reached);
+    int last = pattern[end - 1] & 0xff;
+    // A set or an escape that ends the pattern may be incomplete, and go on in a longer one.
+    if (last == 0xff || (!isLiteral && end == pattern.length)) {
+      return Optional.empty();
+    }
+    int next = isLiteral ? offered : last + 1;
+    for (byte special : SPECIAL) {
+      next = special > last ? Math.min(next, special) : next;
+    }
+    byte[] candidate = Arrays.copyOf(pattern, end);
+    candidate[end - 1] = (byte) next;
+    return Optional.of(Bytes.of(candidate));
   }
 
   /** The position after the item at this one. */

@@ -75,7 +75,7 @@ final class SideTables {
 
   StoredSubscribers subscribers() {
     if (subscribers == null) {
-      subscribers = new StoredSubscribers(keys.tables(), keys.undo(), keys::addWork);
+      subscribers = new StoredSubscribers(keys.tables(), keys.undo(), keys.rules(), keys::addWork);
     }
     return subscribers;
   }

@@ -2,12 +2,13 @@ package synod.store.keys;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import synod.base.Bytes;
-import synod.base.Prices;
+import synod.base.Rules;
 import synod.commands.Glob;
 import synod.commands.Topic;
 import synod.paxos.ReplicaId;
@@ -37,24 +38,24 @@ public final class StoredSubscribers implements Topic.Subscribers {
   private static final int PREFIX_BYTES = 1 + Integer.BYTES;
 
   private final StagedTable table;
-  private final Prices prices;
+  private final Rules rules;
   private final LongConsumer pay;
 
   /** {@code pay} gets the steps of each question. */
-  StoredSubscribers(Tables tables, Undo undo, LongConsumer pay) {
-    this(new StagedTable(tables, Table.SUBSCRIBERS, undo, false), undo.prices(), pay);
+  StoredSubscribers(Tables tables, Undo undo, Rules rules, LongConsumer pay) {
+    this(new StagedTable(tables, Table.SUBSCRIBERS, undo, false), rules, pay);
   }
 
-  private StoredSubscribers(StagedTable table, Prices prices, LongConsumer pay) {
+  private StoredSubscribers(StagedTable table, Rules rules, LongConsumer pay) {
     this.table = table;
-    this.prices = prices;
+    this.rules = rules;
     this.pay = pay;
   }
 
   /** See {@link StagedTable#view}. */
   StoredSubscribers view(Keyspace reader) {
     return new StoredSubscribers(
-        table.view(reader.tables(), reader.undo()), prices, reader::addWork);
+        table.view(reader.tables(), reader.undo()), rules, reader::addWork);
   }
 
   /** The registration of each replica that has one. */
@@ -158,27 +159,52 @@ public final class StoredSubscribers implements Topic.Subscribers {
 
   @Override
   public long ofPatterns(Bytes channel) {
-    var matches =
-        new Tables.Visitor() {
-          private final long before = table.work();
-          private long subscribers;
-          private long compared;
+    return new PatternSearch(channel).run();
+  }
 
-          @Override
-          public boolean visit(Bytes pattern, Bytes count) {
-            Glob glob = new Glob(pattern);
-            subscribers += glob.matches(channel) ? number(count) : 0;
-            compared += pattern.size() + glob.compared();
-            return work() < prices.quotas().stepsOfPatterns();
-          }
+  /** Counts the subscribers of the patterns that match a channel, as far as its quota lasts. */
+  private final class PatternSearch {
+    private final Bytes channel;
+    private final int group = groupOf(Topic.Kind.PATTERN);
+    private final long before = table.work();
+    private long subscribers;
+    private long compared;
 
-          private long work() {
-            return table.work() - before + compared / prices.steps().comparedPerStep();
-          }
-        };
-    scan(Topic.Kind.PATTERN, matches);
-    pay.accept(matches.work());
-    return matches.subscribers;
+    /** The key at which the next scan begins. */
+    private Optional<Bytes> from = Optional.of(key(group, 0, Bytes.EMPTY));
+
+    PatternSearch(Bytes channel) {
+      this.channel = channel;
+    }
+
+    long run() {
+      while (from.isPresent()) {
+        Bytes first = from.get();
+        from = Optional.empty();
+        table.scan(first, (key, count) -> key.array()[0] == group && compare(key, count));
+      }
+      pay.accept(work());
+      return subscribers;
+    }
+
+    /** Returns whether the scan goes on with the next record. */
+    private boolean compare(Bytes key, Bytes count) {
+      Bytes pattern = nameOf(key);
+      Glob glob = new Glob(pattern);
+      subscribers += glob.matches(channel) ? number(count) : 0;
+      compared += pattern.size() + glob.compared();
+      if (work() >= rules.prices().quotas().stepsOfPatterns()) {
+        return false;
+      }
+      if (rules.skipsPatterns()) {
+        from = glob.nextCandidate().map(next -> key(group, replicaOf(key), next));
+      }
+      return from.isEmpty();
+    }
+
+    private long work() {
+      return table.work() - before + compared / rules.prices().steps().comparedPerStep();
+    }
   }
 
   /** The visitor gets names in place of keys. */

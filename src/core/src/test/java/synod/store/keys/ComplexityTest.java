@@ -187,7 +187,9 @@ class ComplexityTest {
       List<Command.Subscribers.Count> counts = new ArrayList<>();
       for (int i = 0; i < size; i++) {
         for (Topic.Kind kind : Topic.Kind.values()) {
-          counts.add(new Command.Subscribers.Count(new Topic(kind, Bytes.utf8(name(i))), 1));
+          // PUBLISH skips the patterns that cannot match its channel.
+          String topic = kind == Topic.Kind.PATTERN ? "[c" + name(i) + "]*" : name(i);
+          counts.add(new Command.Subscribers.Count(new Topic(kind, Bytes.utf8(topic)), 1));
         }
       }
       slot.staged().apply(new Command.Subscribers(new ReplicaId(1), 0, counts));

@@ -92,6 +92,22 @@ final class StoredSubscribersTest {
         state.applyAt(Level.SUBSCRIBERS - 1, command("publish a x"), command("spublish a x")));
   }
 
+  /** The quota of a message would end before the last pattern if it visited them all. */
+  @Test
+  void aMessageSkipsThePatternsOfOtherRoomsAtEachReplica() {
+    for (int replica = 1; replica <= 2; replica++) {
+      report(
+          replica,
+          0,
+          IntStream.range(0, 1000)
+              .mapToObj(room -> count(PATTERN, "*:room:" + room, 1))
+              .toArray(Count[]::new));
+    }
+    String publish = "publish " + "a".repeat(30_000) + ":room:999 x";
+
+    assertEquals("2", say(publish));
+  }
+
   @Test
   void aMessageSpendsBoundedWorkOnPatterns() {
     String slow = "*" + "a".repeat(60) + "[ab]*";

@@ -1,79 +1,41 @@
 package synod.server.pubsub;
 
-import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.commands.Glob;
 
 /**
- * A set of patterns, indexed by their literal beginnings. A channel is compared only with those
- * that begin as it does, so a message for {@code room:1:news} costs nothing for {@code room:2:*}.
+ * A sorted set of patterns. A search skips those that fail for the same reason as the one before,
+ * so a message for {@code room:1} costs nothing for {@code room:2:*} or {@code *:room:3}.
  */
 final class Patterns {
-  /** A search takes one look for each length of a beginning, so longer ones are cut. */
-  private static final int MAX_BEGINNING = 128;
-
-  /** By the length of the beginning, and then by the beginning. */
-  private final NavigableMap<Integer, Map<Bytes, Set<Bytes>>> index = new TreeMap<>();
+  private final NavigableSet<Bytes> all = new TreeSet<>();
 
   boolean isEmpty() {
-    return index.isEmpty();
+    return all.isEmpty();
   }
 
   void add(Bytes pattern) {
-    Bytes beginning = beginning(pattern);
-    index
-        .computeIfAbsent(beginning.size(), length -> new LinkedHashMap<>())
-        .computeIfAbsent(beginning, unseen -> new LinkedHashSet<>(2))
-        .add(pattern);
+    all.add(pattern);
   }
 
   void remove(Bytes pattern) {
-    Bytes beginning = beginning(pattern);
-    index.computeIfPresent(
-        beginning.size(),
-        (length, ofLength) -> {
-          ofLength.computeIfPresent(
-              beginning, (same, all) -> all.remove(pattern) && all.isEmpty() ? null : all);
-          return ofLength.isEmpty() ? null : ofLength;
-        });
+    all.remove(pattern);
   }
 
-  void forEachMatch(Bytes channel, Consumer<Bytes> action) {
-    forEachCandidate(
-        channel,
-        pattern -> {
-          if (new Glob(pattern).matches(channel)) {
-            action.accept(pattern);
-          }
-        });
-  }
-
-  /** Visits the patterns that have to be compared with the channel. */
-  void forEachCandidate(Bytes channel, Consumer<Bytes> action) {
-    index
-        .headMap(channel.size(), true)
-        .forEach(
-            (length, ofLength) ->
-                ofLength.getOrDefault(first(length, channel), Set.of()).forEach(action));
-  }
-
-  private static Bytes beginning(Bytes pattern) {
-    int length = 0;
-    while (length < Math.min(pattern.size(), MAX_BEGINNING)
-        && "*?[\\".indexOf(pattern.array()[length]) < 0) {
-      length++;
+  /** Returns how many patterns it has compared with the channel. */
+  int forEachMatch(Bytes channel, Consumer<Bytes> action) {
+    int compared = 0;
+    for (Bytes pattern = all.ceiling(Bytes.EMPTY); pattern != null; compared++) {
+      Glob glob = new Glob(pattern);
+      if (glob.matches(channel)) {
+        action.accept(pattern);
+      }
+      var next = glob.nextCandidate();
+      pattern = next.isPresent() ? all.ceiling(next.get()) : all.higher(pattern);
     }
-    return first(length, pattern);
-  }
-
-  private static Bytes first(int length, Bytes name) {
-    return Bytes.of(Arrays.copyOf(name.array(), length));
+    return compared;
   }
 }

@@ -11,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import synod.base.Bytes;
-import synod.commands.Glob;
 import synod.commands.Topic;
 import synod.server.pubsub.PubSub.Subscriber;
 
@@ -130,9 +129,8 @@ final class Topics implements Topic.Subscribers {
 
   @Override
   public long ofPatterns(Bytes channel) {
-    return of(Topic.Kind.PATTERN).entrySet().stream()
-        .filter(entry -> new Glob(entry.getKey()).matches(channel))
-        .mapToLong(entry -> entry.getValue().size())
-        .sum();
+    long[] count = {0};
+    forEachPattern(channel, true, (pattern, clients) -> count[0] += clients.size());
+    return count[0];
   }
 }

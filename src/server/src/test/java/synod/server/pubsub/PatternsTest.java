@@ -9,6 +9,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
 import synod.commands.Glob;
 
@@ -16,33 +18,42 @@ final class PatternsTest {
   private final Patterns patterns = new Patterns();
   private final Random random = new Random(1);
 
-  private List<String> candidates(String channel) {
-    List<String> found = new ArrayList<>();
-    patterns.forEachCandidate(Bytes.utf8(channel), pattern -> found.add(pattern.utf8()));
-    return found;
-  }
-
-  @Test
-  void aChannelIsNotComparedWithThePatternsOfOtherRooms() {
+  @ParameterizedTest
+  @CsvSource({
+    "room:#:*, room:17:news",
+    "#:*, 17:news",
+    "*:room:#, big:room:17",
+    "room:*:#, room:big:17",
+    "*:#:*, room:17:news",
+    "r[aeiou]?m:#, room:17",
+    "__keyspace@*__:room:#:*, __keyspace@0__:room:17:a",
+    "__key*__:room:#:*, __keyspace@0__:room:17:a",
+    "__keyspace@0__:*:#, __keyspace@0__:key:17"
+  })
+  void aChannelIsNotComparedWithThePatternsOfOtherRooms(String form, String channel) {
     for (int room = 0; room < 5000; room++) {
-      patterns.add(Bytes.utf8("room:" + room + ":*"));
+      patterns.add(Bytes.utf8(form.replace("#", "" + room)));
     }
+    List<String> found = new ArrayList<>();
 
-    assertEquals(List.of(), candidates("__keyspace@0__:key:1"));
-    assertEquals(List.of("room:17:*"), candidates("room:17:news"));
+    int compared = patterns.forEachMatch(Bytes.utf8(channel), each -> found.add(each.utf8()));
+    compared += patterns.forEachMatch(Bytes.utf8("__keyspace@0__:a"), each -> found.add("a"));
+
+    assertEquals(List.of(form.replace("#", "17")), found);
+    assertTrue(compared < 20, compared + " patterns");
   }
 
   @Test
   void findsWhatAComparisonWithEachPatternFinds() {
     Set<Bytes> all = new TreeSet<>();
-    for (int i = 0; i < 2000; i++) {
-      Bytes pattern = name("aab*?[]\\ä");
+    for (int i = 0; i < 3000; i++) {
+      Bytes pattern = name("!1aab**?[]^-\\äÿ");
       if (all.add(pattern)) {
         patterns.add(pattern);
       } else if (all.remove(pattern)) {
         patterns.remove(pattern);
       }
-      Bytes channel = name("aab*ä");
+      Bytes channel = name("!1aab*[]\\äÿ");
       List<Bytes> found = new ArrayList<>();
 
       patterns.forEachMatch(channel, found::add);
@@ -55,12 +66,11 @@ final class PatternsTest {
     assertTrue(patterns.isEmpty());
   }
 
-  /** Some begin with more bytes than the index keeps. */
   private Bytes name(String letters) {
-    StringBuilder name = new StringBuilder(random.nextInt(8) == 0 ? "a".repeat(127) : "");
-    for (int left = random.nextInt(4); left > 0; left--) {
-      name.append(letters.charAt(random.nextInt(letters.length())));
+    byte[] name = new byte[random.nextInt(6)];
+    for (int i = 0; i < name.length; i++) {
+      name[i] = (byte) letters.charAt(random.nextInt(letters.length()));
     }
-    return Bytes.utf8(name.toString());
+    return Bytes.of(name);
   }
 }
