@@ -18,7 +18,7 @@ public record Shebang(int end, boolean isReadOnly, String problem) {
   private static final String FLAGS = "flags=";
 
   /** Throws a {@link CommandError} if the line does not end, or names another language. */
-  static Shebang of(Bytes text) {
+  public static Shebang of(Bytes text) {
     byte[] array = text.array();
     if (array.length < 2 || array[0] != '#' || array[1] != '!') {
       return new Shebang(0, false, "");

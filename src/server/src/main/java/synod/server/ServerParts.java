@@ -116,7 +116,7 @@ final class ServerParts implements Port, AutoCloseable {
     this.events = new StoreEvents(loop, memory, stats);
     this.startupHold = new StartupHold(replica, events, this::triedToCatchUp);
     holds.add(startupHold);
-    this.pause = new Pause(holds, loop, this::wakeAll);
+    this.pause = new Pause(holds, replica, loop, this::wakeAll);
     this.metrics =
         new Metrics(
             settings.monitoring().metrics().cluster(),

@@ -7,9 +7,12 @@ import java.util.concurrent.TimeUnit;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.script.ReadOnlyScripts;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
+import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Hold;
@@ -24,6 +27,7 @@ public final class Pause implements Hold {
   private static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
 
   private final Holds holds;
+  private final ReplicatedStore store;
   private final EventLoopThread loop;
   private final Runnable ended;
 
@@ -32,26 +36,34 @@ public final class Pause implements Hold {
 
   private boolean isOfWrites;
 
-  /** As in Redis, {@code PUBLISH} and scripts count as writes. */
-  private static boolean mayWrite(Call call) {
-    return call.has(Trait.RUNS_QUEUED)
-        ? call.client().transaction().calls().stream().anyMatch(Pause::isWriteOfStore)
-        : call.spec()
-            .filter(spec -> spec.resolve(call.arguments()).usage().kind().isWrite())
-            .isPresent();
+  /** As in Redis, {@code PUBLISH} counts as a write, and so does a script that may write. */
+  private boolean mayWrite(Call call) {
+    if (call.has(Trait.RUNS_QUEUED)) {
+      return call.client().transaction().calls().stream().anyMatch(this::isWriteOfStore);
+    }
+    List<Bytes> request = call.arguments();
+    return call.spec().filter(spec -> writes(spec.resolve(request).usage(), request)).isPresent();
   }
 
-  private static boolean isWriteOfStore(List<Bytes> request) {
+  private boolean isWriteOfStore(List<Bytes> request) {
     return RedisCommands.find(new Arguments(request))
-        .filter(command -> command.usage().kind().isWrite())
+        .filter(command -> writes(command.usage(), request))
         .isPresent();
+  }
+
+  private boolean writes(Usage usage, List<Bytes> request) {
+    return usage.kind().isWrite()
+        && !store
+            .state()
+            .inspect(0, keys -> ReadOnlyScripts.includes(new Arguments(request), keys));
   }
 
   /**
    * @param holds contains this one during a pause
    * @param ended wakes all connections
    */
-  public Pause(Holds holds, EventLoopThread loop, Runnable ended) {
+  public Pause(Holds holds, ReplicatedStore store, EventLoopThread loop, Runnable ended) {
+    this.store = store;
     this.loop = loop;
     this.holds = holds;
     this.ended = ended;

@@ -15,6 +15,14 @@ import synod.server.RawClient;
 import synod.server.WaitingFixture;
 
 final class ClientCommandsTest extends WaitingFixture {
+  private static final String LIBRARY =
+      """
+      #!lua name=jobs
+      redis.register_function('pop', function() return redis.call('lpop', 'a') end)
+      redis.register_function{
+        function_name='Look', callback=function() return 7 end, flags={'no-writes'}}
+      """;
+
   /** Sends requests, and returns the last reply. */
   private static String say(RawClient client, String requests) throws IOException {
     String reply = "";
@@ -52,11 +60,13 @@ final class ClientCommandsTest extends WaitingFixture {
           """
           MULTI; GET a; LPOP a | EXEC
           PING                 | BLPOP a 0
+          PING                 | FCALL pop 0
           PING                 | EVAL redis.call('lpop','a') 0
           """)
   void aPauseOfWritesHoldsEachFormOfThem(String before, String write) throws Exception {
     try (RawClient operator = new RawClient(server);
         RawClient client = new RawClient(server)) {
+      client.call("FUNCTION", "LOAD", LIBRARY).reply();
       say(client, "RPUSH a job; " + before);
       say(operator, "CLIENT PAUSE 600000 WRITE");
       AtomicLong asked = new AtomicLong(field(operator, "total_commands_processed"));
@@ -70,6 +80,23 @@ final class ClientCommandsTest extends WaitingFixture {
 
       client.reply();
       assertEquals(":0", say(operator, "LLEN a"));
+    }
+  }
+
+  @Test
+  void aPauseOfWritesLetsScriptsPassThatCannotWrite() throws IOException {
+    String script = "#!lua flags=no-writes\nreturn 7";
+    try (RawClient client = new RawClient(server)) {
+      client.call("FUNCTION", "LOAD", LIBRARY).reply();
+      say(client, "CLIENT PAUSE 600000 WRITE");
+
+      String hash = client.call("SCRIPT", "LOAD", script).reply();
+
+      assertEquals(":7", client.call("eval", script, "0").reply());
+      assertEquals(":7", say(client, "EVALSHA " + hash + " 0"));
+      assertEquals(":7", say(client, "FCALL lOOK 0"));
+      assertEquals("[:7, :7]", say(client, "MULTI; FCALL look 0; EVALSHA " + hash + " 0; EXEC"));
+      assertEquals("+OK", say(client, "SCRIPT FLUSH"));
     }
   }
 
