@@ -114,7 +114,7 @@ public final class Level {
   /** A slot copies a long string twice at most, however often it changes parts of it. */
   public static final int DRAFTS = 9;
 
-  /** Scripts have coroutines. */
+  /** Scripts have coroutines, and their stacks also serve deep recursions. */
   public static final int COROUTINES = 9;
 
   /** The highest level that this version knows. It stamps its batches with this one. */

@@ -15,7 +15,8 @@ import synod.base.Rules;
  *   <li>Memory is the estimated size of all strings, tables and functions that the run has made.
  *       What the garbage collector frees still counts.
  *   <li>Depth is an upper bound of the Java frames on the stack. Past it a script gets the error
- *       "stack overflow", which it can catch.
+ *       "stack overflow", which it can catch. Before that, calls move to the heap: see {@link
+ *       Coroutine#callOnHeap}.
  * </ul>
  */
 public class Budget {
@@ -40,6 +41,9 @@ public class Budget {
   private int depth;
   private int numbers;
 
+  /** With less depth left, a function is called on the heap. The rest is for functions in Java. */
+  int reserve;
+
   Budget(long steps, long memory, int depth, Rules rules) {
     this.rules = rules;
     this.limit = memory;
@@ -48,6 +52,7 @@ public class Budget {
     this.laterSteps = steps - this.steps;
     this.memory = memory;
     this.depth = depth;
+    this.reserve = rules.callsOnHeap() ? depth / 2 : 0;
   }
 
   public final Prices prices() {
@@ -123,6 +128,11 @@ public class Budget {
     memory -= bytes;
   }
 
+  /** Gives back memory that nothing can refer to any more. */
+  final void release(long bytes) {
+    memory += bytes;
+  }
+
   /** The steps that the run has taken so far. */
   public final long steps() {
     return maxSteps - steps - laterSteps;
@@ -139,6 +149,10 @@ public class Budget {
       throw LuaException.message("stack overflow");
     }
     depth -= frames;
+  }
+
+  final boolean isDeep() {
+    return depth < reserve;
   }
 
   final void leave(int frames) {

@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Functions in Java run on the Java stack, and so do the functions that they call. As in Lua
  *       5.1, nothing can yield inside {@code pcall}, a metamethod or the iterator of a loop.
- *   <li>While a coroutine runs, its calls count towards the depth of the run like all others.
- *   <li>While it is suspended, the run has paid for the memory of its stack.
+ *   <li>Only one call of a coroutine is on the Java stack at a time. So while it runs, only its
+ *       largest function counts towards the depth of the run.
+ *   <li>While it is suspended, the run has paid for the memory of its stack. While it runs, at most
+ *       {@link #UNPAID_CALLS} calls are not paid.
  * </ol>
  *
  * <p>Source: Lua 5.1 Reference Manual, 2.11.
@@ -28,6 +30,14 @@ final class Coroutine implements Lua.Numbered {
 
   /** Frames of Java between the caller of {@link #resume} and a node. */
   private static final int FRAMES = 10;
+
+  /** The calls on one stack, as {@code LUAI_MAXCALLS} in Lua 5.1. */
+  private static final int MAX_CALLS = 20_000;
+
+  private static final int UNPAID_CALLS = 64;
+
+  /** The number of a coroutine that is no value of the script. */
+  private static final int UNSEEN = 0;
 
   enum Status {
     SUSPENDED,
@@ -56,15 +66,43 @@ final class Coroutine implements Lua.Numbered {
   private @Nullable Entry top;
   private long paidSize;
 
-  /** The depth of the calls on the stack. */
+  /** The frames of Java that its largest function so far takes. */
   private int frames;
 
+  private int calls;
+
   Coroutine(LuaRun run, LuaClosure function) {
+    this(run, function, run.nextNumber());
     run.allocate(run.prices().scripts().coroutineBytes());
-    this.run = run;
-    this.number = run.nextNumber();
-    push(arguments -> enter(function, Lua.all(arguments), false), 0);
     payForStack();
+  }
+
+  private Coroutine(LuaRun run, LuaClosure function, int number) {
+    this.run = run;
+    this.number = number;
+    push(arguments -> enter(function, Lua.all(arguments), false), 0);
+  }
+
+  /**
+   * Calls a function with a stack of this kind, so that a recursion can be deeper than the Java
+   * stack. The script sees no coroutine: this one cannot yield, and its errors keep their callers.
+   */
+  static Object callOnHeap(LuaRun run, LuaClosure function, Object[] arguments) {
+    Coroutine stack = new Coroutine(run, function, UNSEEN);
+    stack.status = Status.RUNNING;
+    int reserve = run.reserve;
+    run.enter(FRAMES);
+    // Otherwise each level of a recursion through pcall would need a stack of its own.
+    run.reserve = reserve / 2;
+    try {
+      return stack.work(arguments);
+    } catch (LuaException error) {
+      throw stack.unwind(error);
+    } finally {
+      run.reserve = reserve;
+      run.leave(FRAMES + stack.frames);
+      run.release(stack.paidSize * run.prices().scripts().coroutineBytes());
+    }
   }
 
   @Override
@@ -88,7 +126,7 @@ final class Coroutine implements Lua.Numbered {
     try {
       return work(arguments);
     } catch (LuaException error) {
-      throw unwind(error);
+      throw unwind(error).closed();
     } finally {
       switchFrom(this, top == null ? Status.DEAD : Status.SUSPENDED, caller);
       run.leave(FRAMES + frames);
@@ -128,7 +166,7 @@ final class Coroutine implements Lua.Numbered {
     for (; top != null; top = top.below()) {
       error = top.next().failed(error);
     }
-    return error.closed();
+    return error;
   }
 
   /** The next result goes to {@code next}, which keeps so many values until then. */
@@ -150,7 +188,7 @@ final class Coroutine implements Lua.Numbered {
       arguments = Lua.prepend(function, arguments);
       function = handler;
     }
-    if (function == YIELD) {
+    if (function == YIELD && number != UNSEEN) {
       status = Status.SUSPENDED;
       push(results -> results, 0); // even after a tail call, it is not dead yet
       return arguments;
@@ -166,9 +204,15 @@ final class Coroutine implements Lua.Numbered {
 
   private Object enter(LuaClosure function, Object[] arguments, boolean isTail) {
     FunctionCode code = function.code();
-    run.enter(code.frames);
-    frames += code.frames;
-    push(new Body(code.frames, isTail), code.locals + arguments.length);
+    if (calls == MAX_CALLS) {
+      throw LuaException.message("stack overflow");
+    }
+    run.enter(Math.max(0, code.frames - frames));
+    frames = Math.max(frames, code.frames);
+    push(new Body(isTail), code.locals + arguments.length);
+    if (++calls % UNPAID_CALLS == 0) {
+      payForStack();
+    }
     return new Walk(function.frame(run, arguments), this).start(code.body);
   }
 
@@ -187,18 +231,15 @@ final class Coroutine implements Lua.Numbered {
 
   /** Waits for the body of a function, as {@link LuaClosure#call} does. */
   private final class Body implements Next {
-    private final int depth;
     private final boolean isTail;
 
-    Body(int depth, boolean isTail) {
-      this.depth = depth;
+    Body(boolean isTail) {
       this.isTail = isTail;
     }
 
     @Override
     public Object with(Object result) {
-      run.leave(depth);
-      frames -= depth;
+      calls--;
       if (result instanceof Call.Pending next) {
         return call(next, true);
       }

@@ -30,6 +30,9 @@ final class LuaClosure implements LuaFunction {
   /** Runs the function, and then the calls that it ends with, one after the other. */
   @Override
   public Object call(LuaRun run, Object[] arguments) {
+    if (run.isDeep()) {
+      return Coroutine.callOnHeap(run, this, arguments);
+    }
     LuaClosure function = this;
     Object[] values = arguments;
     boolean isFirst = true;

@@ -85,8 +85,8 @@ final class BudgetTest {
             + "tostring(t) end",
         "local function f(n) depth = n if n then while true do for i = 1, 2 do do if n "
             + "then f(n + 1) end end end end end end",
-        "local function f(n) depth = n return loadstring('local f, n = ... return 1 + f(n "
-            + "+ 1)')(f, n) end",
+        "local g = loadstring('local f, n = ... return 1 + f(n + 1)') local function f(n) depth "
+            + "= n return g(f, n) end",
         "local m = {} m.__newindex = function(t, k, n) depth = n t[k] = n + 1 end local t = "
             + "setmetatable({}, m) local function f(n) t.x = n end",
         "local m = {} m.__concat = function(t, n) depth = n return t .. n + 1 end local t = "
@@ -138,8 +138,8 @@ final class BudgetTest {
     String script =
         "local code = 'return ' .. ('"
             + opening
-            + "'):rep(100) local last local function f() last = {loadstring(code)} return 1 + f()"
-            + " end local ok, e = pcall(f) return last[2] .. e";
+            + "'):rep(100) local last local function f(t) last = {loadstring(code)} return t.x"
+            + " end local ok, e = pcall(f, setmetatable({}, {__index = f})) return last[2] .. e";
 
     String error = onSmallStack(script);
 
