@@ -46,7 +46,8 @@ public record Refusal(RefusalCode code, List<String> fields, String place) {
             .matcher(code.sentence)
             .replaceAll(found -> Matcher.quoteReplacement(shown(found.group(), next.next())));
     boolean namesSetting = rules.takesLargeCommands() && !code.setting.isEmpty();
-    return text + (namesSetting ? " (" + code.setting + ")" : "") + place;
+    String advice = rules.codesRefusals() ? code.advice() : "";
+    return text + advice + (namesSetting ? " (" + code.setting + ")" : "") + place;
   }
 
   private static String shown(String placeholder, String field) {

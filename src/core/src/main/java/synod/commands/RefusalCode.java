@@ -112,6 +112,13 @@ public enum RefusalCode {
     this.isOfRedis = true;
   }
 
+  /** The end of the sentence that the levels up to 8 have not stored. */
+  String advice() {
+    return this == TRANSACTION_REPLIES
+        ? ": send the commands without MULTI, as with pipeline(transaction=False) in redis-py"
+        : "";
+  }
+
   /** Takes one field for each placeholder. */
   public Refusal with(Object... fields) {
     return Refusal.of(this, fields);

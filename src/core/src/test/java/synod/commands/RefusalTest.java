@@ -38,6 +38,13 @@ class RefusalTest {
     return new Command.Transaction(List.of(), calls, limits);
   }
 
+  @Test
+  void adviceLeavesTheStoredSentenceOfLevel8AsItIs() {
+    assertEquals(
+        "ERR the replies are larger than 64 MiB, so nothing has changed (commands.max-reply)",
+        RefusalCode.TRANSACTION_REPLIES.with(64 << 20).reply(Rules.of(8)).text());
+  }
+
   private static Command eval(String script) {
     return new Command.Call(argumentsOf("eval " + script + " 0"), SHORT_KEYS);
   }

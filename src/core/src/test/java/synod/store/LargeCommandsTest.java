@@ -131,7 +131,7 @@ final class LargeCommandsTest {
     String answer =
         text(state.applyOne(new Command.Transaction(List.of(), calls, CallLimits.NONE)));
 
-    assertTrue(answer.endsWith("nothing has changed (commands.max-reply)"), answer);
+    assertTrue(answer.endsWith("(transaction=False) in redis-py (commands.max-reply)"), answer);
     assertEquals("[kept]", shown(state.call("keys *")));
   }
 
