@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import synod.paxos.BusyReplicas;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 
@@ -17,7 +18,7 @@ import synod.paxos.ReplicaId;
  *
  * <p>{@link #check} runs with each tick of the roles. After a pause of this process all other
  * replicas seem silent. A long gap between two checks is therefore reported as a pause, and the
- * outages of the others start anew.
+ * outages of the others start anew. A long slot has the same effect, and is named as the cause.
  */
 public final class Outages {
   // All limits are multiples of the suspect timeout.
@@ -43,6 +44,8 @@ public final class Outages {
 
   /** Until then, only a long pause is reported. */
   private long repeatedPauseUntil;
+
+  private boolean hasAppliedLongSlot;
 
   /** Writes to the log. */
   public interface Listener {
@@ -74,6 +77,21 @@ public final class Outages {
     others.forEach(peer -> peers.putIfAbsent(peer, new Outage(now + STARTUP * timeoutMs)));
   }
 
+  /** This replica is in a long slot, which explains the time until the next check. */
+  public void appliesLongSlot() {
+    hasAppliedLongSlot = true;
+  }
+
+  /** The silence of a busy peer is no outage: it applies a slot that this replica gets too. */
+  public void excuse(BusyReplicas busy) {
+    peers.forEach(
+        (peer, outage) -> {
+          if (busy.excuse(peer)) {
+            outage.restart();
+          }
+        });
+  }
+
   /**
    * Checks the replicas, the disk and the time since the last check.
    *
@@ -87,6 +105,7 @@ public final class Outages {
       pause(gap, now);
       peers.values().forEach(Outage::restart);
     }
+    hasAppliedLongSlot = false;
     checkPeers(now, reaches);
     // The sync may have ended during the pause.
     checkDisk(now, gap > timeoutMs ? 0 : diskMs);
@@ -99,9 +118,14 @@ public final class Outages {
       repeatedPauseUntil = now + REPEAT * timeoutMs;
     }
     if (gap >= (repeated ? REPEATED_OUTAGE : PAUSE) * timeoutMs) {
-      String why = ": its process was paused, or its machine was busy or asleep";
-      listener.report(true, "this replica did not run for " + duration(gap) + why);
+      listener.report(true, "this replica " + describePause(duration(gap)));
     }
+  }
+
+  private String describePause(String time) {
+    return hasAppliedLongSlot
+        ? "answered nothing for " + time + " while it applied a long command or script"
+        : "did not run for " + time + ": its process was paused, or its machine was busy or asleep";
   }
 
   private void checkPeers(long now, Predicate<ReplicaId> reaches) {

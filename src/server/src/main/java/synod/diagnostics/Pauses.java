@@ -7,7 +7,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Counts how often this process did not run for a moment. Such pauses make its clients wait, and
  * are too short for the others to miss it. {@link #check} runs several times a second, and a long
- * gap between two checks is a pause, unless the thread has worked during that time.
+ * gap between two checks is a pause, unless the thread has worked during that time. A long slot
+ * counts as work, also if it has mostly waited for the collector or shared its processor.
  *
  * <p>State: the pauses of the last minutes. Thread-safe.
  */
@@ -29,6 +30,7 @@ public final class Pauses {
   private long checkedAt;
   private long workedNs;
   private long toldAt;
+  private boolean hasAppliedLongSlot;
 
   private record Pause(long at, long ms) {}
 
@@ -44,10 +46,16 @@ public final class Pauses {
     this.toldAt = now - WINDOW_MS;
   }
 
+  /** This replica is in a long slot, which explains the time until the next check. */
+  public synchronized void appliesLongSlot() {
+    hasAppliedLongSlot = true;
+  }
+
   /** {@code cpuNs}: the processor time that the calling thread has used. */
   public synchronized void check(long now, long cpuNs) {
     long gap = now - checkedAt;
-    long worked = TimeUnit.NANOSECONDS.toMillis(cpuNs - workedNs);
+    long worked = hasAppliedLongSlot ? gap : TimeUnit.NANOSECONDS.toMillis(cpuNs - workedNs);
+    hasAppliedLongSlot = false;
     checkedAt = now;
     workedNs = cpuNs;
     if (gap < shortestMs || worked > gap / 2 || now - startedAt < STARTUP_MS) {

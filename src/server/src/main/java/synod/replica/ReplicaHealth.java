@@ -70,6 +70,10 @@ final class ReplicaHealth {
     backupThread.ifPresent(BackupThread::close);
   }
 
+  void appliesLongSlot() {
+    pauses.appliesLongSlot();
+  }
+
   /** Runs with each tick. */
   void checkPauses() {
     pauses.check(millis(), THREADS.getCurrentThreadCpuTime());

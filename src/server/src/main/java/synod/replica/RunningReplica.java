@@ -24,6 +24,7 @@ import synod.diagnostics.Events;
 import synod.diagnostics.FlightRecorder;
 import synod.diagnostics.Outages;
 import synod.diagnostics.StatusBoard;
+import synod.paxos.BusyReplicas;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.replica.actors.AcceptorThreads;
@@ -78,6 +79,7 @@ public final class RunningReplica implements AutoCloseable {
   private final Guardian.Lifecycle lifecycle = new Guardian.Lifecycle();
   private final Roles roles;
   private final Outages outages;
+  private final BusyReplicas busy;
   private final IdleTicker ticker;
   private final ReplicaHealth health;
   private final ReplicaService service;
@@ -115,19 +117,8 @@ public final class RunningReplica implements AutoCloseable {
     this.network = TcpNetwork.open(transportSettings(parts, tls), new WireCodec(), loop, router);
     router.connectPeers(network);
     parts.storage().machine().changes().limitTo(settings.commands().maxHistory());
-    parts
-        .storage()
-        .machine()
-        .follow(
-            new KvStateMachine.Follower() {
-              @Override
-              public void takesLong() {
-                router.announceLongSlot(parts.membership().epoch().ids());
-              }
-
-              @Override
-              public void skipped() {}
-            });
+    onLongSlot(parts, () -> router.announceLongSlot(parts.membership().epoch().ids()));
+    this.busy = router.busyReplicas();
     parts.membership().connectLinks(network);
     Behavior<Void> guardian = Guardian.of(parts, router, events, lifecycle);
     ActorSystemSetup setup =
@@ -149,6 +140,8 @@ public final class RunningReplica implements AutoCloseable {
             this::hasUnfinishedWork,
             this::tick);
     this.health = new ReplicaHealth(parts, recorder, () -> tls.map(Tls::expires));
+    onLongSlot(parts, outages::appliesLongSlot);
+    onLongSlot(parts, health::appliesLongSlot);
     this.service = new ReplicaService(parts, events, router, roles, ticker, health);
     this.cleanup = service.cleanup(IdleTicker.Timer.of(loop));
     router.connectTicker(ticker::wake);
@@ -237,6 +230,21 @@ public final class RunningReplica implements AutoCloseable {
         tls);
   }
 
+  /** The action runs on the event loop, inside the slot. */
+  private static void onLongSlot(ReplicaParts parts, Runnable action) {
+    KvStateMachine machine = parts.storage().machine();
+    machine.follow(
+        new KvStateMachine.Follower() {
+          @Override
+          public void takesLong() {
+            action.run();
+          }
+
+          @Override
+          public void skipped() {}
+        });
+  }
+
   private static Outages outages(ReplicaParts parts) {
     return new Outages(
         parts.membership().others(),
@@ -292,6 +300,7 @@ public final class RunningReplica implements AutoCloseable {
     }
     // A replica that is no member, or is diverged, hears no answers to its pings.
     boolean isAnswered = parts.membership().isMember() && !parts.checks().isDiverged();
+    outages.excuse(busy);
     outages.check(
         now,
         peer -> !isAnswered || board.reaches(peer),

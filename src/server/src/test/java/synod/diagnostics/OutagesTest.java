@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import synod.paxos.BusyReplicas;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 
@@ -18,6 +19,7 @@ class OutagesTest {
 
   private final List<String> log = new ArrayList<>();
   private final Set<Integer> answering = new TreeSet<>(Set.of(2, 3, 4, 5));
+  private final Set<Integer> busy = new TreeSet<>();
   private long now;
   private long syncStartedAt = -1;
 
@@ -41,6 +43,18 @@ class OutagesTest {
   }
 
   private void check() {
+    outages.excuse(
+        new BusyReplicas() {
+          @Override
+          public boolean excuse(ReplicaId peer) {
+            return busy.contains(peer.number());
+          }
+
+          @Override
+          public boolean excuseAny() {
+            return !busy.isEmpty();
+          }
+        });
     outages.check(
         now,
         replica -> answering.contains(replica.number()),
@@ -131,6 +145,33 @@ class OutagesTest {
     assertLogged(
         "! this replica did not run for 30 s: its process was paused, or its machine was busy or"
             + " asleep");
+  }
+
+  @Test
+  void namesALongSlotAsTheCauseOfItsOwnGapAlone() {
+    outages.appliesLongSlot();
+    now += 4000;
+    check();
+    now += 30_000;
+    check();
+
+    assertLogged(
+        "! this replica answered nothing for 4 s while it applied a long command or script",
+        "! this replica did not run for 30 s: its process was paused, or its machine was busy or"
+            + " asleep");
+  }
+
+  @Test
+  void aPeerThatAppliesALongSlotIsMissedOnlyWhenItsExcuseHasEnded() {
+    pass(20_000);
+    answering.remove(4);
+    busy.add(4);
+    pass(10_000);
+    assertLogged();
+
+    busy.clear();
+    pass(1500);
+    assertLogged("! replica 4 does not answer");
   }
 
   @Test

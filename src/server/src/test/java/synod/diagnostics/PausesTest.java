@@ -49,6 +49,21 @@ class PausesTest {
   }
 
   @Test
+  void aLongSlotIsNoPauseHoweverLittleOfTheProcessorItGot() {
+    run(20_000);
+    for (int i = 0; i < 9; i++) {
+      pauses.appliesLongSlot();
+      pause(4000, 1000);
+    }
+    assertEquals(List.of(), log);
+
+    for (int i = 0; i < 3; i++) {
+      pause(900, 0);
+    }
+    assertTrue(pauses.describe(now).startsWith("did not run 3 times"));
+  }
+
+  @Test
   void ignoresTheStartSingleHiccupsAndWork() {
     for (int i = 0; i < 9; i++) {
       pause(900, 0);
