@@ -62,9 +62,9 @@ public final class ClientInfo {
   Map<String, Object> memory() {
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("clients_memory", memory.used());
-    lines.put("clients_maxmemory", memory.ceiling());
+    lines.put("clients_maxmemory", memory.size());
     lines.put("door_memory", memory.used());
-    lines.put("door_maxmemory", memory.ceiling());
+    lines.put("door_maxmemory", memory.size());
     lines.put("accounts_size", memory.size());
     for (Account each : Account.values()) {
       lines.put(

@@ -235,8 +235,8 @@ public final class Metrics {
               now -> now.of.memory.used()),
           gauge(
               "synod_request_memory_limit_bytes",
-              "The setting clients.max-memory. Beyond it they borrow from the free heap",
-              now -> now.of.memory.ceiling()),
+              "What the heap has for them now. Beyond it the largest client is closed",
+              now -> now.of.memory.size()),
           gauge(
               "synod_data_memory_bytes",
               "Memory that all keys take",

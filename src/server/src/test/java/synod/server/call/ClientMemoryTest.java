@@ -168,6 +168,7 @@ final class ClientMemoryTest extends ServerFixture {
 
       List<String> lines = client.call("INFO", "memory").reply().lines().toList();
 
+      assertTrue(lines.contains("clients_maxmemory:" + 16 * MIB), lines::toString);
       assertTrue(lines.contains("accounts_size:" + 16 * MIB), lines::toString);
       assertTrue(lines.contains("account_subscriptions:used=516,own=" + MIB), lines::toString);
     }
