@@ -28,6 +28,9 @@ final class StagedSpace {
   /** A read keeps the records that it has seen up to so many bytes. */
   private static final long KEPT_BY_READ = 8 << 20;
 
+  /** A read in pages lasts until its client has taken them all, and no account counts these. */
+  private static final long KEPT_BY_PAGES = 64 << 10;
+
   private final Keyspace slot;
   private final Space space;
 
@@ -152,6 +155,9 @@ final class StagedSpace {
   private void keep(StagedKey key) {
     SlotBudget budget = slot.budget();
     if (slot.isReadOnly() && budget.needed() > KEPT_BY_READ) {
+      return;
+    }
+    if (slot.isFrozen() && budget.needed() + StagedTable.sizeOf(key.header()) > KEPT_BY_PAGES) {
       return;
     }
     keys.put(key.name(), key);
