@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
@@ -119,6 +122,30 @@ final class CrowdsTest extends ServerFixture {
     }
     for (RawClient client : crowd) {
       assertEquals("+OK", client.reply());
+    }
+  }
+
+  /** Together they send twice the memory, and a refusal would come at once. */
+  @Test
+  void largeWritesWaitUntilTheyCanBeRead() throws Exception {
+    connect(64);
+    replica.hold();
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      List<Future<String>> replies =
+          crowd.stream()
+              .map(each -> threads.submit(() -> each.call("SET", "k", "x".repeat(MIB)).reply()))
+              .toList();
+      while (loop.call(() -> replica.accounts().hasRoom(Account.REQUESTS, MIB))) {
+        Thread.onSpinWait();
+      }
+      replica.releaseAll();
+
+      for (Future<String> reply : replies) {
+        assertEquals("+OK", reply.get());
+      }
+    } finally {
+      threads.shutdownNow();
     }
   }
 

@@ -206,10 +206,15 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     if (inputEnded) {
       bytes.release();
     } else {
-      input.add(bytes, requests.hasRoom());
+      input.add(bytes, parses());
       startRequests();
       updateAutoRead();
     }
+  }
+
+  /** Whether further bytes would be parsed now. */
+  private boolean parses() {
+    return requests.hasRoom() && !reader.isWaiting();
   }
 
   /** Null if no further request has arrived whole. */
@@ -225,7 +230,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       input.clear();
       endWithError(error);
     }
-    Call end = input.hasBacklog() ? null : last;
+    Call end = input.hasBacklog() || reader.isWaiting() ? null : last;
     last = end == null ? last : null;
     return end;
   }
@@ -325,7 +330,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private void process() {
     wakeupPending = false;
     inBatch = true;
-    if (input.hasBacklog() && requests.hasRoom()) {
+    if (input.hasBacklog() && parses()) {
       input.advance();
       readAt = System.nanoTime();
     }
@@ -344,7 +349,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     inBatch = false;
     channel.flush();
     updateAutoRead();
-    boolean hasMoreInput = input.hasBacklog() && requests.hasRoom();
+    boolean hasMoreInput = input.hasBacklog() && parses();
     if (hasMoreInput || (writer.hasHadTurn() && requests.isReady())) {
       processLater();
     }
@@ -382,7 +387,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   }
 
   private void updateAutoRead() {
-    boolean on = !inputEnded && ((requests.hasRoom() && !input.hasBacklog()) || readsAhead());
+    boolean on = !inputEnded && ((parses() && !input.hasBacklog()) || readsAhead());
     if (!writer.hasEnded() && channel.config().isAutoRead() != on) {
       channel.config().setAutoRead(on);
     }
@@ -403,7 +408,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isStalled() {
-    return timeouts.isStalled(System.nanoTime(), isListening());
+    return timeouts.isStalled(System.nanoTime(), isListening() || reader.isWaiting())
+        && !(writer.unsentBytes() > 0 && keepAlive.hasSentWithin(ConnectionTimeouts.STALL_NANOS));
   }
 
   @Override
@@ -503,8 +509,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
       LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());
       channel.close();
-    } else if (client.isWaiting()) {
-      updateAutoRead();
+    } else if (client.isWaiting() || reader.isWaiting()) {
+      wake();
     }
   }
 

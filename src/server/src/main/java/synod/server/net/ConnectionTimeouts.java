@@ -8,7 +8,7 @@ import synod.server.call.Client;
 /** The times after which the server closes a connection, by {@link System#nanoTime}. */
 final class ConnectionTimeouts {
   /** How long a client may neither send nor read while others wait for its memory. */
-  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
+  static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** How long a client may take to log in. */
   private static final long LOGIN_NANOS = TimeUnit.SECONDS.toNanos(30);

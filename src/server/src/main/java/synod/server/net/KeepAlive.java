@@ -87,6 +87,16 @@ final class KeepAlive {
     }
   }
 
+  /** A slow client may read for seconds before one large buffer has been sent. */
+  boolean hasSentWithin(long nanos) {
+    try {
+      return channel instanceof EpollSocketChannel socket
+          && socket.tcpInfo().lastDataSent() < TimeUnit.NANOSECONDS.toMillis(nanos);
+    } catch (ChannelException closed) {
+      return false;
+    }
+  }
+
   /**
    * Whether the machine of a worker has stopped answering.
    *

@@ -67,7 +67,10 @@ final class RequestDecoder {
    */
   @Nullable Request decode(ByteBuf in) {
     boolean goesOn = true;
-    while (goesOn && in.isReadable() && !reader.isComplete()) {
+    if (reader.isWaiting()) {
+      reader.reserve();
+    }
+    while (goesOn && in.isReadable() && !reader.isComplete() && !reader.isWaiting()) {
       goesOn = missing == NONE ? decodeLine(in) : decodeString(in);
     }
     return reader.isComplete() ? reader.take() : null;

@@ -4,10 +4,10 @@ import static synod.server.call.RequestLimits.ARGUMENT_OVERHEAD;
 
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -22,9 +22,9 @@ import synod.store.log.Outcome.NotDone;
 /**
  * Assembles requests from the pieces that the {@link RequestDecoder} finds.
  *
- * <p>Invariants: 1. an announced length takes no memory before its bytes arrive; 2. the arguments
- * of an open request stay within the {@link RequestLimits}; 3. a request that is too large is read
- * and discarded, and the connection stays open; 4. an open request counts in {@link
+ * <p>Invariants: 1. only a request that holds little waits for memory, so none waits for ever; 2.
+ * the arguments of an open request stay within the {@link RequestLimits}; 3. a request that is too
+ * large is read and discarded, and the connection stays open; 4. an open request counts in {@link
  * Account#REQUESTS}.
  */
 final class RequestReader {
@@ -33,9 +33,11 @@ final class RequestReader {
   /** A refused request keeps so many arguments, for {@code SYNOD DO}. */
   private static final int KEPT_IF_REFUSED = 16;
 
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final byte[] NOTHING = {};
+
   private final Supplier<RequestLimits> presentLimits;
   private final Share memory;
-  private final Argument argument = new Argument();
   private RequestLimits limits;
   private List<Bytes> arguments = new ArrayList<>();
   private int missingArguments;
@@ -43,6 +45,14 @@ final class RequestReader {
   private long charged;
   private Optional<NotDone> refusal = Optional.empty();
   private boolean isComplete;
+
+  /** The open argument. It is shorter than announced if it waits for room, or is discarded. */
+  private byte[] argument = NOTHING;
+
+  private int announced;
+  private int filled;
+  private boolean isWaiting;
+  private long waitsSince;
 
   RequestReader(Supplier<RequestLimits> limits, Share memory) {
     this.presentLimits = limits;
@@ -75,8 +85,33 @@ final class RequestReader {
       refuse(limits.refusalOfValue(length));
     }
     refuse(limits.refusalOfSize(arguments.size() + 1L, (long) bytes + length + ARGUMENT_OVERHEAD));
-    argument.begin(length, refusal.isEmpty());
-    reserve(argument.array.length);
+    announced = length;
+    filled = 0;
+    if (refusal.isEmpty()) {
+      reserve();
+    }
+  }
+
+  /** Whether the open argument waits for memory. Nothing may be read meanwhile. */
+  boolean isWaiting() {
+    return isWaiting;
+  }
+
+  /** Takes the memory for the open argument, waits for it, or refuses the request. */
+  void reserve() {
+    long whole = (long) bytes + announced;
+    if (whole <= Share.SMALL || memory.mayTake(Account.REQUESTS, whole - charged)) {
+      isWaiting = false;
+      charge(whole);
+      argument = new byte[announced];
+      return;
+    }
+    waitsSince = isWaiting ? waitsSince : System.nanoTime();
+    isWaiting = bytes <= Share.SMALL && System.nanoTime() - waitsSince < PATIENCE_NANOS;
+    memory.takeTurn(Account.REQUESTS, isWaiting ? whole - charged : 0);
+    if (!isWaiting) {
+      refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.accounts().size())));
+    }
   }
 
   /** The payload of RESTORE holds many values, or one with a header. */
@@ -94,19 +129,11 @@ final class RequestReader {
 
   /** Takes so many more bytes of the open argument from the buffer. */
   void readContent(ByteBuf content, int length) {
-    reserve(argument.memoryWith(length));
-    argument.add(content, length);
-  }
-
-  /** Counts the array of the open argument, unless the whole argument would not fit. */
-  private void reserve(long arrayBytes) {
-    long whole = (long) bytes + argument.length;
-    boolean grows = argument.kept && bytes + arrayBytes > charged;
-    if (grows && whole > Share.SMALL && !memory.mayTake(Account.REQUESTS, whole - charged)) {
-      refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.accounts().size())));
-      argument.discard();
+    if (argument.length == announced) {
+      content.readBytes(argument, filled, length);
+      filled += length;
     } else {
-      charge(bytes + arrayBytes);
+      content.skipBytes(length);
     }
   }
 
@@ -116,7 +143,8 @@ final class RequestReader {
   }
 
   void endArgument() {
-    Bytes read = argument.end();
+    Bytes read = Bytes.of(argument);
+    argument = NOTHING;
     if (refusal.isEmpty() || arguments.size() < KEPT_IF_REFUSED) {
       bytes += read.size() + ARGUMENT_OVERHEAD;
       arguments.add(read);
@@ -166,60 +194,5 @@ final class RequestReader {
     refusal = Optional.empty();
     isComplete = false;
     return request;
-  }
-
-  /**
-   * One argument while it arrives. Its array grows with the bytes that have arrived, not with the
-   * announced length: otherwise a thousand connections that announce a megabyte each and send
-   * nothing would take a gigabyte.
-   */
-  private static final class Argument {
-    private static final int INITIAL_BYTES = 16 * 1024;
-    private static final byte[] EMPTY = {};
-
-    private byte[] array = EMPTY;
-    private int length;
-    private int filled;
-    private boolean kept;
-
-    void begin(int announcedLength, boolean keep) {
-      length = announcedLength;
-      kept = keep;
-      filled = 0;
-      array = keep ? new byte[Math.min(announcedLength, INITIAL_BYTES)] : EMPTY;
-    }
-
-    /** The size of the array once so many more bytes have arrived. */
-    int memoryWith(int more) {
-      return kept && filled + more > array.length ? grownSize(more) : array.length;
-    }
-
-    private int grownSize(int more) {
-      return Math.min(length, Math.max(filled + more, 2 * array.length));
-    }
-
-    /** Drops the bytes that have arrived, and ignores the rest. */
-    void discard() {
-      kept = false;
-      array = EMPTY;
-    }
-
-    void add(ByteBuf content, int more) {
-      if (kept) {
-        if (filled + more > array.length) {
-          array = Arrays.copyOf(array, grownSize(more));
-        }
-        content.readBytes(array, filled, more);
-        filled += more;
-      } else {
-        content.skipBytes(more);
-      }
-    }
-
-    Bytes end() {
-      Bytes read = Bytes.of(array);
-      array = EMPTY;
-      return read;
-    }
   }
 }

@@ -2,14 +2,18 @@ package synod.server.call;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -88,11 +92,37 @@ final class ClientMemoryTest extends ServerFixture {
       sendAllButTheLastByte(two);
       awaitMemory(three, taken -> taken > 2L * MIB - 64 * 1024);
 
-      String refused = three.call("SET", "large", "x".repeat(MIB)).reply();
+      String refused =
+          three.call("MSET", "a", "x".repeat(20_000), "large", "x".repeat(MIB)).reply();
       assertEquals("-" + NotDone.of(Cause.CLIENT_MEMORY, 5 * MIB / 2).error(), refused);
       assertEquals("+OK", three.call("SET", "small", "1").reply());
       assertEquals("1", three.call("GET", "small").reply());
       assertEquals("nil", three.call("GET", "large").reply());
+
+      // This one can wait until a stalled client has paid.
+      assertEquals("+OK", three.call("SET", "large", "x".repeat(MIB)).reply());
+    }
+  }
+
+  /** One reply takes three seconds, although its client reads all the time. */
+  @Test
+  void aSlowReaderHasNotStalledAndAWaitingRequestIsRefusedInTheEnd() throws Exception {
+    assumeTrue(Epoll.isAvailable());
+    try (RawClient slow = new RawClient(server);
+        RawClient writer = new RawClient(server)) {
+      writer.call("SET", "large", "x".repeat(LARGE)).reply();
+      replica.planForClients(MIB);
+      slow.send("GET large\r\n".repeat(200));
+      var refusal = new FutureTask<>(() -> writer.call("SET", "k", "x".repeat(MIB)).reply());
+      new Thread(refusal).start();
+
+      while (!refusal.isDone()) {
+        assertEquals(16 << 10, slow.socket.getInputStream().readNBytes(16 << 10).length);
+        LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+      }
+
+      assertTrue(refusal.get().startsWith("-BUSY "), refusal.get());
+      assertTrue(writer.call("INFO", "stats").reply().contains("evicted_clients:0\r"));
     }
   }
 
