@@ -55,6 +55,25 @@ final class Crowds {
     }
   }
 
+  /** Workers take large jobs at the same moment, and then one takes many in a pipeline. */
+  static void largeJobs(Clients clients, Sizes sizes) throws IOException {
+    Shape jobs = sizes.shape(80, 1_000_000);
+    String job = sizes.value(jobs.size());
+    RawClient producer = clients.connect();
+    List<RawClient> workers = clients.connect(jobs.count());
+    Clients.send(producer, jobs.count(), i -> frame("RPUSH", "jobs", job));
+    clients.read(producer, jobs.count());
+
+    for (RawClient worker : workers) {
+      worker.call("BLPOP", "jobs", "0");
+    }
+    clients.readEach(workers, 1);
+
+    clients.call(producer, "SET", "job", job);
+    Clients.send(producer, jobs.count(), i -> frame("GETEX", "job", "EX", "100"));
+    clients.read(producer, jobs.count());
+  }
+
   /** Replies and messages wait unread while another client works, and are then read in turns. */
   static void slowReaders(Clients clients, Sizes sizes) throws IOException {
     Shape readers = sizes.shape(20, 200_000);

@@ -12,7 +12,8 @@ public enum Habit {
   STORM_OF_LOGINS(Crowds::logins),
   SLOW_READERS(Crowds::slowReaders),
   SCANS_UNDER_CHANGE(Changes::scans),
-  SMALL_CHANGES_OF_LARGE_VALUES(Changes::largeValues);
+  SMALL_CHANGES_OF_LARGE_VALUES(Changes::largeValues),
+  LARGE_JOBS(Crowds::largeJobs);
 
   private final Program program;
 

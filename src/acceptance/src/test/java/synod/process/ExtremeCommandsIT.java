@@ -15,6 +15,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -197,6 +201,35 @@ class ExtremeCommandsIT {
     Status.Resources resources = cluster.status(leader).resources();
     assertTrue(resources.memory() > resources.maxMemory() / 2, resources::toString);
     assertTrue(resources.memory() < resources.maxMemory() / 5 * 6, resources::toString);
+  }
+
+  /** The replies are larger than the heap, and each client reads all the time. */
+  @Test
+  void aCrowdReadsLargeValuesAndGetsLargeAnswers() throws IOException {
+    send(leader, List.of(List.of("setrange", "a", "6000000", "x"), List.of("copy", "a", "b")));
+    send(leader, growing(1));
+
+    assertEquals(List.of(), atOnce(40, List.of("mget", "a", "b")));
+    assertEquals(List.of(), atOnce(200, List.of("getex", "filter:0")));
+  }
+
+  private List<String> atOnce(int connections, List<String> request) {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      List<Future<List<String>>> all = new ArrayList<>();
+      for (int i = 0; i < connections; i++) {
+        all.add(threads.submit(() -> send(leader, List.of(request))));
+      }
+      List<String> errors = new ArrayList<>();
+      for (Future<List<String>> each : all) {
+        errors.addAll(each.get());
+      }
+      return errors;
+    } catch (InterruptedException | ExecutionException e) {
+      throw new AssertionError(cluster.lastLines(), e);
+    } finally {
+      threads.shutdownNow();
+    }
   }
 
   @Test

@@ -117,6 +117,9 @@ public final class Level {
   /** Scripts have coroutines, and their stacks also serve deep recursions. */
   public static final int COROUTINES = 9;
 
+  /** A command that does not fit beside the others of its slot is left to a later one. */
+  public static final int CROWDED_SLOTS = 9;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;
 

@@ -33,6 +33,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param expiredSessions sessions past their deadline that a slot removes
    * @param stepsOfSlot after so many steps, a slot gives each gateway only a share
    * @param stepsOfGateway that share
+   * @param answerBytes after so many bytes of answers, a large one is the last of its gateway
    * @param stepsOfPatterns steps after which a message is compared with no more patterns
    * @param stepsOfClaim steps of {@code XCLAIM}, unless the limit of a command is higher
    * @param missingKeys missing keys whose watching the state remembers
@@ -56,6 +57,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       int expiredSessions,
       long stepsOfSlot,
       long stepsOfGateway,
+      int answerBytes,
       long stepsOfPatterns,
       long stepsOfClaim,
       int missingKeys,
@@ -79,6 +81,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* expiredSessions= */ 8,
           /* stepsOfSlot= */ 5_000_000,
           /* stepsOfGateway= */ 625_000,
+          /* answerBytes= */ since(level, 9, 2 << 20, 0),
           /* stepsOfPatterns= */ 1_000_000,
           /* stepsOfClaim= */ 10_000_000,
           /* missingKeys= */ 16_384,

@@ -229,6 +229,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.COROUTINES;
   }
 
+  /** A slot whose memory is taken defers further commands, and refuses none for that. */
+  public boolean defersForMemory() {
+    return level >= Level.CROWDED_SLOTS;
+  }
+
   /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
   public boolean codesRefusals() {
     return level >= Level.COUNTED_LIMITS;

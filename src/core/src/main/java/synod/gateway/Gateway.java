@@ -58,6 +58,9 @@ import synod.store.log.Outcome.NotDone;
  * <p><b>Limits.</b> Every command enters the log here, so the gateway refuses one that no link
  * carries. It also announces what its replica can hold, ahead of the commands of its clients.
  *
+ * <p><b>Large answers.</b> While clients have not taken their answers and memory is short, commands
+ * wait, for half of their timeout at most. An answer that finds no room is lost.
+ *
  * <p><b>After its replica has left the members</b>, no leader makes itself known here. The gateway
  * sends its last requests to the replica that should lead first, and soon gives up on them: its
  * clients have to find the new members before this replica is switched off.
@@ -88,6 +91,8 @@ public final class Gateway implements Role<Message.ToGateway> {
   private final CongestionWindow window = new CongestionWindow();
   private BusyReplicas busy = BusyReplicas.NONE;
   private BooleanSupplier leaseAllowsRead = () -> false;
+  private BooleanSupplier lacksRoomForAnswers = () -> false;
+  private boolean awaitsRoom;
   private LongSupplier timeUnderLease = () -> 0;
   private Ballot leader = Ballot.NONE;
   private long applied;
@@ -148,6 +153,12 @@ public final class Gateway implements Role<Message.ToGateway> {
   /** From now on it sends nothing again while the leader is busy. */
   public Gateway excusing(BusyReplicas replicas) {
     busy = replicas;
+    return this;
+  }
+
+  /** From now on commands wait while their answers might find no memory. */
+  public Gateway waitingWhile(BooleanSupplier isShort) {
+    lacksRoomForAnswers = isShort;
     return this;
   }
 
@@ -273,7 +284,11 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (reads.needSlot()) {
       addEmptyCommand(reads.takeForSlot());
     }
-    while (commands.hasUnsent() && window.maySend()) {
+    awaitsRoom =
+        commands.hasUnsent()
+            && commands.nextEndsAfter(now + settings.timing().timeoutMs() / 2)
+            && lacksRoomForAnswers.getAsBoolean();
+    while (!awaitsRoom && commands.hasUnsent() && window.maySend()) {
       out.send(leader.replica(), new Message.Submit(commands.takeUnsent(settings.submitBytes())));
       window.sent(commands.lastSent());
     }
@@ -416,7 +431,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (commands.isEmpty() && commands.hasLargeAnswers() && isMember(out)) {
       addEmptyCommand(outcome -> {});
       flush(out);
-    } else if (announce(out)) {
+    } else if (announce(out) || awaitsRoom) {
       flush(out);
     }
   }

@@ -196,6 +196,11 @@ final class PendingCommands {
     return CommandCodec.encode(taken, total);
   }
 
+  /** Whether the next command to send has a deadline, and a later one than this. */
+  boolean nextEndsAfter(long time) {
+    return next().deadline() > time && next().deadline() < opening.deadline();
+  }
+
   private Pending next() {
     if (hasRepeats()) {
       return sent.get(sent.next(sendAgainFrom));

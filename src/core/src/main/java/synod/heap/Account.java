@@ -8,7 +8,7 @@ public enum Account {
   REQUESTS(
       2,
       "parsed requests, open transactions and their watched keys",
-      "connections run one request at a time; `BUSY` for a large request"),
+      "connections run one request at a time; a large one waits its turn, or gets `BUSY`"),
   COMMANDS(
       3,
       "requests that wait for the log or a quorum",
@@ -21,7 +21,10 @@ public enum Account {
       2,
       "answers and events of applied slots, until the event loop delivers them",
       "`ANSWERLOST`; subscribers are disconnected, and caches end"),
-  ANSWERS(1, "large replies that wait behind others of their connection", "`ANSWERLOST`"),
+  ANSWERS(
+      1,
+      "large replies of writes, until their clients take them",
+      "writes wait; then `ANSWERLOST`"),
   REPLIES(2, "large replies of reads, while they are written", "the read waits its turn"),
   OUTPUT(
       1,

@@ -131,6 +131,18 @@ public final class Accounts {
     return before + bytes < capacity(account);
   }
 
+  /**
+   * Whether writes should wait. A quarter of the memory stays free for the answers of those that
+   * are under way. Stalled clients pay meanwhile.
+   */
+  public boolean lacksRoomForAnswers() {
+    long margin = size / 4;
+    boolean lacks =
+        used(Account.ANSWERS) >= own(Account.ANSWERS) && !hasRoom(Account.ANSWERS, margin);
+    refused = lacks ? Math.max(refused, margin) : refused;
+    return lacks;
+  }
+
   /** Whether a client holds an equal string already: see {@link Share#send}. */
   public boolean isSending(Bytes string) {
     return strings.has(string);

@@ -20,42 +20,67 @@ final class SlotCommands {
   private final Keyspace keys;
   private final Hooks hooks;
   private final InterimState interim;
+  private final SlotWork work;
 
   SlotCommands(StagedSlot slot, Hooks hooks, TableReader reader) {
     this.slot = slot;
     this.keys = slot.keys();
     this.hooks = hooks;
     this.interim = new InterimState(keys, reader);
+    this.work = new SlotWork(keys.rules());
+  }
+
+  /** Passes the sessions, so that none of them saves an answer. */
+  private static final class CrowdedOut extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    CrowdedOut() {
+      super(null, null, false, false);
+    }
   }
 
   List<CommandResult> runAll(List<Command.Numbered> commands, ExactlyOnce sessions) {
     List<CommandResult> results = new ArrayList<>(commands.size());
-    KvStateMachine.Meter meter = hooks.meter;
-    meter.begins();
-    SlotWork work = new SlotWork(keys.rules());
+    hooks.meter.begins();
     for (Command.Numbered command : commands) {
       CommandId id = command.id();
-      if (work.admits(id.session())) {
-        long workBefore = keys.work();
-        Optional<CommandResult> result = sessions.apply(command, effect -> run(id, effect));
-        long steps = keys.work() - workBefore;
-        work.add(id.session(), steps);
-        List<Clearing> clearings = keys.events().takeClearings();
-        if (result.isPresent()) {
-          results.add(hooks.handOver.apply(result.get().withWork(steps).with(clearings)));
-        }
-        meter.applied(command);
-      } else if (work.defer(id.session())) {
+      boolean hasRun = work.admits(id.session()) && tryToRun(command, sessions, results);
+      if (!hasRun && work.defer(id.session())) {
         results.add(CommandResult.deferred(id.session(), id.number()));
       }
     }
     return results;
   }
 
+  /** Returns false if the command has changed nothing, for want of room in this slot. */
+  private boolean tryToRun(
+      Command.Numbered command, ExactlyOnce sessions, List<CommandResult> results) {
+    CommandId id = command.id();
+    long workBefore = keys.work();
+    try {
+      Optional<CommandResult> result = sessions.apply(command, effect -> run(id, effect));
+      List<Clearing> clearings = keys.events().takeClearings();
+      if (result.isPresent()) {
+        work.answered(id.session(), result.get().answer().size());
+        long steps = keys.work() - workBefore;
+        results.add(hooks.handOver.apply(result.get().withWork(steps).with(clearings)));
+      }
+      hooks.meter.applied(command);
+      return true;
+    } catch (CrowdedOut later) {
+      return false;
+    } finally {
+      work.add(id.session(), keys.work() - workBefore);
+    }
+  }
+
   private Bytes run(CommandId id, Command command) {
     hooks.observer.before(id, interim);
     Bytes answer = slot.apply(command);
     CalledCommands called = keys.takeCalled();
+    if (slot.wasCrowdedOut()) {
+      throw new CrowdedOut();
+    }
     if (called != null) {
       hooks.scriptsCalled(OptionalLong.of(id.session()), called);
     }

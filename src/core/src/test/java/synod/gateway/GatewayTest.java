@@ -58,6 +58,34 @@ class GatewayTest extends GatewayFixture {
   }
 
   @Test
+  void commandsWaitUntilTheirAnswersHaveRoom() {
+    boolean[] isShort = {true};
+    leader(LEADER);
+    gateway.waitingWhile(() -> isShort[0]);
+    put("a");
+    tick(1);
+    assertEquals(List.of(), sent());
+
+    isShort[0] = false;
+    tick(2);
+
+    assertEquals(List.of("1 submit [1]"), sent());
+  }
+
+  @Test
+  void aClientThatDoesNotReadKeepsNoCommandFromItsOutcome() {
+    leader(LEADER);
+    gateway.waitingWhile(() -> true);
+    put("a");
+    tick(GIVE_UP / 2 - 1);
+    assertEquals(List.of(), sent());
+
+    tick(GIVE_UP / 2);
+
+    assertEquals(List.of("1 submit [1]"), sent());
+  }
+
+  @Test
   void aDuplicateReplyCausesNoSecondOutcome() {
     leader(LEADER);
     put("a");

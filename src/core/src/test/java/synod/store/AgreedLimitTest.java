@@ -1,9 +1,11 @@
 package synod.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.shown;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -175,11 +177,51 @@ class AgreedLimitTest {
     slot(40, i -> call("setrange k" + i + " 1000000 x"));
     announce(1, 50 * MIB, 128 * MIB);
 
-    List<String> answers =
-        slot(41, i -> call(i == 40 ? "set small 1" : request.replace("#", "" + i)));
+    long before = state.machine().applied();
 
-    assertTrue(answers.get(39).startsWith("TRYAGAIN "));
-    assertEquals("OK", answers.get(40));
+    List<String> answers = slot(40, i -> call(request.replace("#", "" + i)));
+
+    assertEquals(1, answers.stream().distinct().count());
+    assertFalse(answers.get(39).startsWith("TRYAGAIN "));
+    assertTrue(state.machine().applied() > before + 1);
+  }
+
+  @Test
+  void aSlotOfLevel8RefusesWhatItCannotHold() {
+    Command[] commands = new Command[41];
+    Arrays.setAll(commands, i -> call("setrange k" + i + " 1000000 x"));
+    state.applyAt(8, commands);
+    state.applyAt(
+        8, new Command.Announce(new ReplicaId(1), new Capacity(50 * MIB, 128 * MIB, MIB)));
+    Arrays.setAll(commands, i -> call(i == 40 ? "set small 1" : "pexpire k" + i + " 100000"));
+
+    List<Answer> answers = state.applyAt(8, commands);
+
+    assertTrue(text(answers.get(39)).startsWith("TRYAGAIN "));
+    assertEquals("OK", text(answers.get(40)));
+  }
+
+  @Test
+  void aCommandThatIsCrowdedOutOfItsSlotTakesEffectOnce() {
+    slot(40, i -> call("setrange k" + i + " 1000000 x"));
+    announce(1, 50 * MIB, 128 * MIB);
+    String script = "eval redis.call('incr','runs')~redis.call('pexpire',KEYS[1],100000) 1 k";
+    long before = state.machine().applied();
+
+    slot(40, i -> call(script + i));
+
+    assertTrue(state.machine().applied() > before + 1);
+    assertEquals("41", run("incr runs"));
+    assertTrue(state.machine().audit().isConsistent());
+  }
+
+  @Test
+  void aSlotGivesAGatewayFewLargeAnswers() {
+    run("setrange k 999999 x");
+
+    assertEquals(
+        3,
+        state.applyAt(9, Collections.nCopies(9, call("getex k")).toArray(Command[]::new)).size());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package synod.store;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -49,11 +50,18 @@ public final class StateMachineFixture {
 
   /** Applies one slot with these commands and returns their answers. */
   public List<Answer> apply(Command... commands) {
-    return apply(batch(commands));
+    List<Answer> answers = new ArrayList<>(apply(batch(commands)));
+    while (answers.size() < commands.length) { // as a gateway sends deferred ones again
+      number -= commands.length - answers.size();
+      answers.addAll(apply(batch(Arrays.copyOfRange(commands, answers.size(), commands.length))));
+    }
+    return answers;
   }
 
+  /** The answers of the commands that the slot does not defer. */
   public List<Answer> apply(Batch batch) {
     return machine.apply(machine.applied() + 1, batch).stream()
+        .filter(result -> !result.wasDeferred())
         .map(synod.paxos.CommandResult::answer)
         .map(AnswerCodec::decode)
         .toList();
@@ -70,7 +78,7 @@ public final class StateMachineFixture {
     return replyOf(apply(new Batch(level, time, timeOfDay, batch(command).commands())).get(0));
   }
 
-  /** Applies one slot in which each command comes from another gateway, so none is deferred. */
+  /** Applies one slot in which each command comes from another gateway. */
   public List<Answer> applyFromManyGateways(Command... commands) {
     ByteArrayOutputStream payload = new ByteArrayOutputStream();
     for (int i = 0; i < commands.length; i++) {

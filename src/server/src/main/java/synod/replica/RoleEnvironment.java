@@ -64,7 +64,7 @@ final class RoleEnvironment implements Environment, MemberView {
   Gateway gateway() {
     Gateway gateway = factory().gateway(session(), this, parts.capacities());
     machine().observeWith(gateway.observer());
-    return gateway;
+    return gateway.waitingWhile(parts.accounts()::lacksRoomForAnswers);
   }
 
   /** Connects a new one to the state machine. */

@@ -37,14 +37,12 @@ import synod.store.tables.TooLongForLock;
 public final class Calls {
   private Calls() {}
 
-  /** Returns the encoded answer. */
+  /** Returns the encoded answer, or throws {@link LimitExceeded}. */
   static Bytes apply(Command command, Keyspace keys) {
     try {
       return answer(command, keys);
     } catch (CommandError error) {
       return AnswerCodec.refused(error.reply(keys.rules()));
-    } catch (LimitExceeded limit) {
-      return AnswerCodec.refused(limit.refusal().reply(keys.rules()));
     }
   }
 

@@ -4,9 +4,11 @@ import synod.base.Bytes;
 import synod.commands.HashFields;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
+import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
+import synod.store.tables.LimitExceeded;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
@@ -23,6 +25,7 @@ public final class StagedSlot {
   private final ExpiryIndex expiry;
   private final Keyspace keys;
   private int commands;
+  private boolean wasCrowdedOut;
 
   public StagedSlot(Tables tables, Keyspace.Helpers helpers, StateSummary before, Batch batch) {
     this.before = before;
@@ -55,10 +58,25 @@ public final class StagedSlot {
   /** Applies the next command and returns the encoded answer. */
   public Bytes apply(Command command) {
     keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
-    Bytes answer = Calls.apply(command, keys);
+    Bytes answer = answer(command);
     keys.databases().deleteGarbageForWrites();
     keys.events().copyDrafts(false);
     return answer;
+  }
+
+  private Bytes answer(Command command) {
+    wasCrowdedOut = false;
+    try {
+      return Calls.apply(command, keys);
+    } catch (LimitExceeded limit) {
+      wasCrowdedOut = limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory();
+      return AnswerCodec.refused(limit.refusal().reply(keys.rules()));
+    }
+  }
+
+  /** Whether the last command has changed nothing, and would fit at the start of a slot. */
+  public boolean wasCrowdedOut() {
+    return wasCrowdedOut;
   }
 
   /** Adds all changed keys and the new summary to the changes of the slot. */

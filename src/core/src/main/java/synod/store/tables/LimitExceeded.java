@@ -34,6 +34,10 @@ public final class LimitExceeded extends RuntimeException {
     return new LimitExceeded(RefusalCode.FULL_SLOT.with());
   }
 
+  public boolean isOfSlot() {
+    return refusal.code() == RefusalCode.FULL_SLOT;
+  }
+
   public Refusal refusal() {
     return refusal;
   }

@@ -120,7 +120,10 @@ class CommandLimitsTest {
 
   @Test
   void norDoThoseOfManyGateways() {
-    assertEightAreAnswered(state.applyFromManyGateways(twentyLargeReplies()));
+    List<Answer> answers = state.applyFromManyGateways(twentyLargeReplies());
+
+    assertEquals(8, answers.size(), "the others are deferred");
+    assertTrue(answers.stream().allMatch(Answer.Replied.class::isInstance));
   }
 
   private static Command[] twentyLargeReplies() {
