@@ -114,11 +114,14 @@ public final class Level {
   /** A slot copies a long string twice at most, however often it changes parts of it. */
   public static final int DRAFTS = 9;
 
-  /** Scripts have coroutines. */
+  /** Scripts have coroutines, and their stacks also serve deep recursions. */
   public static final int COROUTINES = 9;
 
   /** Keys can be a cache, and are then evicted. A lock is marked as one. */
   public static final int CACHES = 9;
+
+  /** A command that does not fit beside the others of its slot is left to a later one. */
+  public static final int CROWDED_SLOTS = 9;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 9;

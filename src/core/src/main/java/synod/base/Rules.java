@@ -224,6 +224,21 @@ public record Rules(int level, Prices prices) {
     return level >= Level.CACHES;
   }
 
+  /** {@code PUBLISH} neither visits nor pays for most patterns that cannot match. */
+  public boolean skipsPatterns() {
+    return level >= Level.COUNTED_LIMITS;
+  }
+
+  /** Deep calls of a script go on with a stack on the heap, where they overflowed before. */
+  public boolean callsOnHeap() {
+    return level >= Level.COROUTINES;
+  }
+
+  /** A slot whose memory is taken defers further commands, and refuses none for that. */
+  public boolean defersForMemory() {
+    return level >= Level.CROWDED_SLOTS;
+  }
+
   /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
   public boolean codesRefusals() {
     return level >= Level.COUNTED_LIMITS;

@@ -3,16 +3,15 @@ package synod.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import synod.diagnostics.Subscription;
 import synod.heap.Accounts;
 import synod.replica.api.Replica;
 import synod.server.admin.AdminCommands;
 import synod.server.admin.BackupCommands;
-import synod.server.admin.LeaseCommands;
+import synod.server.admin.EpochCommands;
 import synod.server.admin.MemberCommands;
-import synod.server.admin.RepairCommand;
 import synod.server.admin.SaveCommands;
-import synod.server.admin.UpgradeCommands;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
 import synod.server.auth.AclCommands;
@@ -105,10 +104,6 @@ final class ServerParts implements Port, AutoCloseable {
   private final Metrics metrics;
   private final SentinelCommands sentinel;
 
-  ServerParts(ServerSettings settings, Replica replica, EventLoopThread loop) {
-    this(settings, replica, loop, Host.NONE);
-  }
-
   ServerParts(ServerSettings settings, Replica replica, EventLoopThread loop, Host host) {
     this.settings = settings;
     this.running =
@@ -124,7 +119,7 @@ final class ServerParts implements Port, AutoCloseable {
     this.events = new StoreEvents(loop, memory, stats);
     this.startupHold = new StartupHold(replica, events, this::triedToCatchUp);
     holds.add(startupHold);
-    this.pause = new Pause(holds, loop, this::wakeAll);
+    this.pause = new Pause(holds, replica, loop, this::wakeAll);
     this.metrics =
         new Metrics(
             settings.monitoring().metrics().cluster(),
@@ -150,6 +145,8 @@ final class ServerParts implements Port, AutoCloseable {
         new ConnectionHandler.Shared(
             settings,
             connections,
+            commands,
+            holds,
             executor(replica, pubSub),
             pubSub,
             tracking,
@@ -223,21 +220,19 @@ final class ServerParts implements Port, AutoCloseable {
         new MonitoringCommands(monitor, replica.flightRecorder().slowSyncs(), commands).specs());
     var synod = new SynodCommands(replica, store, stats.eventsDropped, costs, pause);
     synod.add(new AdminCommands(replica).specs());
-    synod.add(new RepairCommand(replica).specs());
     synod.add(new BackupCommands(replica, replica).specs());
     synod.add(metrics.specs());
     synod.add(config.belowSynod());
     synod.add(eviction.belowSynod());
     synod.add(new MemberCommands(replica).specs());
-    synod.add(new UpgradeCommands(replica).specs());
-    synod.add(new LeaseCommands(replica, replica).specs());
+    synod.add(new EpochCommands(replica, replica).specs());
     synod.add(new ExplainCommands(replica, replica, locks, connections).specs());
     synod.add(
         new SessionCommands(replica, new DoCommand(replica, access, commands, audit)).specs());
     synod.add(store.specsBelow("synod"));
     synod.add(subscriptions.watchSpecs());
     commands.add(synod.specs());
-    return new CommandExecutor(commands, holds, access, transactions, monitor, costs, locks, audit);
+    return new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit);
   }
 
   private InfoText info(Replica replica, PubSub pubSub, ReplicationRole role, SaveCommands saves) {
@@ -250,36 +245,16 @@ final class ServerParts implements Port, AutoCloseable {
         saves);
   }
 
-  ServerSettings settings() {
-    return settings;
-  }
-
   RunningSettings running() {
     return running;
   }
 
-  AuditLog audit() {
-    return audit;
-  }
-
-  ServerStats stats() {
-    return stats;
-  }
-
-  Connections connections() {
-    return connections;
-  }
-
-  CommandTable commands() {
-    return commands;
-  }
-
-  SubscriberCounts subscribers() {
-    return subscribers;
-  }
-
-  Tracking tracking() {
-    return tracking;
+  /** Does all that depends on time. {@code now}: by {@link System#nanoTime}. */
+  void sweep(long now) {
+    stats.sampleRates(now);
+    audit.sweep(now);
+    tracking.sweep(now);
+    subscribers.sweep(now);
   }
 
   @Override
@@ -306,9 +281,11 @@ final class ServerParts implements Port, AutoCloseable {
     return shared;
   }
 
-  /** Commands that wait until a key has something do so no longer. */
-  void endWaits() {
+  /** Ends all waits. The result completes when each client has its last reply. */
+  CompletableFuture<Void> finish() {
     blocked.stop();
+    return CompletableFuture.allOf(
+        connections.all().stream().map(Connection::finish).toArray(CompletableFuture<?>[]::new));
   }
 
   /** Closes all connections. Unanswered requests get no reply. */

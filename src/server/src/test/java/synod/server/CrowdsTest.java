@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +27,7 @@ final class CrowdsTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return new ServerSettings.Limits(64, MIB, 4 * MIB, 48 * MIB, 64, 4096, Duration.ZERO);
+    return ExampleSettings.limits(64, MIB, 4 * MIB, 48 * MIB, 64, 4096);
   }
 
   @AfterEach
@@ -123,13 +125,37 @@ final class CrowdsTest extends ServerFixture {
     }
   }
 
+  /** Together they send twice the memory, and a refusal would come at once. */
+  @Test
+  void largeWritesWaitUntilTheyCanBeRead() throws Exception {
+    connect(64);
+    replica.hold();
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      List<Future<String>> replies =
+          crowd.stream()
+              .map(each -> threads.submit(() -> each.call("SET", "k", "x".repeat(MIB)).reply()))
+              .toList();
+      while (loop.call(() -> replica.accounts().hasRoom(Account.REQUESTS, MIB))) {
+        Thread.onSpinWait();
+      }
+      replica.releaseAll();
+
+      for (Future<String> reply : replies) {
+        assertEquals("+OK", reply.get());
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
   /** A new server has not seen the password yet, as after a restart. */
   private void restartWithUser() throws IOException {
     try (RawClient admin = new RawClient(server)) {
       assertEquals("+OK", admin.call("ACL", "SETUSER", "app", "on", ">right", "+@all").reply());
     }
     server.close();
-    server = Server.open(new ServerSettings("127.0.0.1", 0, limits()), loop, replica);
+    server = Server.open(ExampleSettings.of(limits()), loop, replica);
   }
 
   @Test

@@ -5,9 +5,11 @@ import synod.commands.HashFields;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.store.caches.Caches;
+import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
+import synod.store.tables.LimitExceeded;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
@@ -27,6 +29,7 @@ public final class StagedSlot {
   private final ExpiryIndex expiry;
   private final Keyspace keys;
   private int commands;
+  private boolean wasCrowdedOut;
 
   /** The bytes of garbage that the slot has deleted since its caches last made room. */
   private long deletedGarbage;
@@ -74,7 +77,7 @@ public final class StagedSlot {
   /** Applies the next command and returns the encoded answer. */
   public Bytes apply(Command command) {
     keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
-    Bytes answer = Calls.apply(command, keys);
+    Bytes answer = answer(command);
     long used = keys.limit().used();
     keys.databases().deleteGarbageForWrites();
     deletedGarbage = used - keys.limit().used();
@@ -107,6 +110,21 @@ public final class StagedSlot {
   public Caches caches() {
     CachedKeys cached = keys.cached();
     return cached == null ? Caches.NONE : cached.caches().staged();
+  }
+
+  private Bytes answer(Command command) {
+    wasCrowdedOut = false;
+    try {
+      return Calls.apply(command, keys);
+    } catch (LimitExceeded limit) {
+      wasCrowdedOut = limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory();
+      return AnswerCodec.refused(limit.refusal().reply(keys.rules()));
+    }
+  }
+
+  /** Whether the last command has changed nothing, and would fit at the start of a slot. */
+  public boolean wasCrowdedOut() {
+    return wasCrowdedOut;
   }
 
   /** Adds all changed keys and the new summary to the changes of the slot. */

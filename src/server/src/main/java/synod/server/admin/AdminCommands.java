@@ -2,13 +2,10 @@ package synod.server.admin;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
-import synod.commands.usage.Category;
 import synod.diagnostics.ReasonText;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
@@ -21,11 +18,14 @@ import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 
 /**
- * The subcommands of {@code SYNOD} that control this replica: elections, readmission, and faults
- * for tests and demonstrations.
+ * The subcommands of {@code SYNOD} that control this replica: elections, its disk, and faults for
+ * tests and demonstrations.
  */
 public final class AdminCommands {
   private static final String QUARANTINED = "quarantined";
+
+  /** The states of an acceptor whose disk no quorum counts on. */
+  private static final List<String> WITHOUT_VOTE = List.of("diverged", QUARANTINED, "learning");
 
   private final Administration replica;
 
@@ -35,21 +35,18 @@ public final class AdminCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
-        CommandSpec.local("elect", 2, "Starts an election", this::elect).in(Category.OPERATOR),
-        CommandSpec.local("lead", 2, "Moves the leadership to this replica", this::lead)
-            .in(Category.OPERATOR),
-        CommandSpec.local(
-                "readmit",
-                2,
-                "Lets an acceptor with a lost disk answer again, if safe",
-                this::readmit)
-            .in(Category.OPERATOR),
-        CommandSpec.local("crash", 3, "role: makes the role throw", this::crash)
-            .in(Category.OPERATOR),
-        CommandSpec.local("cut", 3, "replica: drops all messages to and from it", this::cut)
-            .in(Category.OPERATOR),
-        CommandSpec.local("heal", -2, "[replica]: ends cut, for one or all", this::heal)
-            .in(Category.OPERATOR));
+        CommandSpec.act("elect", 2, "Starts an election", this::elect),
+        CommandSpec.act("lead", 2, "Moves the leadership to this replica", this::lead),
+        CommandSpec.act(
+            "readmit", 2, "Lets an acceptor with a lost disk answer again, if safe", this::readmit),
+        CommandSpec.act(
+            "repair",
+            2,
+            "Ends this replica; its next start sets its state aside, and learns a new one",
+            this::repair),
+        CommandSpec.act("crash", 3, "role: makes the role throw", this::crash),
+        CommandSpec.act("cut", 3, "replica: drops all messages to and from it", this::cut),
+        CommandSpec.act("heal", -2, "[replica]: ends cut, for one or all", this::heal));
   }
 
   // ---------------------------------------------------------------- elections and disks
@@ -62,12 +59,8 @@ public final class AdminCommands {
 
   private void requireVoter(String otherwise) {
     if (MemberCommands.isNonVoting(replica)) {
-      throw CommandError.of(
-          "replica "
-              + replica.self()
-              + " "
-              + otherwise
-              + ": it only learns; 'members' shows the voters");
+      throw CommandError.formatted(
+          "replica %s %s: it only learns; 'members' shows the voters", replica.self(), otherwise);
     }
   }
 
@@ -88,20 +81,11 @@ public final class AdminCommands {
   }
 
   private void readmit(Call call) {
-    String state =
-        replica.status().roles().stream()
-            .filter(role -> role.name() == RoleName.ACCEPTOR)
-            .map(Status.Role::state)
-            .findFirst()
-            .orElse("unknown");
+    String state = replica.status().stateOf(RoleName.ACCEPTOR);
     if (!state.equals(QUARANTINED)) {
-      throw CommandError.of(
-          String.format(
-              Locale.ROOT,
-              "nothing to readmit: the disk of replica %s is %s, not %s",
-              replica.self(),
-              state,
-              QUARANTINED));
+      throw CommandError.formatted(
+          "nothing to readmit: the disk of replica %s is %s, not %s",
+          replica.self(), state, QUARANTINED);
     }
     Epoch now = replica.members();
     MemberPlan.requireMember(now, replica.self());
@@ -109,6 +93,16 @@ public final class AdminCommands {
         now.next(now.level(), now.members(), now.quorums()),
         Set.of(replica.self()),
         outcome -> call.answer(Outcomes.ofChange(outcome, Reply.OK)));
+  }
+
+  /** The first half of the console's {@code repair}. */
+  private void repair(Call call) {
+    if (!WITHOUT_VOTE.contains(replica.status().stateOf(RoleName.ACCEPTOR))) {
+      throw CommandError.formatted(
+          "nothing to repair: replica %s is a voter, and no majority has another state",
+          replica.self());
+    }
+    replica.repair(() -> call.postAnswer(Reply.OK));
   }
 
   // ---------------------------------------------------------------- faults
@@ -120,14 +114,10 @@ public final class AdminCommands {
   }
 
   private static CommandError unknownRole(Call call) {
-    return CommandError.of(
-        String.format(
-            Locale.ROOT,
-            "unknown role '%s'. Try one of: %s",
-            Arguments.quoted(call.argument(2)),
-            Arrays.stream(RoleName.values())
-                .map(RoleName::toString)
-                .collect(Collectors.joining(", "))));
+    return CommandError.formatted(
+        "unknown role '%s'. Try one of: %s",
+        call.quoted(2),
+        Arrays.stream(RoleName.values()).map(RoleName::toString).collect(Collectors.joining(", ")));
   }
 
   private void cut(Call call) {
@@ -155,13 +145,8 @@ public final class AdminCommands {
         .findFirst()
         .orElseThrow(
             () ->
-                CommandError.of(
-                    String.format(
-                        Locale.ROOT,
-                        "'%s' is no other replica. Try one of: %s",
-                        Arguments.quoted(call.argument(2)),
-                        peers.stream()
-                            .map(ReplicaId::toString)
-                            .collect(Collectors.joining(", ")))));
+                CommandError.formatted(
+                    "'%s' is no other replica. Try one of: %s",
+                    call.quoted(2), ReplicaId.join(", ", peers)));
   }
 }

@@ -8,11 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Reply;
-import synod.commands.usage.Category;
 import synod.diagnostics.Status;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Epoch;
@@ -54,19 +52,15 @@ public final class MemberCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
-        CommandSpec.local("members", 2, "The members, and where they are", this::members)
-            .in(Category.CONNECTION),
-        CommandSpec.local(
+        CommandSpec.basic("members", 2, "The members, and where they are", this::members),
+        CommandSpec.act(
                 "member",
                 -4,
                 "ADD|REMOVE|REPLACE|MOVE|SET id... [DRYRUN]: changes the members",
                 this::member)
-            .onlyAsksIf(MemberArguments::endsWithDryRun)
-            .in(Category.OPERATOR),
-        CommandSpec.local(
-                "quorums", -4, "phase1 phase2 [DRYRUN]: changes the quorums", this::quorums)
-            .onlyAsksIf(MemberArguments::endsWithDryRun)
-            .in(Category.OPERATOR));
+            .onlyAsksIf(MemberArguments::endsWithDryRun),
+        CommandSpec.act("quorums", -4, "phase1 phase2 [DRYRUN]: changes the quorums", this::quorums)
+            .onlyAsksIf(MemberArguments::endsWithDryRun));
   }
 
   // ---------------------------------------------------------------- MEMBERS
@@ -138,9 +132,9 @@ public final class MemberCommands {
             .collect(Collectors.joining(" "));
     fields.put("non_voting", nonVoters);
     fields.put("learners", nonVoters);
-    fields.put("maxmemory_of", StatusFields.line(replica.leastMemory()));
+    fields.put("maxmemory_of", ReplicaId.join(" ", replica.leastMemory()));
     fields.put("disk_wait_ms", Long.toString(replica.flightRecorder().waitsForDisk() / 1_000));
-    fields.putAll(LeaseCommands.fields(replica));
+    fields.putAll(EpochCommands.leaseFields(replica));
     fields.putAll(BackupFields.of(replica));
     if (isNonVoting(replica)) {
       fields.computeIfPresent(
@@ -156,7 +150,7 @@ public final class MemberCommands {
     if (what.equals("QUORUMS")) {
       throw CommandError.of("say SYNOD QUORUMS phase1 phase2, without MEMBER");
     }
-    MemberArguments arguments = MemberArguments.parse(texts(call, 3));
+    MemberArguments arguments = MemberArguments.parse(call.textsFrom(3));
     if (List.of("ADD", "REPLACE").contains(what) && !arguments.isDryRun()) {
       requireAccepted(arguments);
     }
@@ -166,22 +160,15 @@ public final class MemberCommands {
   /** The change would wait in vain, since a refused replica cannot tell its disk. */
   private void requireAccepted(MemberArguments arguments) {
     Map<ReplicaId, String> refused = replica.status().refused();
-    arguments.members().stream()
-        .map(MemberArguments.Named::id)
-        .filter(refused::containsKey)
-        .findFirst()
-        .ifPresent(
-            id -> {
-              throw CommandError.of("replica " + id + " is refused: " + refused.get(id));
-            });
+    for (ReplicaId id : arguments.ids()) {
+      if (refused.containsKey(id)) {
+        throw CommandError.of("replica " + id + " is refused: " + refused.get(id));
+      }
+    }
   }
 
   private void quorums(Call call) {
-    change(call, "QUORUMS", MemberArguments.parseQuorums(texts(call, 2)));
-  }
-
-  private static List<String> texts(Call call, int from) {
-    return call.arguments().subList(from, call.size()).stream().map(Bytes::utf8).toList();
+    change(call, "QUORUMS", MemberArguments.parseQuorums(call.textsFrom(2)));
   }
 
   private void change(Call call, String what, MemberArguments arguments) {
@@ -194,12 +181,7 @@ public final class MemberCommands {
       List<String> done = new ArrayList<>(plan.text());
       done.add("OK");
       // A silent member would keep the disk that it had.
-      boolean isReplaced = what.equals("REPLACE");
-      Set<ReplicaId> needed =
-          arguments.members().stream()
-              .map(MemberArguments.Named::id)
-              .filter(id -> isReplaced)
-              .collect(Collectors.toSet());
+      Set<ReplicaId> needed = what.equals("REPLACE") ? Set.copyOf(arguments.ids()) : Set.of();
       change(plan, needed, call, Reply.texts(done));
     }
   }

@@ -1,13 +1,11 @@
 package synod.server.admin;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Level;
 import synod.commands.CommandError;
@@ -55,13 +53,9 @@ record MemberPlan(Epoch next, List<String> text) {
 
   private static void requireEpoch(Epoch now, ReplicaId here, int seen) {
     if (now.number() > seen) {
-      throw CommandError.of(
-          String.format(
-              Locale.ROOT,
-              "the members have changed since epoch %d. In epoch %d they are %s",
-              seen,
-              now.number(),
-              now.describe()));
+      throw CommandError.formatted(
+          "the members have changed since epoch %d. In epoch %d they are %s",
+          seen, now.number(), now.describe());
     }
     if (now.number() < seen) {
       throw elsewhere(
@@ -72,7 +66,7 @@ record MemberPlan(Epoch next, List<String> text) {
 
   /** {@code others} may be asked. */
   private static CommandError elsewhere(String why, List<ReplicaId> others) {
-    String ids = others.stream().map(ReplicaId::toString).collect(Collectors.joining(", "));
+    String ids = ReplicaId.join(", ", others);
     return new CommandError(Outcomes.ELSEWHERE + " " + why + ": ask another member (" + ids + ")");
   }
 
@@ -111,10 +105,7 @@ record MemberPlan(Epoch next, List<String> text) {
           && !change.equals("REPLACE")) {
         throw CommandError.of("nothing would change: the members are " + now.describe());
       }
-      List<ReplicaId> onNewDisks =
-          change.equals("REPLACE")
-              ? arguments.members().stream().map(Named::id).toList()
-              : List.of();
+      List<ReplicaId> onNewDisks = change.equals("REPLACE") ? arguments.ids() : List.of();
       return new MemberPlan(next, new MemberChangeText(now, next, onNewDisks).lines());
     }
 
@@ -136,12 +127,10 @@ record MemberPlan(Epoch next, List<String> text) {
     private List<Member> add() {
       for (Named named : arguments.members()) {
         if (now.member(named.id()).isPresent()) {
-          throw CommandError.of(
-              String.format(
-                  Locale.ROOT,
-                  "replica %1$s is a member already: REPLACE %1$s takes its new disk, MOVE %1$s its"
-                      + " new address",
-                  named.id()));
+          throw CommandError.formatted(
+              "replica %1$s is a member already: REPLACE %1$s takes its new disk, MOVE %1$s its"
+                  + " new address",
+              named.id());
         }
       }
       return Stream.concat(now.members().stream(), arguments.members().stream().map(this::member))
@@ -166,15 +155,9 @@ record MemberPlan(Epoch next, List<String> text) {
           throw withoutAddress(named.id());
         }
       }
-      return now.members().stream()
-          .map(
-              member ->
-                  arguments.members().stream()
-                      .filter(named -> named.id().equals(member.id()))
-                      .findFirst()
-                      .map(this::member)
-                      .orElse(member))
-          .toList();
+      Map<ReplicaId, Member> moved = new TreeMap<>();
+      arguments.members().forEach(named -> moved.put(named.id(), member(named)));
+      return now.members().stream().map(member -> moved.getOrDefault(member.id(), member)).toList();
     }
 
     private List<ReplicaId> knownPlainIds(String change) {
@@ -184,12 +167,13 @@ record MemberPlan(Epoch next, List<String> text) {
           throw CommandError.of("SYNOD MEMBER " + change + " takes ids only");
         }
       }
-      return arguments.members().stream().map(Named::id).toList();
+      return arguments.ids();
     }
 
     private void known(ReplicaId id) {
       if (now.member(id).isEmpty()) {
-        throw CommandError.of("replica " + id + " is no member. The members are " + ids(now));
+        throw CommandError.of(
+            "replica " + id + " is no member. The members are " + ReplicaId.join(" ", now.ids()));
       }
     }
 
@@ -209,12 +193,10 @@ record MemberPlan(Epoch next, List<String> text) {
     }
 
     private static CommandError withoutAddress(ReplicaId id) {
-      return CommandError.of(
-          String.format(
-              Locale.ROOT,
-              "where is replica %1$s? Name its host and ports: %1$s HOST ARTERY-PORT LINK-PORT"
-                  + " CLIENT-PORT",
-              id));
+      return CommandError.formatted(
+          "where is replica %1$s? Name its host and ports: %1$s HOST ARTERY-PORT LINK-PORT"
+              + " CLIENT-PORT",
+          id);
     }
 
     // -------------------------------------------------------------- what would stop the store
@@ -261,15 +243,13 @@ record MemberPlan(Epoch next, List<String> text) {
       Optional<Member> local = members.stream().filter(Maker::isLocal).findFirst();
       Optional<Member> remote = members.stream().filter(member -> !isLocal(member)).findFirst();
       if (local.isPresent() && remote.isPresent()) {
-        throw CommandError.of(
-            String.format(
-                Locale.ROOT,
-                "replica %s at %s could not reach replica %s at %s, an address of that machine"
-                    + " alone: give all members hosts that the others reach",
-                remote.get().id(),
-                remote.get().address().host(),
-                local.get().id(),
-                local.get().address().host()));
+        throw CommandError.formatted(
+            "replica %s at %s could not reach replica %s at %s, an address of that machine"
+                + " alone: give all members hosts that the others reach",
+            remote.get().id(),
+            remote.get().address().host(),
+            local.get().id(),
+            local.get().address().host());
       }
     }
 
@@ -278,14 +258,11 @@ record MemberPlan(Epoch next, List<String> text) {
     }
 
     private static CommandError taken(ReplicaId id, String address, ReplicaId other) {
-      return CommandError.of(
-          "replica "
-              + id
-              + " cannot listen at "
-              + address
-              + (other.equals(id)
-                  ? " for two things: give it three ports"
-                  : ": replica " + other + " does"));
+      String why =
+          other.equals(id)
+              ? " for two things: give it three ports"
+              : ": replica " + other + " does";
+      return CommandError.of("replica " + id + " cannot listen at " + address + why);
     }
 
     private static boolean isLocal(Member member) {
@@ -299,23 +276,12 @@ record MemberPlan(Epoch next, List<String> text) {
       Quorums quorums =
           arguments.quorums().orElse(asBefore ? now.quorums() : Quorums.majority(voters));
       if (!quorums.meet(voters)) {
-        throw CommandError.of(
-            String.format(
-                Locale.ROOT,
-                "quorums of %d and %d among %d voters need not meet, and writes could be lost:"
-                    + " neither may be more than %d, and together they must be more",
-                quorums.phase1(),
-                quorums.phase2(),
-                voters,
-                voters));
+        throw CommandError.formatted(
+            "quorums of %d and %d among %d voters need not meet, and writes could be lost:"
+                + " neither may be more than %d, and together they must be more",
+            quorums.phase1(), quorums.phase2(), voters, voters);
       }
       return quorums;
     }
-  }
-
-  static String ids(Epoch epoch) {
-    List<String> ids = new ArrayList<>();
-    epoch.ids().forEach(id -> ids.add(id.toString()));
-    return String.join(" ", ids);
   }
 }

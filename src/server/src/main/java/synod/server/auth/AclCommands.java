@@ -26,16 +26,15 @@ import synod.server.call.StoreEvents;
 import synod.server.call.Subcommands;
 import synod.store.log.Answer;
 import synod.store.log.Command;
-import synod.store.log.Outcome;
 
 /**
  * {@code ACL}: users as Redis has them. {@code SETUSER} computes the new rules here, and replaces
  * the old ones in the state if they are still the same. Otherwise it begins anew.
  */
 public final class AclCommands {
-  /** Others would have to change the same user as often at the same time. */
   private static final Answer CHANGED = new Answer.Replied(Reply.of(true));
 
+  /** Others would have to change the same user as often at the same time. */
   private static final int MAX_TRIES = 20;
 
   private static final int MAX_BITS = 4096;
@@ -76,26 +75,21 @@ public final class AclCommands {
                 CommandSpec.exclusive("deluser", -3, "user...: deletes users", this::deleteUsers)
                     .with(Trait.AUDITED)
                     .in(Category.ADMIN),
-                CommandSpec.local("getuser", 3, "user: its rules", this::getUser)
-                    .in(Category.ADMIN),
-                CommandSpec.local("list", 2, "All users with their rules", this::list)
-                    .in(Category.ADMIN),
-                CommandSpec.local("users", 2, "The names of all users", this::users)
-                    .in(Category.ADMIN),
+                CommandSpec.admin("getuser", 3, "user: its rules", this::getUser),
+                CommandSpec.admin("list", 2, "All users with their rules", this::list),
+                CommandSpec.admin("users", 2, "The names of all users", this::users),
                 CommandSpec.local("whoami", 2, "The user of this connection", AclCommands::whoAmI)
                     .in(Category.SLOW),
                 CommandSpec.local("cat", -2, "[category]: its commands, or all", this::categories)
                     .in(Category.SLOW),
-                CommandSpec.local(
+                CommandSpec.admin(
                         "log", -2, "[count|RESET]: refused log-ins and commands", this::log)
                     .with(Trait.AUDITED)
-                    .onlyAsksIf(arguments -> !isReset(arguments))
-                    .in(Category.ADMIN),
+                    .onlyAsksIf(arguments -> !isReset(arguments)),
                 CommandSpec.local("genpass", -2, "[bits]: a new password", this::newPassword)
                     .in(Category.SLOW),
-                CommandSpec.local(
-                        "dryrun", -4, "user command...: whether it may run it", this::dryRun)
-                    .in(Category.ADMIN)));
+                CommandSpec.admin(
+                    "dryrun", -4, "user command...: whether it may run it", this::dryRun)));
     return List.of(acl.spec("Users and their rights").with(Trait.HAS_SECRETS));
   }
 
@@ -117,7 +111,7 @@ public final class AclCommands {
     Optional<Bytes> before = access.users().stored(name);
     User user = access.users().toChange(name);
     Set<String> commands = table.withSubcommands().keySet();
-    List<Bytes> rules = UserRules.withWholeSelectors(call.arguments().subList(3, call.size()));
+    List<Bytes> rules = UserRules.withWholeSelectors(call.from(3));
     logins.hash(
         call,
         () -> withRules(user, rules, commands),
@@ -163,8 +157,7 @@ public final class AclCommands {
   }
 
   private void deleteUsers(Call call) {
-    List<String> names =
-        call.arguments().subList(2, call.size()).stream().map(Bytes::utf8).toList();
+    List<String> names = call.textsFrom(2);
     if (names.contains(User.DEFAULT)) {
       throw CommandError.of("The 'default' user cannot be removed");
     }
@@ -190,23 +183,13 @@ public final class AclCommands {
 
   /** Runs work once this replica knows all earlier changes. */
   private void withNewestUsers(Call call, Runnable work) {
-    replica.read(events.after(outcome -> continueAfter(call, outcome, answer -> work.run())));
+    replica.read(events.after(Outcomes.ifDone(call, done -> work.run())));
   }
 
   private void change(Call call, Command.ChangeUser change, Consumer<Boolean> then) {
     replica.write(
         change,
-        events.after(
-            outcome ->
-                continueAfter(call, outcome, answer -> then.accept(answer.equals(CHANGED)))));
-  }
-
-  private void continueAfter(Call call, Outcome outcome, Consumer<Answer> then) {
-    if (outcome instanceof Outcome.Done done) {
-      call.run(() -> then.accept(done.answer()));
-    } else {
-      call.answer(Outcomes.ofOutcome(outcome, answer -> Reply.NIL));
-    }
+        events.after(Outcomes.ifDone(call, done -> then.accept(done.answer().equals(CHANGED)))));
   }
 
   // ---------------------------------------------------------------- users
@@ -265,20 +248,8 @@ public final class AclCommands {
     }
     Category wanted =
         Category.find(call.text(2).toLowerCase(Locale.ROOT))
-            .orElseThrow(
-                () ->
-                    CommandError.of(
-                        "Unknown category '" + Arguments.quoted(call.argument(2)) + "'"));
-    List<String> names = new ArrayList<>();
-    table
-        .withSubcommands()
-        .forEach(
-            (name, spec) -> {
-              if (spec.usage().rights().categories().contains(wanted)) {
-                names.add(name);
-              }
-            });
-    call.answer(Reply.texts(names));
+            .orElseThrow(() -> CommandError.of("Unknown category '" + call.quoted(2) + "'"));
+    call.answer(Reply.texts(table.names(usage -> usage.isIn(wanted))));
   }
 
   private void log(Call call) {
@@ -286,13 +257,13 @@ public final class AclCommands {
       access.log().clear();
       call.answer(Reply.OK);
     } else {
-      long count = call.size() == 2 ? DEFAULT_ENTRIES : Arguments.integer(call.argument(2));
+      long count = call.size() == 2 ? DEFAULT_ENTRIES : call.integer(2);
       call.answer(access.log().latest((int) Math.max(0, Math.min(count, Integer.MAX_VALUE))));
     }
   }
 
   private void newPassword(Call call) {
-    long bits = call.size() == 2 ? DEFAULT_BITS : Arguments.integer(call.argument(2));
+    long bits = call.size() == 2 ? DEFAULT_BITS : call.integer(2);
     if (bits < 1 || bits > MAX_BITS) {
       throw CommandError.of(
           "ACL GENPASS argument must be the number of bits for the output password, a positive"
@@ -302,14 +273,12 @@ public final class AclCommands {
   }
 
   private void dryRun(Call call) {
-    List<Bytes> arguments = call.arguments().subList(3, call.size());
+    List<Bytes> arguments = call.from(3);
     User user =
         access
             .users()
             .find(call.text(2), false)
-            .orElseThrow(
-                () ->
-                    CommandError.of("User '" + Arguments.quoted(call.argument(2)) + "' not found"));
+            .orElseThrow(() -> CommandError.of("User '" + call.quoted(2) + "' not found"));
     CommandSpec spec =
         table
             .find(arguments.get(0))

@@ -23,6 +23,7 @@ import synod.commands.usage.Usage.Kind;
 import synod.heap.Account;
 import synod.store.log.Command;
 import synod.store.log.CommandId;
+import synod.store.log.Outcome;
 
 /**
  * One request, from its arrival until its reply is written.
@@ -156,9 +157,23 @@ public final class Call {
     return text(index).equalsIgnoreCase(keyword);
   }
 
-  /** All arguments after the name. */
-  public List<Bytes> afterName() {
-    return request.arguments().subList(1, size());
+  /** The arguments from this index on. */
+  public List<Bytes> from(int index) {
+    return request.arguments().subList(index, size());
+  }
+
+  public List<String> textsFrom(int index) {
+    return from(index).stream().map(Bytes::utf8).toList();
+  }
+
+  /** Throws a {@link CommandError} if the argument is no integer. */
+  public long integer(int index) {
+    return Arguments.integer(argument(index));
+  }
+
+  /** The argument as an error may repeat it. */
+  public String quoted(int index) {
+    return Arguments.quoted(argument(index));
   }
 
   /** Sets the RESP version of the reply. A later HELLO in the pipeline must not change it. */
@@ -199,17 +214,14 @@ public final class Call {
     return written;
   }
 
-  /** See {@link synod.store.log.Outcome.Done}. */
-  void setCost(long steps) {
-    whole.cost = steps;
+  /** Notes what a command of this call has cost, and what it has cleared. */
+  void hasRun(Outcome.Done done) {
+    whole.cost = done.cost() > 0 ? done.cost() : whole.cost;
+    whole.clearings = done.clearings().isEmpty() ? whole.clearings : done.clearings();
   }
 
   public long cost() {
     return cost;
-  }
-
-  void setClearings(List<Clearing> done) {
-    whole.clearings = done;
   }
 
   /** What the command has done to whole databases, also through scripts. */
@@ -315,9 +327,7 @@ public final class Call {
       answer(bad.reply());
     } catch (RuntimeException fault) {
       LOG.error(
-          "closing a connection after an internal error in {}",
-          UserText.inLine(Arguments.quoted(argument(0))),
-          fault);
+          "closing a connection after an internal error in {}", UserText.inLine(quoted(0)), fault);
       connection.close();
     }
   }

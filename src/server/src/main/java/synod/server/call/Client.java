@@ -89,10 +89,6 @@ public final class Client {
     return address;
   }
 
-  public String localAddress() {
-    return localAddress;
-  }
-
   public void setLastCommand(String command) {
     lastCommand = command;
     modeProbe.asks(command);
@@ -300,7 +296,6 @@ public final class Client {
     memory.payLast(false);
     touchesKeys = true;
     transaction.end();
-    transaction.release();
   }
 
   /**

@@ -1,5 +1,6 @@
 package synod.server.call;
 
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.commands.Reply;
 import synod.commands.table.Wait;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -47,6 +49,23 @@ public record CommandSpec(
     return new CommandSpec(new Usage(name, arity, Kind.LOCAL, Keys.NONE, summary), handler);
   }
 
+  /** A local command that administers or watches the server. */
+  public static CommandSpec admin(String name, int arity, String summary, Consumer<Call> handler) {
+    return local(name, arity, summary, handler).in(Category.ADMIN);
+  }
+
+  /**
+   * A local command that changes the replica or the cluster. The log records it: {@link #isAct}.
+   */
+  public static CommandSpec act(String name, int arity, String summary, Consumer<Call> handler) {
+    return local(name, arity, summary, handler).in(Category.OPERATOR);
+  }
+
+  /** A local command in the category {@code connection}, which any ordinary client needs. */
+  public static CommandSpec basic(String name, int arity, String summary, Consumer<Call> handler) {
+    return local(name, arity, summary, handler).in(Category.CONNECTION);
+  }
+
   public CommandSpec in(Category... categories) {
     return withUsage(usage.in(categories));
   }
@@ -76,6 +95,10 @@ public record CommandSpec(
     CommandSpec named = resolve(arguments);
     return (named.usage.has(Trait.AUDITED) || named.usage.isIn(Category.OPERATOR))
         && !named.isQuestion.test(arguments);
+  }
+
+  public Collection<CommandSpec> below() {
+    return subcommands.map(Subcommands::all).orElse(List.of());
   }
 
   /** The subcommand that the request names, or else this command. */
@@ -110,5 +133,12 @@ public record CommandSpec(
     return Wait.of(usage, arguments, 0).isPresent()
         ? Kind.EXCLUSIVE
         : resolve(arguments).usage().kind();
+  }
+
+  /** The error for a wrong number of arguments, or for an unknown subcommand. */
+  public Optional<Reply> mistake(Call call) {
+    return usage.accepts(call.size())
+        ? subcommands.flatMap(parts -> parts.refusal(call))
+        : Optional.of(usage.wrongArity().reply());
   }
 }

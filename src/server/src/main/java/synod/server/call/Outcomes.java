@@ -1,8 +1,6 @@
 package synod.server.call;
 
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -52,14 +50,22 @@ public final class Outcomes {
   /** Answers a call. {@code done} converts every answer, also a refusal. */
   public static Consumer<Outcome> toAny(Call call, Function<Answer, Reply> done) {
     return outcome -> {
-      if (outcome instanceof Outcome.Done ended && ended.cost() > 0) {
-        call.setCost(ended.cost());
-      }
-      if (outcome instanceof Outcome.Done ended && !ended.clearings().isEmpty()) {
-        call.setClearings(ended.clearings());
+      if (outcome instanceof Outcome.Done ended) {
+        call.hasRun(ended);
       }
       // The gateway calls back, and an exception there would end the process.
       call.run(() -> call.answer(ofOutcome(outcome, done)));
+    };
+  }
+
+  /** Goes on with a call if the outcome is done, and else answers it with the error. */
+  public static Consumer<Outcome> ifDone(Call call, Consumer<Outcome.Done> step) {
+    return outcome -> {
+      if (outcome instanceof Outcome.Done done) {
+        call.run(() -> step.accept(done));
+      } else {
+        call.answer(ofOutcome(outcome, none -> Reply.NIL));
+      }
     };
   }
 
@@ -71,13 +77,8 @@ public final class Outcomes {
       return notDone(not);
     }
     Outcome.Unknown unknown = (Outcome.Unknown) outcome;
-    return new Reply.Failure(
-        String.format(
-            Locale.ROOT,
-            "UNKNOWN session=%d number=%d %s",
-            unknown.session(),
-            unknown.number(),
-            unknown.reason()));
+    String id = "session=" + unknown.session() + " number=" + unknown.number();
+    return new Reply.Failure("UNKNOWN " + id + " " + unknown.reason());
   }
 
   public static Reply notDone(Outcome.NotDone refusal) {
@@ -121,19 +122,13 @@ public final class Outcomes {
     if (answer instanceof Answer.Refused refused) {
       return new Reply.Failure(refused.reason());
     }
-    SessionAnswer ofSession = (SessionAnswer) answer;
-    return ofSession instanceof SessionAnswer.Alive alive
-        ? new Reply.Int(alive.session())
-        : refusal(ofSession).orElse(Reply.OK);
+    if (answer instanceof SessionAnswer.Refusal refusal) {
+      return new Reply.Failure(text(refusal.reason()));
+    }
+    return answer instanceof SessionAnswer.Alive alive ? new Reply.Int(alive.session()) : Reply.OK;
   }
 
   // ---------------------------------------------------------------- sessions
-
-  private static Optional<Reply> refusal(SessionAnswer answer) {
-    return answer instanceof SessionAnswer.Refusal refusal
-        ? Optional.of(new Reply.Failure(text(refusal.reason())))
-        : Optional.empty();
-  }
 
   private static String text(SessionAnswer.Reason reason) {
     return switch (reason) {
@@ -155,13 +150,13 @@ public final class Outcomes {
   public static Reply outcomeOfCommand(Answer answer) {
     SessionAnswer outcome = (SessionAnswer) answer;
     if (outcome instanceof SessionAnswer.Applied was) {
-      return new Reply.Array(List.of(Reply.text("done"), ofAnswer(was.answer(), reply -> reply)));
+      return Reply.array(Reply.text("done"), ofAnswer(was.answer(), reply -> reply));
     }
     return switch (((SessionAnswer.Refusal) outcome).reason()) {
       case SEALED -> Reply.texts(List.of("not-done"));
       case ANSWER_NOT_SAVED -> Reply.texts(List.of("done"));
       case EXPIRED, FORGOTTEN -> Reply.texts(List.of("expired"));
-      default -> refusal(outcome).orElseThrow();
+      default -> ofAnswer(outcome, reply -> reply);
     };
   }
 }

@@ -29,9 +29,9 @@ import synod.server.call.Subcommands;
 import synod.store.StoreReader;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
 import synod.store.log.ReplyCodec;
-import synod.store.tables.ByteSink;
 
 /** Runs the commands of the replicated store. */
 public final class StoreAccess {
@@ -81,19 +81,17 @@ public final class StoreAccess {
         all.add(spec(command.usage(), call -> execute(call, command)));
       }
     }
-    all.add(
-        new Subcommands("script", Category.SCRIPTING, specsBelow("script")).spec("Scripts in Lua"));
-    all.add(
-        new Subcommands("function", Category.SCRIPTING, specsBelow("function"))
-            .spec("Libraries of functions in Lua"));
-    all.add(
-        new Subcommands("object", Category.KEYSPACE, specsBelow("object")).spec("About a value"));
-    all.add(
-        new Subcommands("memory", Category.SLOW, specsBelow("memory")).spec("The memory of a key"));
-    all.add(
-        new Subcommands("xgroup", Category.STREAM, specsBelow("xgroup")).spec("Consumer groups"));
-    all.add(new Subcommands("xinfo", Category.STREAM, specsBelow("xinfo")).spec("About a stream"));
+    all.add(parent("script", Category.SCRIPTING, "Scripts in Lua"));
+    all.add(parent("function", Category.SCRIPTING, "Libraries of functions in Lua"));
+    all.add(parent("object", Category.KEYSPACE, "About a value"));
+    all.add(parent("memory", Category.SLOW, "The memory of a key"));
+    all.add(parent("xgroup", Category.STREAM, "Consumer groups"));
+    all.add(parent("xinfo", Category.STREAM, "About a stream"));
     return all;
+  }
+
+  private CommandSpec parent(String name, Category ofHelp, String summary) {
+    return new Subcommands(name, ofHelp, specsBelow(name)).spec(summary);
   }
 
   /** The subcommands of a command. */
@@ -146,7 +144,7 @@ public final class StoreAccess {
     if (usage.kind() == Usage.Kind.READ) {
       reads.begin(call, usage, limits);
     } else {
-      write(call, new Command.Call(call.arguments(), limits));
+      write(call, new Command.Call(call.arguments(), limits), reply -> reply);
     }
   }
 
@@ -154,10 +152,9 @@ public final class StoreAccess {
   void requireLevel(RedisCommand command) {
     int level = replica.level();
     if (level > 0 && level < command.level()) {
-      throw CommandError.of(
-          "'"
-              + command.usage().name()
-              + "' is new in this version: 'upgrade finish' in the console permits it");
+      throw CommandError.formatted(
+          "'%s' is new in this version: 'upgrade finish' in the console permits it",
+          command.usage().name());
     }
   }
 
@@ -199,10 +196,6 @@ public final class StoreAccess {
     replica.read(then);
   }
 
-  void write(Call call, Command command) {
-    write(call, command, reply -> reply);
-  }
-
   /** {@code done} converts the reply of the command. */
   public void write(Call call, Command command, UnaryOperator<Reply> done) {
     databases.requireLevel(call.database());
@@ -210,8 +203,9 @@ public final class StoreAccess {
     call.writes(command);
     call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
     if (call.commandId().isPresent()) {
-      new NumberedCommand(replica, access, call, held)
-          .execute(new Command.Numbered(call.commandId().get(), command));
+      var request =
+          new SessionRequest.Execute(new Command.Numbered(call.commandId().get(), command));
+      new NumberedCommand(replica, access, call, held).send(request, true);
     } else {
       replica.write(command, call.connection().pipeline().riders(), Outcomes.to(call, held));
     }
@@ -222,15 +216,14 @@ public final class StoreAccess {
     if (reply instanceof Reply.Simple || reply instanceof Reply.Int) {
       return reply;
     }
-    ByteSink.Counter size = new ByteSink.Counter();
-    ReplyCodec.encode(reply, size);
-    if (size.size() <= LARGE_REPLY) {
+    long size = ReplyCodec.size(reply);
+    if (size <= LARGE_REPLY) {
       return reply;
     }
-    if (!call.client().memory().mayTake(Account.ANSWERS, size.size())) {
+    if (!call.client().memory().mayTake(Account.ANSWERS, size)) {
       return DROPPED;
     }
-    call.countAnswer(size.size());
+    call.countAnswer(size);
     return reply;
   }
 }

@@ -3,14 +3,16 @@ package synod.server.general;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.script.ReadOnlyScripts;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
+import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Hold;
@@ -25,37 +27,43 @@ public final class Pause implements Hold {
   private static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
 
   private final Holds holds;
+  private final ReplicatedStore store;
   private final EventLoopThread loop;
   private final Runnable ended;
-  private Optional<Period> period = Optional.empty();
 
-  /** Until when, by {@link System#nanoTime}, and for which requests. */
-  private record Period(long end, boolean isOfWrites) {
-    boolean holds(Call call) {
-      return (!isOfWrites || mayWrite(call)) && System.nanoTime() - end < 0;
+  /** The pause lasts until then, by {@link System#nanoTime}. */
+  private long end = System.nanoTime();
+
+  private boolean isOfWrites;
+
+  /** As in Redis, {@code PUBLISH} counts as a write, and so does a script that may write. */
+  private boolean mayWrite(Call call) {
+    if (call.has(Trait.RUNS_QUEUED)) {
+      return call.client().transaction().calls().stream().anyMatch(this::isWriteOfStore);
     }
+    List<Bytes> request = call.arguments();
+    return call.spec().filter(spec -> writes(spec.resolve(request).usage(), request)).isPresent();
   }
 
-  /** As in Redis, {@code PUBLISH} and scripts count as writes. */
-  private static boolean mayWrite(Call call) {
-    return call.has(Trait.RUNS_QUEUED)
-        ? call.client().transaction().calls().stream().anyMatch(Pause::isWriteOfStore)
-        : call.spec()
-            .filter(spec -> spec.resolve(call.arguments()).usage().kind().isWrite())
-            .isPresent();
-  }
-
-  private static boolean isWriteOfStore(List<Bytes> request) {
+  private boolean isWriteOfStore(List<Bytes> request) {
     return RedisCommands.find(new Arguments(request))
-        .filter(command -> command.usage().kind().isWrite())
+        .filter(command -> writes(command.usage(), request))
         .isPresent();
+  }
+
+  private boolean writes(Usage usage, List<Bytes> request) {
+    return usage.kind().isWrite()
+        && !store
+            .state()
+            .inspect(0, keys -> ReadOnlyScripts.includes(new Arguments(request), keys));
   }
 
   /**
    * @param holds contains this one during a pause
    * @param ended wakes all connections
    */
-  public Pause(Holds holds, EventLoopThread loop, Runnable ended) {
+  public Pause(Holds holds, ReplicatedStore store, EventLoopThread loop, Runnable ended) {
+    this.store = store;
     this.loop = loop;
     this.holds = holds;
     this.ended = ended;
@@ -70,7 +78,8 @@ public final class Pause implements Hold {
   public boolean admits(Call call) {
     return call.answered()
         || call.spec().filter(spec -> passes(spec, call)).isPresent()
-        || period.filter(now -> now.holds(call)).isEmpty();
+        || (isOfWrites && !mayWrite(call))
+        || remainingNanos() <= 0;
   }
 
   private static boolean passes(CommandSpec spec, Call call) {
@@ -80,37 +89,40 @@ public final class Pause implements Hold {
 
   /** Names the pause in the status of this replica; empty if there is none. */
   String describe() {
-    return period
-        .filter(now -> now.end() - System.nanoTime() > 0)
-        .map(
-            now ->
-                String.format(
-                    Locale.ROOT,
-                    "%s of its clients wait for another %d s, as CLIENT PAUSE asked for; CLIENT"
-                        + " UNPAUSE ends that",
-                    now.isOfWrites() ? "writes" : "all commands",
-                    TimeUnit.NANOSECONDS.toSeconds(now.end() - System.nanoTime())))
-        .orElse("");
+    long left = remainingNanos();
+    if (left <= 0) {
+      return "";
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s of its clients wait for another %d s, as CLIENT PAUSE asked for; CLIENT UNPAUSE"
+            + " ends that",
+        isOfWrites ? "writes" : "all commands",
+        TimeUnit.NANOSECONDS.toSeconds(left));
+  }
+
+  private long remainingNanos() {
+    return end - System.nanoTime();
   }
 
   void begin(long ms, boolean onlyWrites) {
     if (ms > MAX_MS) {
       throw badTimeout();
     }
-    period =
-        Optional.of(new Period(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms), onlyWrites));
+    end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+    isOfWrites = onlyWrites;
     holds.add(this);
     var unused = loop.after(Duration.ofMillis(ms + 1), this::endIfOver);
   }
 
   private void endIfOver() {
-    if (period.filter(now -> now.end() - System.nanoTime() > 0).isEmpty()) {
+    if (remainingNanos() <= 0) {
       end();
     }
   }
 
   void end() {
-    period = Optional.empty();
+    end = System.nanoTime();
     holds.remove(this);
     ended.run();
   }

@@ -2,7 +2,6 @@ package synod.server.general;
 
 import java.time.Instant;
 import java.util.List;
-import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
@@ -17,49 +16,37 @@ import synod.server.monitoring.ReplicaInfo;
 
 /** The commands about the server: {@code INFO}, {@code CONFIG} and their like. */
 public final class ServerCommands {
-  private static final Reply NONE = new Reply.Array(List.of());
 
   private final CommandTable table;
   private final InfoText info;
-  private final Subcommands config;
   private final ServerStats stats;
 
   public ServerCommands(CommandTable table, InfoText info, ServerStats stats) {
     this.stats = stats;
     this.table = table;
     this.info = info;
-    this.config =
-        new Subcommands(
-            "config",
-            Category.SLOW,
-            List.of(
-                CommandSpec.local(
-                        "resetstat", 2, "Sets the counters of INFO to 0", this::resetStats)
-                    .with(Trait.AUDITED)
-                    .in(Category.ADMIN)));
   }
 
   public List<CommandSpec> specs() {
+    CommandSpec resetStat =
+        CommandSpec.admin("resetstat", 2, "Sets the counters of INFO to 0", this::resetStats);
+    CommandSpec modules = CommandSpec.admin("list", 2, "None", call -> call.answer(Reply.array()));
     return List.of(
         CommandSpec.local("info", -1, "The state of the server", info::answer)
             .in(Category.DANGEROUS),
-        config.spec("Settings").with(Trait.HAS_SECRETS),
+        new Subcommands("config", Category.SLOW, List.of(resetStat.with(Trait.AUDITED)))
+            .spec("Settings")
+            .with(Trait.HAS_SECRETS),
         CommandSpec.local("lolwut", -1, "The version of Synod", ServerCommands::version)
             .in(Category.READ, Category.FAST),
         CommandSpec.local("time", 1, "Seconds since 1970, and microseconds", ServerCommands::time)
             .in(Category.FAST),
-        new Subcommands(
-                "module",
-                Category.SLOW,
-                List.of(
-                    CommandSpec.local("list", 2, "None", call -> call.answer(ServerCommands.NONE))
-                        .in(Category.ADMIN)))
-            .spec("There are no modules"));
+        new Subcommands("module", Category.SLOW, List.of(modules)).spec("There are no modules"));
   }
 
   private static void version(Call call) {
     if (call.size() > 2 && call.is(1, "VERSION")) {
-      Arguments.integer(call.argument(2));
+      call.integer(2);
     }
     call.answer(new Reply.Verbatim("Synod ver. " + ReplicaInfo.SYNOD_VERSION + "\n"));
   }

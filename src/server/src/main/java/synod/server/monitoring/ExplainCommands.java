@@ -83,9 +83,8 @@ public final class ExplainCommands {
                 .with(Trait.PASSES_CATCH_UP)
                 .in(Category.ADMIN),
             this::explain),
-        CommandSpec.local(
-                "history", -2, "[count]: elections and crashes of the last hour", this::history)
-            .in(Category.ADMIN));
+        CommandSpec.admin(
+            "history", -2, "[count]: elections and crashes of the last hour", this::history));
   }
 
   private void explain(Call call) {
@@ -108,14 +107,10 @@ public final class ExplainCommands {
   private void explainKey(Call call, DatabaseKey key) {
     data.read(
         time -> data.state().hasDueKey(key.database(), List.of(key.name()), time),
-        outcome -> call.run(() -> explainKey(call, key, outcome)));
+        Outcomes.ifDone(call, read -> explainKey(call, key, read)));
   }
 
   private void explainKey(Call call, DatabaseKey key, Outcome read) {
-    if (!(read instanceof Outcome.Done)) {
-      call.answer(Outcomes.ofOutcome(read, confirmed -> Reply.NIL));
-      return;
-    }
     long version = data.state().versions(key.database(), List.of(key.name())).get(0);
     long newest = version > 0 ? version >> PLACE_BITS : replica.status().applied();
     Map<String, String> fields = ofKey(key, version, Confirmation.timeOf(read));
@@ -201,7 +196,7 @@ public final class ExplainCommands {
   // ---------------------------------------------------------------- HISTORY
 
   private void history(Call call) {
-    long count = call.size() > 2 ? Arguments.integer(call.argument(2)) : DEFAULT_ENTRIES;
+    long count = call.size() > 2 ? call.integer(2) : DEFAULT_ENTRIES;
     if (count < 1 || call.size() > 3) {
       throw CommandError.of("SYNOD HISTORY [count] takes a number of 1 or more");
     }

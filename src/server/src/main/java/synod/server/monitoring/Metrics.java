@@ -81,21 +81,13 @@ public final class Metrics {
       return of.replica;
     }
 
-    private String state(RoleName role) {
-      return status.roles().stream()
-          .filter(one -> one.name() == role)
-          .map(Status.Role::state)
-          .findFirst()
-          .orElse("");
-    }
-
     private boolean isLeading() {
       return status.leader().equals(Optional.of(status.self()))
-          && state(RoleName.PROPOSER).equals("leading");
+          && status.stateOf(RoleName.PROPOSER).equals("leading");
     }
 
     private boolean isCatchingUp() {
-      return List.of("catching-up", "receiving").contains(state(RoleName.LEARNER));
+      return List.of("catching-up", "receiving").contains(status.stateOf(RoleName.LEARNER));
     }
 
     private double ahead() {
@@ -243,8 +235,8 @@ public final class Metrics {
               now -> now.of.memory.used()),
           gauge(
               "synod_request_memory_limit_bytes",
-              "The setting clients.max-memory. Beyond it they borrow from the free heap",
-              now -> now.of.memory.ceiling()),
+              "What the heap has for them now. Beyond it the largest client is closed",
+              now -> now.of.memory.size()),
           gauge(
               "synod_data_memory_bytes",
               "Memory that all keys take",
@@ -396,7 +388,7 @@ public final class Metrics {
         .forEach(
             (kind, all) -> {
               long failed = sum(all, CommandStats::failed);
-              long done = Math.max(0, sum(all, CommandStats::calls) - failed);
+              long done = sum(all, CommandStats::calls) - failed;
               to.sample(done, "kind", kind, "outcome", "done");
               to.sample(failed, "kind", kind, "outcome", "failed");
               to.sample(sum(all, CommandStats::rejected), "kind", kind, "outcome", "refused");

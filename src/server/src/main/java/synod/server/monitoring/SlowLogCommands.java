@@ -33,13 +33,10 @@ public final class SlowLogCommands {
         "slowlog",
         Category.SLOW,
         List.of(
-            CommandSpec.local("get", -2, "[count]: slow commands, the last 10", this::slow)
-                .in(Category.ADMIN),
-            CommandSpec.local("len", 2, "The number of entries", this::slowCount)
-                .in(Category.ADMIN),
-            CommandSpec.local("reset", 2, "Removes all entries", this::clearSlow)
-                .with(Trait.AUDITED)
-                .in(Category.ADMIN)));
+            CommandSpec.admin("get", -2, "[count]: slow commands, the last 10", this::slow),
+            CommandSpec.admin("len", 2, "The number of entries", this::slowCount),
+            CommandSpec.admin("reset", 2, "Removes all entries", this::clearSlow)
+                .with(Trait.AUDITED)));
   }
 
   private Subcommands commandLog() {
@@ -47,20 +44,19 @@ public final class SlowLogCommands {
         "commandlog",
         Category.SLOW,
         List.of(
-            CommandSpec.local("get", 4, "count type: the last entries", this::entries)
-                .in(Category.ADMIN),
-            CommandSpec.local("len", 3, "type: the number of entries", this::length)
-                .in(Category.ADMIN),
-            CommandSpec.local("reset", 3, "type: removes all entries", this::reset)
-                .with(Trait.AUDITED)
-                .in(Category.ADMIN)));
+            CommandSpec.admin("get", 4, "count type: the last entries", this::entries),
+            CommandSpec.admin("len", 3, "type: the number of entries", this::length),
+            CommandSpec.admin("reset", 3, "type: removes all entries", this::reset)
+                .with(Trait.AUDITED)));
   }
 
   // ---------------------------------------------------------------- SLOWLOG
 
   private void slow(Call call) {
-    long count = call.size() == 2 ? DEFAULT_SLOW : count(call);
-    call.answer(latest(count));
+    if (call.size() > 3) {
+      throw new Arguments(call.arguments()).wrongSubcommand();
+    }
+    call.answer(latest(call.size() == 2 ? DEFAULT_SLOW : count(call)));
   }
 
   private Reply latest(long count) {
@@ -68,9 +64,6 @@ public final class SlowLogCommands {
   }
 
   private static long count(Call call) {
-    if (call.size() > 3) {
-      throw new Arguments(call.arguments()).wrongSubcommand();
-    }
     long count = Decimal.parse(call.argument(2)).orElse(Long.MIN_VALUE);
     if (count < -1) {
       throw CommandError.of("count should be greater than or equal to -1");
@@ -79,14 +72,13 @@ public final class SlowLogCommands {
   }
 
   private static Reply reply(CommandMonitor.SlowCommand slow) {
-    return new Reply.Array(
-        List.of(
-            new Reply.Int(slow.id()),
-            new Reply.Int(slow.unixSeconds()),
-            new Reply.Int(slow.micros()),
-            new Reply.Array(slow.arguments().stream().<Reply>map(Reply.Bulk::new).toList()),
-            Reply.text(slow.client().address()),
-            Reply.text(slow.client().name())));
+    return Reply.array(
+        new Reply.Int(slow.id()),
+        new Reply.Int(slow.unixSeconds()),
+        new Reply.Int(slow.micros()),
+        new Reply.Array(slow.arguments().stream().<Reply>map(Reply.Bulk::new).toList()),
+        Reply.text(slow.client().address()),
+        Reply.text(slow.client().name()));
   }
 
   private void slowCount(Call call) {
@@ -101,11 +93,7 @@ public final class SlowLogCommands {
   // ---------------------------------------------------------------- COMMANDLOG
 
   private void entries(Call call) {
-    long count = Decimal.parse(call.argument(2)).orElse(Long.MIN_VALUE);
-    if (count < -1) {
-      throw CommandError.of("count should be greater than or equal to -1");
-    }
-    long wanted = count == -1 ? Long.MAX_VALUE : count;
+    long wanted = count(call);
     call.answer(latest(isSlow(call, 3) ? wanted : 0));
   }
 

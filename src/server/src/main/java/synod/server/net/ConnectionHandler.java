@@ -26,9 +26,11 @@ import synod.heap.Accounts;
 import synod.heap.Share;
 import synod.server.call.Call;
 import synod.server.call.Client;
+import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Feed;
+import synod.server.call.Hold;
 import synod.server.call.Request;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
@@ -88,6 +90,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public record Shared(
       ServerSettings settings,
       Connections connections,
+      CommandTable commands,
+      Hold holds,
       Dispatcher executor,
       PubSub pubSub,
       Tracking tracking,
@@ -202,10 +206,15 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     if (inputEnded) {
       bytes.release();
     } else {
-      input.add(bytes, requests.hasRoom());
+      input.add(bytes, parses());
       startRequests();
       updateAutoRead();
     }
+  }
+
+  /** Whether further bytes would be parsed now. */
+  private boolean parses() {
+    return requests.hasRoom() && !reader.isWaiting();
   }
 
   /** Null if no further request has arrived whole. */
@@ -215,13 +224,13 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       Request request = decoder.decode(input.current());
       if (request != null) {
         shared.stats().commands.increment();
-        return new Call(this, request, shared.executor().find(request.arguments().get(0)));
+        return new Call(this, request, shared.commands().find(request.arguments().get(0)));
       }
     } catch (ProtocolError error) {
       input.clear();
       endWithError(error);
     }
-    Call end = input.hasBacklog() ? null : last;
+    Call end = input.hasBacklog() || reader.isWaiting() ? null : last;
     last = end == null ? last : null;
     return end;
   }
@@ -302,11 +311,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     loop().check();
     if (!inBatch && !wakeupPending) {
       wakeupPending = true;
-      execute(this::process);
+      post(this::process);
     }
   }
 
-  private void execute(Runnable task) {
+  private void post(Runnable task) {
     loop().post(() -> guard(task));
   }
 
@@ -321,7 +330,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private void process() {
     wakeupPending = false;
     inBatch = true;
-    if (input.hasBacklog() && requests.hasRoom()) {
+    if (input.hasBacklog() && parses()) {
       input.advance();
       readAt = System.nanoTime();
     }
@@ -340,7 +349,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     inBatch = false;
     channel.flush();
     updateAutoRead();
-    boolean hasMoreInput = input.hasBacklog() && requests.hasRoom();
+    boolean hasMoreInput = input.hasBacklog() && parses();
     if (hasMoreInput || (writer.hasHadTurn() && requests.isReady())) {
       processLater();
     }
@@ -378,7 +387,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   }
 
   private void updateAutoRead() {
-    boolean on = !inputEnded && ((requests.hasRoom() && !input.hasBacklog()) || readsAhead());
+    boolean on = !inputEnded && ((parses() && !input.hasBacklog()) || readsAhead());
     if (!writer.hasEnded() && channel.config().isAutoRead() != on) {
       channel.config().setAutoRead(on);
     }
@@ -399,7 +408,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isStalled() {
-    return timeouts.isStalled(System.nanoTime(), isListening());
+    return timeouts.isStalled(System.nanoTime(), isListening() || reader.isWaiting())
+        && !(writer.unsentBytes() > 0 && keepAlive.hasSentWithin(ConnectionTimeouts.STALL_NANOS));
   }
 
   @Override
@@ -438,7 +448,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public CompletableFuture<Void> finish() {
     CompletableFuture<Void> finished = new CompletableFuture<>();
     channel.closeFuture().addListener(closed -> finished.complete(null));
-    execute(
+    post(
         () -> {
           if (!inputEnded) {
             endAfter(
@@ -476,7 +486,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void rightsChanged() {
-    execute(
+    post(
         () -> {
           if (client.tracker().isPresent()) {
             client.tracker().get().distrust();
@@ -492,10 +502,6 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void sweep() {
-    execute(this::closeIfExpired);
-  }
-
-  private void closeIfExpired() {
     boolean waitsForMessages = isListening() || client.invalidations().isPresent();
     long idleLimit = shared.connections().idleLimit().toNanos();
     Optional<Timeout> timeout = timeouts.expired(System.nanoTime(), idleLimit, waitsForMessages);
@@ -503,8 +509,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
       LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());
       channel.close();
-    } else if (client.isWaiting()) {
-      updateAutoRead();
+    } else if (client.isWaiting() || reader.isWaiting()) {
+      wake();
     }
   }
 

@@ -45,6 +45,8 @@ public final class PubSubCommands {
               "[PREFIX] key [FROM version]: streams all changes, also those since a version")
           .in(Category.PUBSUB);
 
+  private static final String ONLY_FOR_SUBSCRIBERS =
+      "only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
   private static final String WATCH_USAGE = "SYNOD WATCH [PREFIX] key [FROM version]";
 
   private final PubSub pubSub;
@@ -88,14 +90,13 @@ public final class PubSubCommands {
 
   /** The error for a command that a subscriber cannot use in RESP2. */
   public static Optional<Reply> refusal(Call call) {
-    return call.client().protocol() == 3 || call.has(Trait.FOR_SUBSCRIBERS)
-        ? Optional.empty()
-        : Optional.of(
-            Reply.error(
-                "Can't execute '"
-                    + Arguments.quoted(call.argument(0)).toLowerCase(Locale.ROOT)
-                    + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed"
-                    + " in this context"));
+    if (!call.connection().isSubscriber()
+        || call.client().protocol() == 3
+        || call.has(Trait.FOR_SUBSCRIBERS)) {
+      return Optional.empty();
+    }
+    String name = call.quoted(0).toLowerCase(Locale.ROOT);
+    return Optional.of(Reply.error("Can't execute '" + name + "': " + ONLY_FOR_SUBSCRIBERS));
   }
 
   // ---------------------------------------------------------------- channels
@@ -115,12 +116,12 @@ public final class PubSubCommands {
   /** Answers once for each name. */
   private static void subscribe(Call call, String command, Topic.Kind kind) {
     ClientSubscriptions client = call.connection().subscriptions();
-    if (!client.hasRoomFor(call.afterName())) {
+    if (!client.hasRoomFor(call.from(1))) {
       throw new CommandError(
           "OOM subscriptions take all memory that they may (clients.max-memory)");
     }
     List<Reply> replies = new ArrayList<>();
-    for (Bytes name : call.afterName()) {
+    for (Bytes name : call.from(1)) {
       client.subscribe(new Topic(kind, name));
       replies.add(confirmation(command, new Reply.Bulk(name), count(client, kind)));
     }
@@ -130,7 +131,7 @@ public final class PubSubCommands {
   private static void unsubscribe(Call call, String command, Topic.Kind kind) {
     ClientSubscriptions client = call.connection().subscriptions();
     List<Reply> replies = new ArrayList<>();
-    for (Bytes name : call.size() > 1 ? call.afterName() : client.all(kind)) {
+    for (Bytes name : call.size() > 1 ? call.from(1) : client.all(kind)) {
       client.unsubscribe(new Topic(kind, name));
       replies.add(confirmation(command, new Reply.Bulk(name), count(client, kind)));
     }
@@ -156,9 +157,7 @@ public final class PubSubCommands {
         call,
         new Command.Call(call.arguments(), store.limits(call)),
         reply ->
-            areShared
-                ? reply
-                : new Reply.Int(pubSub.ask(here -> MessageCommands.receivers(channel, here))));
+            areShared ? reply : new Reply.Int(MessageCommands.receivers(channel, pubSub.local())));
   }
 
   private CommandSpec orLocal(CommandSpec ofStore) {
@@ -168,11 +167,8 @@ public final class PubSubCommands {
           if (counts.areShared()) {
             ofStore.handler().accept(call);
           } else {
-            call.answer(
-                pubSub.ask(
-                    here ->
-                        MessageCommands.pubSub(
-                            new Arguments(call.arguments()), here, MemoryLimit.none())));
+            Arguments arguments = new Arguments(call.arguments());
+            call.answer(MessageCommands.pubSub(arguments, pubSub.local(), MemoryLimit.none()));
           }
         });
   }
@@ -187,8 +183,8 @@ public final class PubSubCommands {
     if (call.size() != options && !hasStart) {
       throw CommandError.of(WATCH_USAGE);
     }
-    long next = pubSub.nextVersion();
-    long from = hasStart ? Arguments.integer(call.argument(options + 1)) : next;
+    long next = pubSub.history().next();
+    long from = hasStart ? call.integer(options + 1) : next;
     Bytes key = call.argument(options - 1);
     if (!call.connection()
         .subscriptions()

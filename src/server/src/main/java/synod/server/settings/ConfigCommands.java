@@ -1,6 +1,5 @@
 package synod.server.settings;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,13 +69,12 @@ public final class ConfigCommands {
 
   public List<CommandSpec> belowConfig() {
     return List.of(
-        CommandSpec.local("get", -3, "pattern...: settings by name", this::get).in(Category.ADMIN),
+        CommandSpec.admin("get", -3, "pattern...: settings by name", this::get),
         CommandSpec.exclusive(
                 "set", -4, "name value...: changes this replica's settings", this::set)
             .with(Trait.AUDITED)
             .in(Category.ADMIN),
-        CommandSpec.local("rewrite", 2, "Fails if the file lacks a change", this::rewrite)
-            .in(Category.ADMIN));
+        CommandSpec.admin("rewrite", 2, "Fails if the file lacks a change", this::rewrite));
   }
 
   public List<CommandSpec> belowSynod() {
@@ -93,19 +91,12 @@ public final class ConfigCommands {
 
   private void get(Call call) {
     List<Glob> patterns =
-        call.arguments().subList(2, call.size()).stream()
-            .map(pattern -> new Glob(Arguments.lowerCase(pattern)))
-            .toList();
-    List<Reply> found = new ArrayList<>();
-    all(call)
-        .forEach(
-            (name, value) -> {
-              if (patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(name)))) {
-                found.add(Reply.text(name));
-                found.add(Reply.text(value));
-              }
-            });
-    call.answer(new Reply.Pairs(found));
+        call.from(2).stream().map(pattern -> new Glob(Arguments.lowerCase(pattern))).toList();
+    Map<String, String> found = all(call);
+    found
+        .keySet()
+        .removeIf(name -> patterns.stream().noneMatch(glob -> glob.matches(Bytes.utf8(name))));
+    call.answer(Reply.fields(found));
   }
 
   /**
@@ -271,11 +262,8 @@ public final class ConfigCommands {
   }
 
   private static CommandError failure(Bytes name, String why) {
-    return CommandError.of(
-        "CONFIG SET failed (possibly related to argument '"
-            + Arguments.quoted(name)
-            + "') - "
-            + why);
+    return CommandError.formatted(
+        "CONFIG SET failed (possibly related to argument '%s') - %s", Arguments.quoted(name), why);
   }
 
   private void reload(Call call) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +38,7 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
         prefixes.add(call.argument(++i));
       } else if (call.is(i, "REDIRECT") && hasValue) {
         refuseIf(redirect != 0, "A client can only redirect to a single other client");
-        redirect = Arguments.integer(call.argument(++i));
+        redirect = call.integer(++i);
         if (redirect <= 0) {
           throw noSuchClient();
         }
@@ -54,7 +53,7 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
     return Stream.of(Flag.values())
         .filter(flag -> flag.name().equalsIgnoreCase(argument))
         .findFirst()
-        .orElseThrow(() -> CommandError.of("syntax error"));
+        .orElseThrow(() -> CommandError.syntax());
   }
 
   static CommandError noSuchClient() {
@@ -88,8 +87,7 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
   boolean hasPrefixOf(Bytes key) {
     int found = Collections.binarySearch(prefixes, key);
     int floor = found >= 0 ? found : -found - 2;
-    return floor >= 0
-        && (prefixes.get(0).size() == 0 || KeyIndex.startsWith(key, prefixes.get(floor)));
+    return floor >= 0 && (prefixes.get(0).size() == 0 || key.startsWith(prefixes.get(floor)));
   }
 
   private void checkFlags(TrackingOptions before) {
@@ -111,22 +109,18 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
 
   private static Optional<Bytes> overlap(Bytes prefix, NavigableSet<Bytes> others) {
     return Optional.ofNullable(others.floor(prefix))
-        .filter(shorter -> KeyIndex.startsWith(prefix, shorter))
+        .filter(shorter -> prefix.startsWith(shorter))
         .or(
             () ->
                 Optional.ofNullable(others.higher(prefix))
-                    .filter(longer -> KeyIndex.startsWith(longer, prefix)));
+                    .filter(longer -> longer.startsWith(prefix)));
   }
 
   private static void refuseOverlap(Bytes prefix, String kind, Bytes other) {
-    throw CommandError.of(
-        String.format(
-            Locale.ROOT,
-            "Prefix '%s' overlaps with %s prefix '%s'. Prefixes for a single client must not"
-                + " overlap.",
-            Arguments.quoted(prefix),
-            kind,
-            Arguments.quoted(other)));
+    throw CommandError.formatted(
+        "Prefix '%s' overlaps with %s prefix '%s'. Prefixes for a single client must not"
+            + " overlap.",
+        Arguments.quoted(prefix), kind, Arguments.quoted(other));
   }
 
   private static void refuseIf(boolean isWrong, String error) {
