@@ -50,6 +50,10 @@ public final class Caches {
   /** The growth beyond the limit of memory that eviction has not yet made up for. */
   long debt;
 
+  /** Until this time of the log, keys are evicted down to a state of {@link #lowerLimit} bytes. */
+  long lowerUntil;
+
+  long lowerLimit;
   long spareBytes;
   boolean hasBacklog;
 
@@ -145,6 +149,8 @@ public final class Caches {
     copy.staleBytes = staleBytes;
     copy.garbageBytes = garbageBytes;
     copy.debt = debt;
+    copy.lowerUntil = lowerUntil;
+    copy.lowerLimit = lowerLimit;
     copy.spareBytes = spareBytes;
     copy.hasBacklog = hasBacklog;
     return copy;
@@ -183,7 +189,8 @@ public final class Caches {
 
   private void encode(ByteSink to) {
     to.putByte(policy.code()).varint(lastId).varint(staleBytes).varint(garbageBytes);
-    to.varint(debt).varint(spareBytes).putByte(hasBacklog ? 1 : 0);
+    to.varint(debt).varint(lowerUntil).varint(lowerLimit);
+    to.varint(spareBytes).putByte(hasBacklog ? 1 : 0);
     to.list(all, Cache::encode);
   }
 
@@ -195,6 +202,8 @@ public final class Caches {
     caches.staleBytes = from.readVarint();
     caches.garbageBytes = from.readVarint();
     caches.debt = from.readVarint();
+    caches.lowerUntil = from.readVarint();
+    caches.lowerLimit = from.readVarint();
     caches.spareBytes = from.readVarint();
     caches.hasBacklog = from.readByte() == 1;
     caches.all.addAll(from.readList(1, Cache::decode));

@@ -16,6 +16,9 @@ final class Eviction {
   /** Commands wait while they are ahead of eviction by more than this part of the limit. */
   private static final int DEBT_PART = 16;
 
+  /** A command that needs more of the heap has so long to come again, in ms. */
+  private static final long LOWER_MS = 10_000;
+
   private final Caches caches;
   private final CacheIndex index;
   private final SlotKeys keys;
@@ -55,7 +58,41 @@ final class Eviction {
 
   /** Memory that later slots free anyway must not cost another key. */
   private boolean isOverLimit() {
-    return keys.used() - caches.garbageBytes - caches.staleBytes > keys.limit();
+    return keys.used() - caches.garbageBytes - caches.staleBytes > limit();
+  }
+
+  private long limit() {
+    return keys.now() < caches.lowerUntil
+        ? Math.min(caches.lowerLimit, keys.limit())
+        : keys.limit();
+  }
+
+  /**
+   * A command needs more of the heap than the state leaves to its slot, and nobody knows how much.
+   * So the caches shrink for a while, until slots have half as much room again.
+   *
+   * @return false if even empty caches would hardly leave more
+   */
+  boolean freeHeap() {
+    long fits = Math.max(0, keys.used() - caches.spareBytes);
+    long most = keys.roomBeside(fits);
+    if (caches.spareBytes == 0 || most <= keys.room() + keys.room() / 16) {
+      return false;
+    }
+    long wanted = Math.min(most, keys.room() + keys.room() / 2);
+    long tooLarge = keys.used() + 1;
+    while (tooLarge - fits > 1) {
+      long middle = (fits + tooLarge) / 2;
+      if (keys.roomBeside(middle) >= wanted) {
+        fits = middle;
+      } else {
+        tooLarge = middle;
+      }
+    }
+    caches.lowerLimit = Math.min(fits, limit());
+    caches.lowerUntil = keys.now() + LOWER_MS;
+    account();
+    return true;
   }
 
   private boolean mayLose(Cache cache) {
@@ -93,7 +130,7 @@ final class Eviction {
    */
   private void account() {
     long used = keys.used();
-    caches.debt = Math.max(0, Math.min(caches.debt + used - lastUsed, used - keys.limit()));
+    caches.debt = Math.max(0, Math.min(caches.debt + used - lastUsed, used - limit()));
     lastUsed = used;
     caches.spareBytes = caches.garbageBytes + caches.staleBytes;
     caches.hasBacklog = caches.spareBytes > 0;

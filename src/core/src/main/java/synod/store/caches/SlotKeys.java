@@ -27,6 +27,12 @@ public interface SlotKeys {
   /** The bytes that it may take. */
   long limit();
 
+  /** The bytes of the heap that this slot may take while it runs. */
+  long room();
+
+  /** The same for a slot that begins with a state of so many bytes. */
+  long roomBeside(long state);
+
   Optional<Key> find(int database, Bytes name);
 
   /** Visits the keys from this name on, in order, until the visitor returns false. */

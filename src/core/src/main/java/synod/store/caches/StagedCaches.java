@@ -71,6 +71,11 @@ public final class StagedCaches {
     return eviction.isBehind();
   }
 
+  /** See {@link Eviction#freeHeap}. */
+  public boolean freeHeap() {
+    return eviction.freeHeap();
+  }
+
   // ---------------------------------------------------------------- commands
 
   /** Answers 1 if a cache has come or gone, or the policy has changed; else 0. */

@@ -9,6 +9,7 @@ import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.Imports;
 import synod.commands.Lifetime;
+import synod.commands.RefusalCode;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.store.caches.Caches;
@@ -88,6 +89,14 @@ final class CachedKeys implements SlotKeys {
     return hasEvicted;
   }
 
+  /** A command has reached a limit. Returns whether it may fit once the caches have shrunk. */
+  boolean givesWay(RefusalCode limit) {
+    if (limit == RefusalCode.FULL_SLOT) {
+      return hasEvicted; // the slot holds the keys that it evicted
+    }
+    return limit == RefusalCode.SMALL_HEAP && caches.freeHeap();
+  }
+
   private void tell(KeyChange change) {
     if (change.event().equals(KeyChange.SWAPPED)) {
       caches.swapped(change.database());
@@ -114,6 +123,16 @@ final class CachedKeys implements SlotKeys {
   @Override
   public long limit() {
     return keys.limit().capacities().agreed().maxMemory();
+  }
+
+  @Override
+  public long room() {
+    return keys.budget().room();
+  }
+
+  @Override
+  public long roomBeside(long state) {
+    return keys.prices().heap().roomOfSlot(keys.limit().capacities().agreed().heap(), state);
   }
 
   @Override

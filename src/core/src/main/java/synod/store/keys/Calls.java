@@ -37,16 +37,8 @@ import synod.store.tables.TooLongForLock;
 public final class Calls {
   private Calls() {}
 
-  /** Returns the encoded answer, or throws {@link LimitExceeded}. */
+  /** Returns the encoded answer, or throws {@link CommandError} or {@link LimitExceeded}. */
   static Bytes apply(Command command, Keyspace keys) {
-    try {
-      return answer(command, keys);
-    } catch (CommandError error) {
-      return AnswerCodec.refused(error.reply(keys.rules()));
-    }
-  }
-
-  private static Bytes answer(Command command, Keyspace keys) {
     if (command instanceof Command.Call call) {
       return call(call, keys);
     }

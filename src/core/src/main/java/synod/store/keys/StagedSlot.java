@@ -1,7 +1,9 @@
 package synod.store.keys;
 
 import synod.base.Bytes;
+import synod.commands.CommandError;
 import synod.commands.HashFields;
+import synod.commands.RefusalCode;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.store.caches.Caches;
@@ -116,13 +118,26 @@ public final class StagedSlot {
     wasCrowdedOut = false;
     try {
       return Calls.apply(command, keys);
+    } catch (CommandError error) {
+      wasCrowdedOut =
+          error.is(RefusalCode.SCRIPT_MEMORY)
+              && keys.workingMemory() < keys.limits().maxMemory()
+              && cachesGiveWay(RefusalCode.SMALL_HEAP);
+      return AnswerCodec.refused(error.reply(keys.rules()));
     } catch (LimitExceeded limit) {
-      wasCrowdedOut = limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory();
+      wasCrowdedOut =
+          (limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory())
+              || cachesGiveWay(limit.refusal().code());
       return AnswerCodec.refused(limit.refusal().reply(keys.rules()));
     }
   }
 
-  /** Whether the last command has changed nothing, and would fit at the start of a slot. */
+  private boolean cachesGiveWay(RefusalCode limit) {
+    CachedKeys cached = keys.cached();
+    return cached != null && cached.givesWay(limit);
+  }
+
+  /** Whether the last command has changed nothing, and may fit into a later slot. */
   public boolean wasCrowdedOut() {
     return wasCrowdedOut;
   }

@@ -70,7 +70,11 @@ public final class CacheFixture {
   }
 
   void limitTo(long limit) {
-    apply(new Command.Announce(new ReplicaId(1), new Command.Capacity(limit, 1L << 30, 1 << 26)));
+    limitTo(limit, 1L << 30);
+  }
+
+  void limitTo(long limit, long heap) {
+    apply(new Command.Announce(new ReplicaId(1), new Command.Capacity(limit, heap, 1 << 26)));
   }
 
   public void advance(long ms) {

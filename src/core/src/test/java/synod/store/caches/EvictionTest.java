@@ -121,6 +121,41 @@ class EvictionTest {
     assertTrue(state.evictions.size() <= evicted + 1);
   }
 
+  /** Beside a full state of a heap of 256 MiB a slot has 24 MiB. It needs a value twice. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "setrange large:# 16000000 x | 1",
+        "setrange large:# 2000000 x | 20",
+        "eval return~redis.call('set',KEYS[1],string.rep('x',28000000):len()) 1 large:# | 1"
+      })
+  void theCacheAlsoLeavesTheHeapThatLargeWritesNeedWhileTheyRun(String request, int count) {
+    state.limitTo(90 * LIMIT, 256 * LIMIT);
+    state.addCache(1, "", 0);
+    IntStream.range(0, 100).forEach(i -> state.write(1, "setrange page:" + i + " 1000000 x"));
+
+    state.writeAll(0, request, count);
+
+    assertEquals(count, state.count(0, "large:", count));
+    assertTrue(state.count(1, "page:", 100) > 40, () -> state.read(1, "dbsize"));
+    state.advance(10_000);
+    IntStream.range(0, 40).forEach(i -> state.write(1, "setrange more:" + i + " 1000000 x"));
+    assertTrue(state.footprint() > 88 * LIMIT);
+  }
+
+  @Test
+  void aCommandThatNoHeapHoldsIsRefusedInTheEnd() {
+    state.limitTo(20 * LIMIT, 140 * LIMIT);
+    state.addCache(1, "", 0);
+    IntStream.range(0, 25).forEach(i -> state.write(1, "setrange page:" + i + " 1000000 x"));
+
+    String reply = state.write(0, "setrange large 30000000 x");
+
+    assertTrue(reply.startsWith("OOM"), reply);
+    assertTrue(state.deferrals > 0);
+  }
+
   @Test
   void aBurstWaitsForEvictionAndEachSlotStaysShort() {
     long limit = 4 * LIMIT;
