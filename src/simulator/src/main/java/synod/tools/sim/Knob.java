@@ -77,6 +77,9 @@ enum Knob {
    */
   MEMORY(0),
 
+  /** 1: with {@link #MEMORY}, that client is a {@link CacheClient}. */
+  CACHES(0),
+
   /**
    * A fault at the leader between the two phases. The others must take over if 1: its disk hangs,
    * or 2: it receives nothing. Clients must hardly notice if 3: a candidate prepares at one

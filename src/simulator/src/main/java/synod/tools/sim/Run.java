@@ -109,6 +109,9 @@ final class Run {
     if (settings.is(Knob.MEMORY)) {
       all.add(new LimitCheck());
     }
+    if (settings.is(Knob.CACHES)) {
+      all.add(new EvictionCheck());
+    }
     if (settings.is(Knob.DATABASES)) {
       all.add(new TokenCheck(settings));
     }
@@ -151,7 +154,9 @@ final class Run {
       world.addObserver(expiries);
       expiries.pause();
     }
-    if (settings.is(Knob.MEMORY)) {
+    if (settings.is(Knob.CACHES)) {
+      new CacheClient(world, script.ms() * 1_000).start();
+    } else if (settings.is(Knob.MEMORY)) {
       new GreedyClient(world, script.ms() * 1_000).start();
     }
     if (settings.is(Knob.DATABASES)) {

@@ -32,7 +32,8 @@ final class Swarm {
   static Script draw(long seed) {
     boolean hasLimits = seed > LAST_RECORDED && new SplittableRandom(seed + 41).nextInt(8) == 0;
     if (hasLimits) {
-      return drawWithLimits(seed);
+      boolean hasCaches = new SplittableRandom(seed + 48).nextBoolean();
+      return hasCaches ? drawWithCaches(seed) : drawWithLimits(seed);
     }
     Script script = new Swarm(seed).script(seed);
     boolean hasDatabases = seed > LAST_RECORDED && new SplittableRandom(seed + 44).nextInt(4) == 0;
@@ -114,6 +115,12 @@ final class Swarm {
     Script script = new Swarm(seed).script(seed);
     return new Script(
         LimitCheck.limited(script.settings().with(Knob.WAITERS, 0)), script.actions(), script.ms());
+  }
+
+  /** The faults of this seed in a world whose caches are written beyond the limit of memory. */
+  static Script drawWithCaches(long seed) {
+    Script script = new Swarm(seed).script(seed);
+    return script.with(EvictionCheck.withCaches(script.settings()));
   }
 
   private Script script(long seed) {
