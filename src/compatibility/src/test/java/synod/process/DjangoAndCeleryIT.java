@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /**
- * A site of Django keeps its cache in database 1, and Celery keeps its jobs in database 0. Both
- * have a password for the master and none for the sentinels.
+ * A site of Django keeps its cache in database 1 and its log-ins in database 2, and Celery keeps
+ * its jobs in database 0. Both have a password for the master and none for the sentinels.
  */
 @Tag("full")
 final class DjangoAndCeleryIT {
@@ -31,6 +31,8 @@ final class DjangoAndCeleryIT {
   private static final List<Integer> REPLICAS = List.of(1, 2, 3);
   private static final String PASSWORD = "only-for-the-shop";
   private static final int SENTINEL_OFFSET = 1;
+  private static final long MEMORY = 8_000_000;
+  private static final long WRITTEN = 10 * MEMORY;
 
   private final Processes processes = new Processes("-Xmx256m");
   private final List<Process> programs = new ArrayList<>();
@@ -48,14 +50,22 @@ final class DjangoAndCeleryIT {
   }
 
   @Test
-  void eachJobIsDoneAfterTheLeaderIsKilledAndTheCacheIsCleared() throws IOException {
+  void nothingButTheCacheIsLostWhileItOverflowsAndTheLeaderIsKilled() throws IOException {
     need("celery", "python3-celery");
     need("django_redis", "python3-django-redis");
     Files.copy(SHOP, directory.resolve("shop.py"));
     processes.requirePassword(PASSWORD);
-    processes.startOnly(directory, REPLICAS, "discovery.sentinel-port-offset = " + SENTINEL_OFFSET);
+    processes.startOnly(
+        directory,
+        REPLICAS,
+        "discovery.sentinel-port-offset = "
+            + SENTINEL_OFFSET
+            + "\nstore.max-memory = "
+            + MEMORY
+            + " B");
     int leader = processes.awaitLeader(REPLICAS);
     List<Integer> survivors = REPLICAS.stream().filter(id -> id != leader).toList();
+    processes.synod(leader, "CACHE", "ADD", "1");
     python("worker", "-m", "celery", "-A", "shop", "worker", "--concurrency=2");
     Process site = python("site", "shop.py");
 
@@ -63,10 +73,17 @@ final class DjangoAndCeleryIT {
     assertEquals("20000 stored, 20000 deleted, 0 left", run(site, "delete_many"));
     assertEquals("50 queued", run(site, "queue_jobs"));
     Await.until("two jobs run", () -> hasBegun(0) && hasBegun(1), this::evidence);
+    assertEquals("20 logged in", run(site, "log_in"));
+    assertEquals("2 taken", run(site, "take_locks"));
 
+    int printed = begin(site, "fill_cache");
+    Await.until("keys are evicted", () -> evictedKeys(leader) >= 100, this::evidence);
     processes.process(leader).kill();
-    processes.awaitLeader(survivors);
+    assertEquals(printed, read("site.out").length(), "the writes have ended before the kill");
+    assertEquals(WRITTEN + " bytes", result("fill_cache", printed));
 
+    assertEquals("20 logged in", run(site, "count_logins"));
+    assertEquals("0 taken", run(site, "take_locks"));
     assertEquals("2000000 bytes, rendering 1", run(site, "get_page"));
     assertEquals("100 queued", run(site, "queue_jobs"));
     assertEquals("0 left", run(site, "clear_cache"));
@@ -74,6 +91,7 @@ final class DjangoAndCeleryIT {
     assertEquals("2000000 bytes, rendering 2", run(site, "get_page"));
     assertEquals("100 done", run(site, "await_jobs"));
     survivors.forEach(id -> assertEquals(List.of(), errors(id), this::evidence));
+    assertEqualStates(survivors);
   }
 
   private static void need(String module, String debianPackage) {
@@ -90,6 +108,7 @@ final class DjangoAndCeleryIT {
             .redirectError(directory.resolve(name + ".log").toFile());
     builder.command().addAll(List.of(arguments));
     builder.environment().put("PASSWORD", PASSWORD);
+    builder.environment().put("CACHE_BYTES", Long.toString(WRITTEN));
     builder.environment().put("SENTINEL_PORTS", sentinelPorts());
     Process program = builder.start();
     programs.add(program);
@@ -104,9 +123,18 @@ final class DjangoAndCeleryIT {
 
   /** Has the site run a step, and returns the line that it prints. */
   private String run(Process site, String step) throws IOException {
+    return result(step, begin(site, step));
+  }
+
+  /** Returns how much the site has printed before. */
+  private int begin(Process site, String step) throws IOException {
     int before = read("site.out").length();
     site.getOutputStream().write((step + "\n").getBytes(StandardCharsets.UTF_8));
     site.getOutputStream().flush();
+    return before;
+  }
+
+  private String result(String step, int before) {
     Await.until(
         step, () -> !allRun() || read("site.out").indexOf('\n', before) >= 0, this::evidence);
     assertTrue(allRun(), this::evidence);
@@ -130,6 +158,26 @@ final class DjangoAndCeleryIT {
           .filter(line -> line.startsWith("errorstat_") && !line.contains("NOSCRIPT"))
           .toList();
     }
+  }
+
+  private long evictedKeys(int replica) {
+    try (Jedis jedis = processes.connect(replica)) {
+      return Long.parseLong(jedis.info("stats").split("evicted_keys:", -1)[1].split("\r", -1)[0]);
+    }
+  }
+
+  /** The hash of a replica covers all slots that it has applied, and its state. */
+  private void assertEqualStates(List<Integer> replicas) {
+    Await.until(
+        "the replicas have equal hashes",
+        () ->
+            replicas.stream()
+                    .map(processes::status)
+                    .map(status -> List.of(status.applied(), status.chain(), status.digest()))
+                    .distinct()
+                    .count()
+                == 1,
+        this::evidence);
   }
 
   private long waitingJobs(int replica) {
