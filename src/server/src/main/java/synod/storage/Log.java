@@ -41,6 +41,12 @@ final class Log implements Journal, AutoCloseable {
   /** Unsynced bytes beyond which learned batches do not wait for the next sync of the acceptor. */
   private static final int BACKGROUND_SYNC = 256 << 10;
 
+  /**
+   * A sync releases one full segment at most. A snapshot frees as much log as the state is large,
+   * and the acceptor would be silent for a second for each GiB that it deletes at once.
+   */
+  private static final int RELEASED_PER_SYNC = 8 << 20;
+
   private final Context context;
   private final Segments segments;
   private final BackgroundSync background;
@@ -55,6 +61,7 @@ final class Log implements Journal, AutoCloseable {
   private long groups;
   private long snapshotSlot;
   private boolean hasUnsyncedLearned;
+  private volatile boolean hasUnreleased;
 
   /** The slot of the last change of the members that this process has written. */
   private long endOfEpoch;
@@ -216,12 +223,13 @@ final class Log implements Journal, AutoCloseable {
   public void sync() {
     synchronized (disk) {
       context.latch().write(this::writeGroup);
+      release(RELEASED_PER_SYNC);
     }
   }
 
-  /** Starts a sync if learned batches wait for one. Returns at once. */
+  /** Starts a sync if learned batches or old segments wait for one. Returns at once. */
   synchronized void syncLearned() {
-    if (hasUnsyncedLearned) {
+    if (hasUnsyncedLearned || hasUnreleased) {
       background.request();
     }
   }
@@ -254,20 +262,24 @@ final class Log implements Journal, AutoCloseable {
     group.clear();
     spare = group;
     context.bounds().synced(now.position(groups));
-    segments.releaseBefore(now.oldest());
     context.onWritten().accept(bytes);
+  }
+
+  private void release(long bytes) {
+    context.latch().run(() -> hasUnreleased = segments.releaseBefore(stateOnDisk.oldest(), bytes));
   }
 
   private synchronized long oldestNeeded() {
     return segments.oldestNeeded(Math.min(snapshotSlot, state.truncated()));
   }
 
-  /** Syncs if that releases a segment. Without a leader no slot causes a sync. */
+  /** Releases all segments that it can, and syncs for that. Without a leader no slot does. */
   void releaseSegments() {
     synchronized (disk) {
       if (oldestNeeded() > stateOnDisk.oldest()) {
         sync();
       }
+      release(Long.MAX_VALUE);
     }
   }
 

@@ -76,16 +76,23 @@ final class Segments implements AutoCloseable {
     return inUse.stream().filter(segment -> segment.highest() > slot).mapToLong(Segment::end).sum();
   }
 
-  /** Releases the segments before this one. */
-  void releaseBefore(long number) {
-    while (inUse.getFirst().number() < number) {
+  /**
+   * Releases segments before this one, oldest first, until so many bytes are released.
+   *
+   * @return whether some are left
+   */
+  boolean releaseBefore(long number, long bytes) {
+    long released = 0;
+    while (inUse.getFirst().number() < number && released < bytes) {
       Segment old = inUse.removeFirst();
+      released += old.size();
       if (spare.isEmpty() && old.size() <= segmentBytes) {
         spare = Optional.of(old.renumber(inUse.getLast().number() + 1));
       } else {
         old.delete();
       }
     }
+    return inUse.getFirst().number() < number;
   }
 
   @Override

@@ -332,6 +332,26 @@ class LogTest extends JournalContractTest {
     assertTrue(files() <= 6, files() + " files");
   }
 
+  /** The acceptor says nothing while a sync lasts, and deleting a GiB takes a second. */
+  @Test
+  void aSyncDeletesOnlyAFewMebibytesOfWhatASnapshotHasFreed() {
+    for (long slot = 1; slot <= 7; slot++) {
+      log.accept(acceptance(slot, B1, "x".repeat(4 << 20)));
+      log.apply(slot);
+      log.sync();
+    }
+    log.truncate(7);
+    log.onSnapshot(7);
+
+    log.sync();
+    assertEquals(6, files(), "of eight, with the one that this sync has begun");
+    log.sync();
+    assertEquals(4, files());
+    assertEquals(7, open(killed("meanwhile"), 7).applied());
+    log.releaseSegments();
+    assertEquals(1, files());
+  }
+
   @Test
   void opensReusedSegments() {
     for (int i = 0; i < 10; i++) {
