@@ -113,6 +113,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param part a command that runs in parts commits when its changes take so much
    * @param copiedPerItem the room that each item of such a command needs
    * @param longString a record of this size is changed in place from its second change in a slot
+   * @param smallHeap only a larger heap has a {@link #scale} below its size; none below level 9
    */
   public record Heap(
       int record,
@@ -131,7 +132,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       long leastRoom,
       long part,
       long copiedPerItem,
-      int longString) {
+      int longString,
+      long smallHeap) {
     private static Heap of(int level) {
       return new Heap(
           /* record= */ 160,
@@ -150,13 +152,29 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* leastRoom= */ 24 << 20,
           /* part= */ 512 << 10,
           /* copiedPerItem= */ 8 << 10,
-          /* longString= */ since(level, 9, 256, 0));
+          /* longString= */ since(level, 9, 256, 0),
+          /* smallHeap= */ level >= 9 ? 1L << 30 : 1L << 60);
+    }
+
+    public long roomOfSlot(long heap, long state) {
+      long left = heap - scale(heap, state) / 4 - leftForQueues - state - ofSnapshot(heap, state);
+      return Math.max(leastRoom, Math.min(heap / 2, left));
     }
 
     /** A snapshot that is being written keeps a copy of the records that change meanwhile. */
-    public long roomOfSlot(long heap, long state) {
-      long left = heap - heap / 4 - leftForQueues - state - state / 2;
-      return Math.max(leastRoom, Math.min(heap / 2, left));
+    public long ofSnapshot(long heap, long state) {
+      return heap <= smallHeap ? state / 2 : Math.min(state / 2, scale(heap, state) / 5);
+    }
+
+    /**
+     * The size of which all parts but the state are shares. It is the heap until the state takes
+     * two fifths of it. In a large heap it then shrinks with what the state leaves.
+     */
+    public long scale(long heap, long state) {
+      long left = heap - state;
+      return heap <= smallHeap || left >= heap / 5 * 3
+          ? heap
+          : Math.max(Math.max(smallHeap, heap / 3), left / 3 * 5);
     }
   }
 

@@ -1,16 +1,49 @@
 package synod.heap;
 
+import synod.base.Prices;
 import synod.base.Rules;
 
 /**
  * Divides the heap of a replica. The parts follow the present size of the state, so clients may use
- * what the state does not.
+ * what the state does not. Most of a large heap may be state: the other parts then shrink with
+ * their {@link #scale}.
  *
  * @param heap the greatest size of the heap, in bytes
  * @param state what all keys take now, in bytes
  */
 public record HeapPlan(long heap, long state) {
+  /** The collector of a large heap divides it into regions of so many bytes. */
+  public static final long REGION = 8 << 20;
+
+  /** The system property by which the launcher tells a replica that it has that collector. */
+  public static final String HAS_REGIONS = "synod.heap.regions";
+
+  private static final long ARRAY_HEADER = 16;
   private static final long PROCESS = 30 << 20;
+
+  /** With a quarter of the heap, this is what the other parts need beside a full state. */
+  private static final long BESIDE_A_FULL_STATE = 384 << 20;
+
+  private static final Prices.Heap PRICES = Rules.NEWEST.prices().heap();
+
+  /** The default limit of the state: three quarters of a large heap, two fifths of a small one. */
+  public static long fullState(long heap) {
+    return Math.max(heap / 100 * 40, heap / 4 * 3 - BESIDE_A_FULL_STATE);
+  }
+
+  /**
+   * What an array takes beyond its bytes if the heap consists of {@link #REGION}s. An array of more
+   * than half a region gets whole regions. Smaller ones share a region, but none spans two.
+   */
+  public static long wasteInRegions(long bytes) {
+    long size = bytes + ARRAY_HEADER;
+    return size > REGION / 2 ? Math.floorMod(-size, REGION) : REGION / (REGION / size) - size;
+  }
+
+  /** See {@link Prices.Heap#scale}. */
+  public long scale() {
+    return PRICES.scale(heap, state);
+  }
 
   /** The objects of the libraries, idle connections, compiled scripts and diagnostics. */
   public long process() {
@@ -19,17 +52,22 @@ public record HeapPlan(long heap, long state) {
 
   /** The records that change while a snapshot is written. */
   public long snapshot() {
-    return state / 2;
+    return PRICES.ofSnapshot(heap, state);
+  }
+
+  /** A snapshot is given up beyond this. Beside a small state it may exceed its part. */
+  public long largestBacklog() {
+    return Math.max(snapshot(), scale() / 5);
   }
 
   /** The slot that is being applied. All replicas must agree on it, so the level decides. */
   public long slot() {
-    return Rules.NEWEST.prices().heap().roomOfSlot(heap, state);
+    return PRICES.roomOfSlot(heap, state);
   }
 
   /** The copies of commands in the gateway, at the leader, on the links and in the log. */
   public long replication() {
-    return heap / 20;
+    return scale() / 20;
   }
 
   /**
@@ -37,12 +75,12 @@ public record HeapPlan(long heap, long state) {
    * parts leave none, since a client must be able to empty the store.
    */
   public long clients() {
-    return Math.max(heap / 8, heap - process() - state - snapshot() - slot() - replication());
+    return Math.max(scale() / 8, heap - process() - state - snapshot() - slot() - replication());
   }
 
-  /** A request is in the memory of each replica several times. */
-  public static long largestRequest(long heap) {
-    return heap / 10;
+  /** A request is in the memory of each replica several times. See {@link #scale}. */
+  public static long largestRequest(long scale) {
+    return scale / 10;
   }
 
   /** A slot that was accepted under other limits must still reach every replica. */

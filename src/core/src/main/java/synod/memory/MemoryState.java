@@ -37,6 +37,12 @@ public final class MemoryState implements KvStateMachine.Storage {
   }
 
   @Override
+  public boolean load() {
+    tables = tables.withoutKeys();
+    return true;
+  }
+
+  @Override
   public void install() {
     Tables next = new Tables();
     SnapshotReader.into(next).accept(snapshots.take().bytes());

@@ -226,7 +226,7 @@ public final class Learner implements Role<Message.ToLearner> {
     known = Math.max(known, learned.chosen());
     long slot = learned.from();
     for (Batch batch : learned.batches()) {
-      if (slot == machine.applied() + 1) {
+      if (slot == machine.applied() + 1 && !machine.isLoading()) {
         learnAndApply(slot, batch, out);
       }
       slot++;
@@ -243,7 +243,7 @@ public final class Learner implements Role<Message.ToLearner> {
   }
 
   private boolean applyNext(Outbox out) {
-    if (isOver()) {
+    if (isOver() || machine.isLoading()) {
       return false;
     }
     long slot = machine.applied() + 1;

@@ -35,7 +35,23 @@ public interface StateMachine {
   }
 
   /**
+   * Gives up the keys of the state, and loads the received snapshot in the background. It must be
+   * {@code SOUND}. So the memory never holds two states.
+   *
+   * @return whether it is loaded; until then the caller asks again
+   */
+  default boolean load() {
+    return true;
+  }
+
+  /** True from the first {@link #load} until {@link #install}. No slot can be applied meanwhile. */
+  default boolean isLoading() {
+    return false;
+  }
+
+  /**
    * Replaces the state by the received snapshot, which is {@code SOUND}, and its slot is applied.
+   * Waits for the disk unless {@link #load} has returned true.
    */
   void install();
 }

@@ -3,12 +3,12 @@ package synod.store;
 import java.util.Optional;
 import synod.store.keys.SpaceDirectory;
 import synod.store.tables.Changes;
+import synod.store.tables.FrozenLeaves;
 import synod.store.tables.Records;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
-import synod.store.tables.View;
 
 /**
  * Compares the summary that the state contains with one that is computed anew from every record.
@@ -38,21 +38,25 @@ public record Audit(StateSummary recorded, StateSummary counted) {
   /** Reads every record of one moment, while the tables change. */
   public static Audit of(Tables tables) {
     Counter counter = new Counter();
-    try (View view = tables.view()) {
-      view.forEach(counter::add);
+    try (FrozenLeaves leaves = tables.leaves()) {
+      leaves.forEach(counter::add);
     }
-    StateSummary recorded = counter.recorded.orElse(StateSummary.EMPTY);
-    return new Audit(
-        recorded, recorded.withCounts(counter.keys, counter.digest, counter.sessionDigest));
+    return counter.audit();
   }
 
-  private static final class Counter {
+  /** Takes the records of a state in any order. */
+  static final class Counter {
     private Optional<StateSummary> recorded = Optional.empty();
     private long keys;
     private long digest;
     private long sessionDigest;
 
-    private void add(Records records) {
+    Audit audit() {
+      StateSummary summary = recorded.orElse(StateSummary.EMPTY);
+      return new Audit(summary, summary.withCounts(keys, digest, sessionDigest));
+    }
+
+    void add(Records records) {
       Table table = records.table();
       records.forEach(
           (key, value) -> {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import synod.base.Bytes;
@@ -62,6 +63,9 @@ import synod.store.tables.Tables;
  * </ol>
  */
 public final class KvStateMachine implements StateMachine, StoreReader {
+  /** A command takes about as long as so many steps of a script. */
+  private static final int STEPS_OF_OPERATION = 200;
+
   private final Storage storage;
   private final StateSummary.History history;
   private final ScanCursors cursors = new ScanCursors();
@@ -101,11 +105,22 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
     Snapshots snapshots();
 
+    /**
+     * The first call replaces the state by one {@linkplain Tables#withoutKeys without keys}, and
+     * begins to load the received snapshot. Returns whether it is loaded.
+     */
+    default boolean load() {
+      return true;
+    }
+
     /** Replaces the state by that of the received snapshot, which has been verified. */
     void install();
 
-    /** A slot was applied, with so many commands or changed records, whichever are more. */
-    default void applied(int operations) {}
+    /**
+     * A slot was applied, with so many commands or changed records, whichever are more. Scripts and
+     * scans add their steps, at the time that they take.
+     */
+    default void applied(long operations) {}
 
     /** The greatest size of the heap, in bytes. */
     default long heap() {
@@ -175,6 +190,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   public List<CommandResult> apply(long slot, Batch batch) {
     long applied = summary.applied();
     Invariant.check(!isApplying, "an earlier apply failed after slot %s", applied);
+    Invariant.check(!isLoading(), "I6: %s applied to a state without keys", slot);
     Invariant.check(slot == applied + 1, "%s applied after %s", slot, applied);
     Level.require(summary.levelWith(batch), slot);
     isApplying = true;
@@ -206,7 +222,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
         new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
     watch.requireHeap(keys.budget());
     Changes committed = commit(slot);
-    storage.applied(Math.max(commands.size(), committed.size()));
+    storage.applied(Math.max(commands.size(), committed.size()) + keys.work() / STEPS_OF_OPERATION);
     if (batch.endsEpoch()) {
       epoch = StoredEpoch.read(storage.tables());
     }
@@ -315,6 +331,23 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   @Override
   public Snapshots snapshots() {
     return storage.snapshots();
+  }
+
+  @Override
+  public boolean load() {
+    boolean isFirst = !isLoading();
+    boolean isLoaded = storage.load();
+    if (isFirst) {
+      // Both refer to the old tables.
+      exactlyOnce = ExactlyOnce.load(storage.tables());
+      expiry = new ExpiryIndex(storage.tables());
+    }
+    return isLoaded;
+  }
+
+  @Override
+  public boolean isLoading() {
+    return storage.tables().lacksKeys();
   }
 
   /** Concurrent reads see the old state or the new one. The summary follows shortly after. */
@@ -477,6 +510,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
    * The heap memory that the state takes, in bytes: as all replicas count it, unless this one needs
    * more, for its compiled scripts or for leaves that deletions have thinned out.
    */
+  @Override
   public long memory() {
     Tables tables = storage.tables();
     return Math.max(tables.footprint(), tables.memory() + compiled.memory());
@@ -486,6 +520,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   public long fixedMemory() {
     long spare = caches.spareBytes();
     return spare == 0 ? memory() : Math.max(0, storage.tables().footprint() - spare);
+  }
+
+  /** See {@link Tables#regionWaste}. */
+  public long regionWaste() {
+    return storage.tables().regionWaste();
   }
 
   /** What the members have announced that they can hold. */
@@ -513,6 +552,12 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   /** Verifies the state while it changes. Reads every record. */
   public Audit audit() {
-    return Audit.of(storage.tables());
+    return auditLater().get();
+  }
+
+  /** The same for another thread. It audits this state, even if a snapshot replaces it first. */
+  public Supplier<Audit> auditLater() {
+    Tables tables = storage.tables();
+    return () -> Audit.of(tables);
   }
 }

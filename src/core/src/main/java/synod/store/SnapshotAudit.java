@@ -3,22 +3,18 @@ package synod.store;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.paxos.Snapshot;
-import synod.store.tables.Changes;
+import synod.store.tables.Records;
 import synod.store.tables.StateSummary;
-import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
 /**
- * Reads a snapshot piece by piece, and verifies it as a replica does that begins with it. It holds
- * the keys of one piece at a time, so a large state is not in memory twice.
+ * Reads a snapshot piece by piece, and verifies it as a replica does that begins with it. It keeps
+ * no keys, so a large state is not in memory twice.
  */
 public final class SnapshotAudit {
-  private final Tables piece = new Tables();
+  private final Audit.Counter counter = new Audit.Counter();
   private final Tables besideKeys = new Tables();
-  private final SnapshotReader reader = SnapshotReader.into(piece);
-  private long keys;
-  private long digest;
-  private long sessions;
+  private final SnapshotReader reader = new SnapshotReader(this::add);
 
   /**
    * Reads the next piece.
@@ -27,32 +23,14 @@ public final class SnapshotAudit {
    */
   public void accept(Bytes bytes) {
     reader.accept(bytes);
-    StateSummary counted = Audit.of(piece).counted();
-    keys += counted.keys();
-    digest += counted.digest();
-    sessions += counted.sessions();
-    empty();
   }
 
   /** Keeps the sessions, which can only be verified together. */
-  private void empty() {
-    Changes kept = new Changes();
-    Changes dropped = new Changes();
-    dropped.clearKeys();
-    for (Table table : Table.values()) {
-      if (!table.isOfKeys()) {
-        piece.scan(
-            table,
-            Bytes.EMPTY,
-            (key, value) -> {
-              kept.put(table, key, value);
-              dropped.delete(table, key);
-              return true;
-            });
-      }
+  private void add(Records records) {
+    counter.add(records);
+    if (!records.table().isOfKeys()) {
+      besideKeys.put(records);
     }
-    besideKeys.commit(kept);
-    piece.commit(dropped);
   }
 
   /** Returns whether the whole snapshot has been read. */
@@ -72,8 +50,6 @@ public final class SnapshotAudit {
 
   /** See {@link StateRepair#flawOf}. Valid once the snapshot is complete. */
   public Optional<String> flaw() {
-    StateSummary recorded = summary();
-    Audit audit = new Audit(recorded, recorded.withCounts(keys, digest, sessions));
-    return StateRepair.flawOf(audit, besideKeys);
+    return StateRepair.flawOf(counter.audit(), besideKeys);
   }
 }

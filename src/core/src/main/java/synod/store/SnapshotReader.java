@@ -32,7 +32,7 @@ public final class SnapshotReader {
   private long id;
   private long read;
 
-  private SnapshotReader(Consumer<Records> records) {
+  SnapshotReader(Consumer<Records> records) {
     this.records = records;
   }
 

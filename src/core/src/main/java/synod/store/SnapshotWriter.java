@@ -5,11 +5,11 @@ import java.util.zip.CRC32C;
 import synod.base.Bytes;
 import synod.paxos.Snapshot;
 import synod.store.tables.ByteWriter;
+import synod.store.tables.FrozenLeaves;
 import synod.store.tables.Hash64;
 import synod.store.tables.Records;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
-import synod.store.tables.View;
 
 /**
  * Writes a snapshot, the state at one slot, piece by piece while the state changes. A replica
@@ -30,16 +30,23 @@ public final class SnapshotWriter implements AutoCloseable {
   static final Bytes TITLE = Bytes.utf8("Synod snapshot 2");
   static final int BLOCK_HEADER = 3 * Integer.BYTES;
 
-  private final View view;
+  private final FrozenLeaves leaves;
   private final StateSummary summary;
+  private final long maxBacklog;
   private long id;
   private long written;
   private boolean ended;
 
   /** Begins a snapshot of the present state. The caller has to close it. */
   public SnapshotWriter(Tables tables) {
+    this(tables, Long.MAX_VALUE);
+  }
+
+  /** The same with a bound for the {@link #backlog}, beyond which {@link #next} fails. */
+  public SnapshotWriter(Tables tables, long maxBacklog) {
+    this.maxBacklog = maxBacklog;
     synchronized (tables) {
-      this.view = tables.view();
+      this.leaves = tables.leaves(maxBacklog);
       this.summary = StateSummary.read(tables);
     }
   }
@@ -47,6 +54,16 @@ public final class SnapshotWriter implements AutoCloseable {
   /** The summary of the state in the snapshot. */
   public StateSummary summary() {
     return summary;
+  }
+
+  /** See {@link FrozenLeaves#backlog}. */
+  public long backlog() {
+    return leaves.backlog();
+  }
+
+  /** Whether the backlog has reached half of its bound. */
+  public boolean isFallingBehind() {
+    return backlog() > maxBacklog / 2;
   }
 
   /** Returns the next piece, or empty at the end. */
@@ -60,7 +77,7 @@ public final class SnapshotWriter implements AutoCloseable {
     if (written == 0) {
       return TITLE;
     }
-    Optional<Records> records = view.next();
+    Optional<Records> records = leaves.next();
     ended = records.isEmpty();
     return records.map(this::block).orElseGet(this::end);
   }
@@ -105,6 +122,6 @@ public final class SnapshotWriter implements AutoCloseable {
 
   @Override
   public void close() {
-    view.close();
+    leaves.close();
   }
 }

@@ -13,9 +13,14 @@ import synod.store.caches.Caches;
 import synod.store.keys.SpaceDirectory;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 
 /** Reads the state after the last applied slot, or after a newer one. */
 public interface StoreReader {
+  /** The reply to each read while the replica has given up its keys for those of a snapshot. */
+  Reply LOADING = new Reply.Failure(NotDone.of(Cause.LOADING).error());
+
   /**
    * Runs a command that only reads. An error is a reply, too. A read that takes more than a few ms
    * gives a {@link Reply.Slow}, which goes on with a frozen state.
@@ -31,7 +36,10 @@ public interface StoreReader {
     return reply instanceof Reply.Slow slow ? slow.read().get() : reply;
   }
 
-  /** Whether one of these keys, or a field of it, has become due between the state and a time. */
+  /**
+   * Whether one of these keys, or a field of it, has become due between the state and a time. Also
+   * true while the replica loads a snapshot: in both cases the caller has to wait for a slot.
+   */
   boolean hasDueKey(int database, List<Bytes> keys, long time);
 
   /** The bytes of the keys that a command names, without the elements of collections. */
@@ -45,6 +53,9 @@ public interface StoreReader {
 
   /** The versions of keys of any type, 0 for a missing one. */
   List<Long> versions(int database, List<Bytes> keys);
+
+  /** The heap memory that the state takes, in bytes. */
+  long memory();
 
   /** What all members have announced that they can hold. */
   Capacity capacity();

@@ -47,9 +47,12 @@ final class TableReader implements StoreReader {
 
   @Override
   public Reply read(List<Bytes> arguments, CallLimits limits, long time) {
+    Tables tables = machine.tables();
+    if (tables.lacksKeys()) {
+      return LOADING;
+    }
     Arguments request = new Arguments(arguments);
     Keyspace.Reading reading = reading(time);
-    Tables tables = machine.tables();
     Optional<Reply> reply = readBriefly(request, tables, () -> keyspace(tables, limits, reading));
     return reply.isPresent() ? reply.get() : freeze(tables, reading).read(arguments, limits);
   }
@@ -163,10 +166,15 @@ final class TableReader implements StoreReader {
       if (machine.nextExpiry() < time) {
         versions(database, names, time);
       }
-      return false;
+      return machine.isLoading();
     } catch (SlotNeeded due) {
       return true;
     }
+  }
+
+  @Override
+  public long memory() {
+    return machine.memory();
   }
 
   @Override

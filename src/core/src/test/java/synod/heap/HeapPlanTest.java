@@ -24,8 +24,8 @@ final class HeapPlanTest {
   @Test
   void thePartsFitIntoEachHeapUpToTheDefaultLimitOfTheState() {
     for (long heap = SMALLEST; heap < 256 * 1024 * MIB; heap += heap / 16) {
-      for (int percent = 0; percent <= 40; percent++) {
-        HeapPlan plan = new HeapPlan(heap, heap / 100 * percent);
+      for (int percent = 0; percent <= 100; percent++) {
+        HeapPlan plan = new HeapPlan(heap, HeapPlan.fullState(heap) / 100 * percent);
         long ofStore = plan.state() + plan.snapshot() + plan.slot();
         long all = plan.process() + ofStore + plan.replication() + plan.clients();
 
@@ -37,9 +37,10 @@ final class HeapPlanTest {
   @Test
   void theLargestRequestFitsHoweverFullTheHeapIs() {
     for (long heap = 64 * MIB; heap < 256 * 1024 * MIB; heap *= 2) {
-      Accounts accounts = new Accounts(new HeapPlan(heap, heap)::clients);
+      HeapPlan plan = new HeapPlan(heap, heap);
+      Accounts accounts = new Accounts(plan::clients);
 
-      assertTrue(accounts.capacity(Account.REQUESTS) > HeapPlan.largestRequest(heap));
+      assertTrue(accounts.capacity(Account.REQUESTS) > HeapPlan.largestRequest(plan.scale()));
     }
   }
 
@@ -62,14 +63,13 @@ final class HeapPlanTest {
   }
 
   private static String row(String name, ToLongFunction<HeapPlan> part) {
-    return List.of(plan(256, 0), plan(256, 40), plan(1024, 0), plan(1024, 40), plan(8192, 40))
-        .stream()
+    return List.of(plan(256, 0), plan(256, 1), plan(1024, 0), plan(1024, 1), plan(8192, 1)).stream()
         .map(plan -> Long.toString(Math.round((double) part.applyAsLong(plan) / MIB)))
         .collect(Collectors.joining(" | ", "| " + name + " | ", " |\n"));
   }
 
-  private static HeapPlan plan(long mebibytes, int percent) {
-    return new HeapPlan(mebibytes * MIB, mebibytes * MIB * percent / 100);
+  private static HeapPlan plan(long mebibytes, int fullness) {
+    return new HeapPlan(mebibytes * MIB, fullness * HeapPlan.fullState(mebibytes * MIB));
   }
 
   @Test

@@ -15,6 +15,8 @@ public final class RecordingMachine implements StateMachine {
   private final BiConsumer<Long, Batch> watcher;
   private LogTime time = LogTime.ZERO;
   private Optional<Epoch> epoch = Optional.empty();
+  private boolean loadsAtOnce = true;
+  private boolean isLoading;
 
   public RecordingMachine(BiConsumer<Long, Batch> watcher) {
     this.watcher = watcher;
@@ -53,8 +55,25 @@ public final class RecordingMachine implements StateMachine {
     return snapshots;
   }
 
+  /** Whether a received snapshot is loaded from now on, or the disk hangs. */
+  public void loads(boolean atOnce) {
+    loadsAtOnce = atOnce;
+  }
+
+  @Override
+  public boolean load() {
+    isLoading = true;
+    return loadsAtOnce;
+  }
+
+  @Override
+  public boolean isLoading() {
+    return isLoading;
+  }
+
   @Override
   public void install() {
+    isLoading = false;
     List<Batch> taken = Batches.of(snapshots.take());
     batches.clear();
     batches.addAll(taken);

@@ -20,10 +20,10 @@ import synod.paxos.ReplicaId;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.tables.FrozenLeaves;
 import synod.store.tables.Records;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
-import synod.store.tables.View;
 
 /** Commands that run in parts have the effect of one, and their limits are agreed settings. */
 final class LargeCommandsTest {
@@ -143,14 +143,14 @@ final class LargeCommandsTest {
     AtomicInteger records = new AtomicInteger();
     List<Records> leaves = new ArrayList<>();
 
-    try (View view = state.store.tables().view()) {
+    try (FrozenLeaves frozen = state.store.tables().leaves()) {
       for (int i = 0; i < 10; i++) {
-        leaves.add(view.next().orElseThrow());
+        leaves.add(frozen.next().orElseThrow());
       }
       state.apply(call("set k9000 changed"));
       state.apply(call("mset", "k@ new", MANY / 2, 2 * MANY));
       state.apply(call("set k1000 changed"));
-      view.forEach(leaves::add);
+      frozen.forEach(leaves::add);
     }
     for (Records leaf : leaves) {
       leaf.forEach((key, value) -> leaf.table() != Table.DATA || records.incrementAndGet() > 0);

@@ -1,17 +1,27 @@
 package synod.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
+import synod.commands.Reply;
 import synod.paxos.Batch;
 import synod.paxos.Invariant;
 import synod.paxos.Snapshot;
 import synod.paxos.Snapshots;
 import synod.paxos.Snapshots.Stage;
+import synod.store.log.Command.CallLimits;
+import synod.store.tables.StateSummary;
+import synod.store.tables.Table;
+import synod.store.tables.Tables;
 
 /** The contract of {@link Snapshots}, for implementations on disk and in memory. */
 public abstract class SnapshotsContractTest {
@@ -78,6 +88,36 @@ public abstract class SnapshotsContractTest {
         machine.apply(2_501, Transfers.put(2_501, "a")),
         other.apply(2_501, Transfers.put(2_501, "a")));
     assertEquals(machine.summary(), other.summary());
+  }
+
+  @Test
+  void givesUpItsKeysBeforeItLoadsTheReceivedOnes() {
+    KvStateMachine machine = Transfers.filled(maker(), 500);
+    KvStateMachine other = Transfers.filled(taker(), 70);
+    List<Bytes> get = List.of(Bytes.utf8("get"), Bytes.utf8("key7"));
+    StateSummary before = other.summary();
+    long memory = other.memory();
+    WeakReference<Tables> old = new WeakReference<>(taker().tables());
+    taker().snapshots().receive(made(maker()));
+    sendAll(maker().snapshots(), taker().snapshots());
+    assertInstanceOf(Reply.Bulk.class, other.read(get, CallLimits.NONE));
+
+    other.load();
+    await(taker().snapshots());
+    System.gc();
+
+    assertNull(old.get());
+    assertEquals(0, taker().tables().size(Table.DATA));
+    assertEquals(StoreReader.LOADING, other.read(get, CallLimits.NONE));
+    assertTrue(other.hasDueKey(0, List.of(get.get(1)), 0), "WATCH has to wait");
+    assertEquals(before, other.summary());
+    assertEquals(memory, other.memory());
+    assertThrows(Invariant.Violation.class, () -> other.apply(71, Transfers.put(71, "a")));
+
+    assertTrue(other.load());
+    other.install();
+    assertEquals(machine.summary(), other.audit().counted());
+    assertEquals(machine.read(get, CallLimits.NONE), other.read(get, CallLimits.NONE));
   }
 
   /** A repeat gets its first answer even if the state was installed from a snapshot. */

@@ -16,7 +16,7 @@ import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Transaction.Watched;
-import synod.store.tables.View;
+import synod.store.tables.FrozenLeaves;
 
 /**
  * Transactions, scripts and fencing tokens in the state machine. SameAsRedisTest compares the
@@ -178,14 +178,14 @@ class TransactionsTest {
     for (int i = 0; i < 1000; i++) {
       state.apply(put("key" + i, "x".repeat(50)));
     }
-    try (View view = state.store.tables().view()) {
-      view.next();
+    try (FrozenLeaves frozen = state.store.tables().leaves()) {
+      frozen.next();
       state.call("flushall");
       for (int i = 0; i < 1000; i++) {
         state.apply(put("new" + i, "y"));
       }
       long[] keys = {0};
-      view.forEach(
+      frozen.forEach(
           records ->
               records.forEach(
                   (key, value) -> {

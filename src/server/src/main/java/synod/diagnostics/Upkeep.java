@@ -1,6 +1,7 @@
 package synod.diagnostics;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -13,14 +14,17 @@ import java.util.OptionalLong;
  * @param backupAt when this process has last written a backup; empty if it has not
  * @param certificateEnds when its certificate, or that of the authority behind it, expires; empty
  *     without TLS
+ * @param progress one line for each long task, such as a snapshot that is being sent or loaded
  */
 public record Upkeep(
     OptionalLong diskFree,
     long diskReserve,
     Optional<Instant> snapshotAt,
     Optional<Instant> backupAt,
-    Optional<Instant> certificateEnds) {
+    Optional<Instant> certificateEnds,
+    List<String> progress) {
   /** Of a replica that has neither a disk nor certificates. */
   public static final Upkeep IN_MEMORY =
-      new Upkeep(OptionalLong.empty(), 0, Optional.empty(), Optional.empty(), Optional.empty());
+      new Upkeep(
+          OptionalLong.empty(), 0, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
 }

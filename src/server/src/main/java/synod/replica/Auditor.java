@@ -3,6 +3,7 @@ package synod.replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import synod.store.Audit;
 import synod.store.KvStateMachine;
 
@@ -10,10 +11,11 @@ import synod.store.KvStateMachine;
  * Audits the whole store on a thread of its own. One audit runs at a time, and answers all requests
  * that arrive while it runs.
  */
-final class Auditor implements AutoCloseable {
+final class Auditor implements KvStateMachine.Follower, AutoCloseable {
   private final KvStateMachine machine;
   private final Consumer<String> fatal;
   private List<Consumer<Audit>> waiting = new ArrayList<>();
+  private boolean isRunning;
   private boolean closed;
 
   /** {@code fatal} is called with the reason when the store cannot be read. */
@@ -24,16 +26,28 @@ final class Auditor implements AutoCloseable {
 
   synchronized void audit(Consumer<Audit> then) {
     waiting.add(then);
-    if (waiting.size() == 1) {
-      Thread thread = new Thread(this::run, "audit");
+    start();
+  }
+
+  /** A state without keys cannot be audited, so requests wait for the installation. */
+  @Override
+  public synchronized void skipped() {
+    start();
+  }
+
+  private void start() {
+    if (!isRunning && !waiting.isEmpty() && !machine.isLoading()) {
+      isRunning = true;
+      Supplier<Audit> audit = machine.auditLater();
+      Thread thread = new Thread(() -> run(audit), "audit");
       thread.setDaemon(true);
       thread.start();
     }
   }
 
-  private void run() {
+  private void run(Supplier<Audit> ofState) {
     try {
-      Audit audit = machine.audit();
+      Audit audit = ofState.get();
       takeWaiting().forEach(then -> then.accept(audit));
     } catch (RuntimeException e) {
       takeWaiting();
@@ -46,6 +60,7 @@ final class Auditor implements AutoCloseable {
   private synchronized List<Consumer<Audit>> takeWaiting() {
     List<Consumer<Audit>> taken = waiting;
     waiting = new ArrayList<>();
+    isRunning = false;
     return taken;
   }
 

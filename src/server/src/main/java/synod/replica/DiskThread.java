@@ -263,6 +263,11 @@ final class DiskThread implements ReplicaParts.Disk {
   }
 
   @Override
+  public List<String> progress() {
+    return directory.progress();
+  }
+
+  @Override
   public Optional<Backups> backups() {
     return Optional.of(directory.backups());
   }

@@ -16,12 +16,16 @@ import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
 import synod.gateway.Capacities;
+import synod.heap.HeapPlan;
 import synod.storage.Backups;
+import synod.store.KvStateMachine;
 
 /** Watches the memory, disk, pauses and leader of a replica, for its log and its status. */
 final class ReplicaHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaHealth.class);
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+  private static final boolean HAS_REGIONS = Boolean.getBoolean(HeapPlan.HAS_REGIONS);
+  private static final long TOLERATED_WASTE = Runtime.getRuntime().maxMemory() / 10;
 
   private final ReplicaParts.Disk disk;
   private final FlightRecorder recorder;
@@ -40,10 +44,11 @@ final class ReplicaHealth {
     this.recorder = recorder;
     this.certificateEnds = certificateEnds;
     Capacities capacities = parts.capacities();
+    KvStateMachine machine = parts.storage().machine();
     this.resources =
         new ResourceGuard(
-            parts.storage().machine()::memory,
-            parts.storage().machine()::fixedMemory,
+            () -> machine.memory() + waste(machine),
+            () -> waste(machine) == 0 ? machine.fixedMemory() : machine.memory() + waste(machine),
             () -> capacities.least().maxMemory(),
             disk);
     this.leaderless =
@@ -52,6 +57,14 @@ final class ReplicaHealth {
         new Pauses(
             parts.settings().liveness().suspect().toMillis() / 2, millis(), ReplicaHealth::log);
     this.backupThread = ScheduledBackups.start(parts, resources);
+  }
+
+  /**
+   * What large values waste in the heap beyond what its reserves absorb. It would end the process
+   * before the agreed limit is reached, and eviction does not know of it.
+   */
+  private static long waste(KvStateMachine machine) {
+    return HAS_REGIONS ? Math.max(0, machine.regionWaste() - TOLERATED_WASTE) : 0;
   }
 
   ResourceGuard guard() {
@@ -123,6 +136,7 @@ final class ReplicaHealth {
         resources.reserve(),
         backups.flatMap(Backups::lastSnapshot),
         backups.flatMap(Backups::lastBackup),
-        certificateEnds.get());
+        certificateEnds.get(),
+        disk.progress());
   }
 }

@@ -1,6 +1,7 @@
 package synod.replica;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -143,6 +144,11 @@ record ReplicaParts(
     /** How long such a sync has been running; zero if there is none. */
     default Duration waitsForDisk() {
       return Duration.ZERO;
+    }
+
+    /** One line for each long task that is under way, such as a snapshot that is being loaded. */
+    default List<String> progress() {
+      return List.of();
     }
 
     /** Present if the configuration lists other members than the storage: {@link MissedChange}. */

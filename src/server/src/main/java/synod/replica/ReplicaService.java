@@ -95,6 +95,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.auditor = new Auditor(machine, parts.fatal());
     this.cuts = new CutOffWatch(parts, board, router);
     machine.follow(new ScriptLog());
+    machine.follow(auditor);
   }
 
   CutOffWatch cuts() {

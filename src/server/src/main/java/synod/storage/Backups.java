@@ -62,7 +62,7 @@ public final class Backups {
    * open it before it returns, and must not wait for another disk.
    */
   public void snapshotFile(BiConsumer<Path, StateSummary> done, Consumer<String> refused) {
-    state.snapshots().make(done, refused);
+    state.snapshots().makeAtLeisure(done, refused);
   }
 
   /** See {@link synod.paxos.JournalView#backedUp}. */

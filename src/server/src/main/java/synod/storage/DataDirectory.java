@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 import synod.base.StoreException;
 import synod.paxos.Incarnation;
 import synod.paxos.Invariant;
@@ -37,6 +39,10 @@ public final class DataDirectory implements AutoCloseable {
   private final KvStateMachine machine;
   private final Log log;
   private final Backups backups;
+  private final Progress progress =
+      new Progress(
+          () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+          line -> LoggerFactory.getLogger(DataDirectory.class).info("{}", line));
   private final List<String> notes = new ArrayList<>();
   private final Optional<Divergence> divergence;
   private Identity identity;
@@ -110,7 +116,9 @@ public final class DataDirectory implements AutoCloseable {
     LogBounds bounds = closing.push(LogBounds.open(path, check.bounds()));
     BackgroundThread logThread = closing.push(new BackgroundThread("synod-log", latch));
     BackgroundThread snapshotThread = closing.push(new BackgroundThread("synod-snapshots", latch));
-    this.state = DurableState.open(path, snapshotThread, latch, resources.warn());
+    this.state =
+        DurableState.open(
+            path, snapshotThread, latch, new DurableState.Reports(resources.warn(), progress));
     this.machine = KvStateMachine.open(state);
     Path logPath = path.resolve("log");
     boolean isNewLog = DurableFiles.list(logPath).isEmpty();
@@ -118,7 +126,7 @@ public final class DataDirectory implements AutoCloseable {
         closing.push(
             Log.open(
                 logPath,
-                new LogReader.Start(resources.segmentBytes(), machine),
+                new LogReader.Start(resources.segmentBytes(), machine, progress),
                 new Log.Context(
                     bounds,
                     identity.history(),
@@ -146,6 +154,7 @@ public final class DataDirectory implements AutoCloseable {
       identity.write(path);
     }
     state.followLevel(this::raiseFormat);
+    state.follow(machine, identity.owner());
     state.attach(log, new SnapshotSchedule(options.retainedBytes()));
     this.backups = new Backups(path, state);
   }
@@ -322,6 +331,11 @@ public final class DataDirectory implements AutoCloseable {
   /** Messages for the operator about losses, damage and lack of space that the start has found. */
   public List<String> notes() {
     return List.copyOf(notes);
+  }
+
+  /** One line for each long task that is under way, such as a snapshot that is being loaded. */
+  public List<String> progress() {
+    return progress.lines();
   }
 
   public Journal journal() {

@@ -14,18 +14,22 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.base.StoreException;
+import synod.heap.HeapPlan;
 import synod.paxos.Invariant;
 import synod.paxos.Snapshot;
 import synod.paxos.Snapshots;
 import synod.storage.FailureLatch.BackgroundThread;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
+import synod.store.tables.FrozenLeaves;
 import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
@@ -39,6 +43,7 @@ import synod.store.tables.Tables;
  *   <li>An older snapshot stays while a peer reads it.
  *   <li>A snapshot that turns out to be damaged while a peer reads it is no longer offered, and a
  *       new one is made.
+ *   <li>A snapshot for which nobody waits is made at a {@link SnapshotPace}.
  * </ol>
  */
 final class DiskSnapshots implements Snapshots {
@@ -48,6 +53,9 @@ final class DiskSnapshots implements Snapshots {
   /** Free bytes that a new snapshot must leave for the log. */
   private static final long FREE_FOR_LOG = 16 << 20;
 
+  /** A snapshot does not rest while more bytes of changed leaves wait for it. */
+  private static final long URGENT_BACKLOG = 8 << 20;
+
   private final Path directory;
   private final Path incomingDirectory;
   private final BackgroundThread background;
@@ -55,17 +63,28 @@ final class DiskSnapshots implements Snapshots {
   private final Source source;
   private final List<Kept> kept = new CopyOnWriteArrayList<>();
   private final AtomicBoolean making = new AtomicBoolean();
+  private final Progress progress;
+
+  /** Whether the snapshot of {@link #making} was asked for, and not only due. */
+  private volatile boolean isAsked;
+
+  /** The tasks of the background thread for which somebody waits. */
+  private final AtomicInteger awaited = new AtomicInteger();
+
   private volatile Optional<IncomingSnapshot> incoming;
+  private volatile Optional<Progress.Task> reception = Optional.empty();
 
   /** A snapshot on disk, and the progress of the peer that reads it. */
   private static final class Kept {
     private final SnapshotFile file;
     private final Instant writtenAt;
+    private final Progress.Task sending;
     private SnapshotReader reader = SnapshotReader.checking();
     private long checked;
     private volatile Optional<Long> lastRead = Optional.empty();
 
-    Kept(SnapshotFile file) {
+    Kept(SnapshotFile file, Progress progress) {
+      this.sending = progress.begin("sends a snapshot", file.name().bytes());
       this.file = file;
       this.writtenAt = DurableFiles.modified(file.path());
     }
@@ -80,6 +99,10 @@ final class DiskSnapshots implements Snapshots {
 
     /** Returns false if the piece is damaged. Follows only the peer that began last. */
     synchronized boolean check(long offset, Bytes piece) {
+      sending.reach(offset + piece.size());
+      if (offset + piece.size() >= name().bytes()) {
+        sending.close();
+      }
       if (offset == 0) {
         reader = SnapshotReader.checking();
         checked = 0;
@@ -101,9 +124,13 @@ final class DiskSnapshots implements Snapshots {
    *
    * @param markLog is called when a snapshot of the present state begins, or a received one is
    *     sound. Its result receives the slot of that snapshot once it is durable
-   * @param warn receives the reason if a new snapshot was damaged
+   * @param warn receives the reason if a new snapshot was damaged or given up
    */
-  record Source(Supplier<Tables> state, Supplier<LongConsumer> markLog, Consumer<String> warn) {}
+  record Source(
+      Supplier<Tables> state,
+      Supplier<LongConsumer> markLog,
+      Consumer<String> warn,
+      Progress progress) {}
 
   /** Continues with the snapshots in the data directory. */
   DiskSnapshots(Path data, BackgroundThread background, FailureLatch latch, Source source) {
@@ -112,6 +139,7 @@ final class DiskSnapshots implements Snapshots {
     this.background = background;
     this.latch = latch;
     this.source = source;
+    this.progress = source.progress();
     DurableFiles.create(directory);
     DurableFiles.create(incomingDirectory);
     SnapshotFile.deleteDraft(directory);
@@ -119,7 +147,7 @@ final class DiskSnapshots implements Snapshots {
     DurableFiles.syncNames(directory);
     DurableFiles.list(directory).stream()
         .flatMap(path -> SnapshotFile.parse(path).stream())
-        .forEach(file -> kept.add(new Kept(file)));
+        .forEach(file -> kept.add(new Kept(file, progress)));
     this.incoming = IncomingSnapshot.resume(incomingDirectory);
     incoming.ifPresent(this::checkIfComplete);
   }
@@ -160,9 +188,25 @@ final class DiskSnapshots implements Snapshots {
 
   @Override
   public void make() {
+    isAsked = true;
+    makeAtLeisure();
+  }
+
+  /** Like {@link #make()}, at a pace that disturbs nobody. */
+  void makeAtLeisure() {
     if (!making.getAndSet(true)) {
-      make((path, summary) -> making.set(false), why -> making.set(false));
+      makeAtLeisure((path, summary) -> end(), why -> end());
     }
+  }
+
+  /** Like {@link #make(BiConsumer, Consumer)}, at that pace. */
+  void makeAtLeisure(BiConsumer<Path, StateSummary> done, Consumer<String> refused) {
+    background.run(() -> makeNow(done, refused));
+  }
+
+  private void end() {
+    isAsked = false;
+    making.set(false);
   }
 
   /**
@@ -172,35 +216,45 @@ final class DiskSnapshots implements Snapshots {
    * @param refused receives the reason if there is no snapshot
    */
   void make(BiConsumer<Path, StateSummary> done, Consumer<String> refused) {
-    background.run(() -> makeNow(done, refused));
+    hurry(() -> makeNow(done, refused));
+  }
+
+  /** Runs a task on the background thread. No snapshot rests until it has run. */
+  void hurry(Runnable task) {
+    awaited.incrementAndGet();
+    background.run(
+        () -> {
+          task.run();
+          awaited.decrementAndGet();
+        });
   }
 
   /** Like {@link #make}, for callers on the background thread. */
   void makeNow(BiConsumer<Path, StateSummary> done, Consumer<String> refused) {
-    long needed = source.state().get().memory() + FREE_FOR_LOG;
-    if (DiskReserve.free(directory) < needed) {
+    Tables state = source.state().get();
+    long needed = state.memory() + FREE_FOR_LOG;
+    if (state.lacksKeys()) {
+      refused.accept("this replica is loading a newer state: try again");
+    } else if (DiskReserve.free(directory) < needed) {
       refused.accept(
           String.format(
               Locale.ROOT, "the disk has no room for a snapshot: it needs %d MiB", needed >> 20));
     } else {
-      write(done, refused);
+      write(state, done, refused);
     }
   }
 
-  private void write(BiConsumer<Path, StateSummary> done, Consumer<String> refused) {
+  private void write(Tables state, BiConsumer<Path, StateSummary> done, Consumer<String> refused) {
     LongConsumer onDurable = source.markLog().get();
-    try (SnapshotWriter writer = new SnapshotWriter(source.state().get())) {
-      Optional<SnapshotFile> made = SnapshotFile.write(writer, directory, background::isClosed);
+    long maxBacklog = new HeapPlan(Heap.BYTES, state.footprint()).largestBacklog();
+    try (SnapshotWriter writer = new SnapshotWriter(state, maxBacklog)) {
+      Optional<SnapshotFile> made = write(writer, state.memory());
       made.ifPresent(file -> add(file, onDurable));
       made.ifPresent(file -> done.accept(file.path(), writer.summary()));
     } catch (MalformedException e) {
-      if (background.isClosed()) {
-        return;
-      }
-      SnapshotFile.deleteDraft(directory);
-      String why = "a new snapshot is damaged, and the log keeps all slots: " + e.getMessage();
-      source.warn().accept(why);
-      refused.accept(why);
+      giveUp("a new snapshot is damaged, and the log keeps all slots: " + e.getMessage(), refused);
+    } catch (FrozenLeaves.Overtaken e) {
+      giveUp("a snapshot was given up, and the log keeps all slots: " + e.getMessage(), refused);
     } catch (StoreException e) {
       if (!DurableFiles.isDiskFull(e)) {
         throw e;
@@ -210,10 +264,27 @@ final class DiskSnapshots implements Snapshots {
     }
   }
 
+  private Optional<SnapshotFile> write(SnapshotWriter writer, long bytes) {
+    BooleanSupplier isUrgent =
+        () -> isAsked || awaited.get() > 0 || writer.backlog() > URGENT_BACKLOG;
+    try (Progress.Task task = progress.begin("writes and verifies a snapshot", bytes, 2)) {
+      Job job = new SnapshotPace(task.of(background::isClosed), isUrgent, SnapshotPace.Timer.REAL);
+      return SnapshotFile.write(writer, directory, job);
+    }
+  }
+
+  private void giveUp(String why, Consumer<String> refused) {
+    if (!background.isClosed()) {
+      SnapshotFile.deleteDraft(directory);
+      source.warn().accept(why);
+      refused.accept(why);
+    }
+  }
+
   private void add(SnapshotFile made, LongConsumer onDurable) {
     kept.removeIf(one -> one.name().equals(made.name()));
     // Of two snapshots of one slot, last() returns the first in the list.
-    kept.add(0, new Kept(made));
+    kept.add(0, new Kept(made, progress));
     onDurable.accept(made.name().slot());
     List<Kept> old = new ArrayList<>(kept);
     last().ifPresent(old::remove);
@@ -310,18 +381,32 @@ final class DiskSnapshots implements Snapshots {
     Invariant.check(incoming.isPresent(), "nothing is being received");
     IncomingSnapshot now = incoming.orElseThrow();
     if (now.accept(piece)) {
-      background.run(() -> now.write(piece));
+      hurry(() -> now.write(piece));
+      if (reception.isEmpty()) {
+        reception = Optional.of(progress.begin("receives a snapshot", now.snapshot().bytes()));
+      }
+      reception.get().reach(now.received());
       checkIfComplete(now);
     }
   }
 
   private void checkIfComplete(IncomingSnapshot now) {
     if (now.stage() == Stage.CHECKING) {
-      background.run(
-          () ->
-              now.check(background::isClosed)
-                  .ifPresent(file -> add(adopt(file, now), source.markLog().get())));
+      endReception();
+      hurry(() -> check(now));
     }
+  }
+
+  private void check(IncomingSnapshot now) {
+    try (Progress.Task task = progress.begin("verifies a snapshot", now.snapshot().bytes())) {
+      now.check(task.of(background::isClosed))
+          .ifPresent(file -> add(adopt(file, now), source.markLog().get()));
+    }
+  }
+
+  private void endReception() {
+    reception.ifPresent(Progress.Task::close);
+    reception = Optional.empty();
   }
 
   /** Moves a sound snapshot to the others. The next process begins with it, installed or not. */
@@ -336,14 +421,13 @@ final class DiskSnapshots implements Snapshots {
   public void abandon() {
     Optional<IncomingSnapshot> abandoned = incoming;
     incoming = Optional.empty();
+    endReception();
     abandoned.ifPresent(one -> background.run(one::delete));
   }
 
-  /** Returns the state of the received snapshot, and ends its reception. */
-  Tables takeReceived() {
+  /** The file of the received snapshot. */
+  SnapshotFile sound() {
     Invariant.check(stage() == Stage.SOUND, "installed while it is %s", stage());
-    Tables taken = incoming.orElseThrow().tables();
-    abandon();
-    return taken;
+    return SnapshotFile.in(directory, incoming.orElseThrow().snapshot());
   }
 }

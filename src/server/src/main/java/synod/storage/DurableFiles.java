@@ -18,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -164,17 +163,18 @@ public final class DurableFiles {
   }
 
   /** Reads the whole file piece by piece, until it is cancelled. */
-  static void read(Path path, From from, Consumer<Bytes> to, Supplier<Boolean> cancelled) {
+  static void read(Path path, From from, Consumer<Bytes> to, Job job) {
     int most = (int) Math.min(PIECE, size(path) / BLOCK * BLOCK + BLOCK);
     ByteBuffer piece = ByteBuffer.allocateDirect(most + BLOCK).alignedSlice(BLOCK).limit(most);
     try (FileChannel file =
         from == From.DISK
             ? openDirect(path, piece)
             : FileChannel.open(path, StandardOpenOption.READ)) {
-      while (!cancelled.get() && file.position() < file.size() && file.read(piece) > 0) {
+      while (!job.isCancelled() && file.position() < file.size() && file.read(piece) > 0) {
         byte[] bytes = new byte[piece.flip().remaining()];
         piece.get(bytes).clear().limit(most);
         to.accept(Bytes.of(bytes));
+        job.passed(bytes.length);
       }
     } catch (IOException e) {
       throw failure("read", path, e);

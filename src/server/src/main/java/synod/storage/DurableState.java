@@ -2,6 +2,7 @@ package synod.storage;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,13 +11,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import synod.base.StoreException;
 import synod.paxos.Acceptance;
 import synod.paxos.Batch;
+import synod.paxos.Epoch;
+import synod.paxos.ReplicaId;
 import synod.paxos.Snapshot;
 import synod.storage.DurableFiles.From;
 import synod.storage.FailureLatch.BackgroundThread;
 import synod.store.KvStateMachine;
+import synod.store.SnapshotLoader;
 import synod.store.StateRepair;
 import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
@@ -58,31 +64,46 @@ final class DurableState implements KvStateMachine.Storage {
   private volatile Optional<Log> log = Optional.empty();
   private volatile IntConsumer levelFollower = level -> {};
   private final Path recount;
+  private final Progress progress;
+
+  /** The state of the received snapshot. Only the thread that applies slots uses the field. */
+  private Optional<CompletableFuture<Tables>> loading = Optional.empty();
+
+  /** The time of the log when the last snapshot was due. */
+  private volatile long dueAt;
+
+  private volatile LongSupplier time = () -> 0;
+  private volatile Supplier<SnapshotSchedule.Turn> turn = () -> SnapshotSchedule.Turn.ALONE;
+
+  /** {@code warn} receives messages for the operator. */
+  record Reports(Consumer<String> warn, Progress progress) {}
 
   private DurableState(
-      Path data, BackgroundThread background, FailureLatch latch, Consumer<String> warn) {
+      Path data, BackgroundThread background, FailureLatch latch, Reports reports) {
+    this.progress = reports.progress();
     Optional<SnapshotFile> newest = SnapshotFile.newestIn(SnapshotFile.directory(data));
     this.recount = data.resolve(RECOUNT);
     this.tables = newest.map(file -> load(file, data.resolve(RECOUNT))).orElseGet(Tables::new);
+    this.dueAt = StateSummary.read(tables).time();
     this.background = background;
     this.snapshots =
         new DiskSnapshots(
-            data, background, latch, new DiskSnapshots.Source(this::tables, this::markLog, warn));
+            data,
+            background,
+            latch,
+            new DiskSnapshots.Source(this::tables, this::markLog, reports.warn(), progress));
   }
 
-  /**
-   * Loads the newest snapshot.
-   *
-   * @param warn receives messages for the operator
-   */
+  /** Loads the newest snapshot. */
   static DurableState open(
-      Path data, BackgroundThread background, FailureLatch latch, Consumer<String> warn) {
-    return new DurableState(data, background, latch, warn);
+      Path data, BackgroundThread background, FailureLatch latch, Reports reports) {
+    return new DurableState(data, background, latch, reports);
   }
 
-  private static Tables load(SnapshotFile newest, Path recount) {
-    Tables tables = records(newest);
-    Optional<String> flaw = StateRepair.flawOf(tables);
+  private Tables load(SnapshotFile newest, Path recount) {
+    SnapshotLoader loaded = records(newest, "starts, and loads its snapshot", () -> false);
+    Tables tables = loaded.tables();
+    Optional<String> flaw = loaded.flaw();
     if (flaw.isEmpty()) {
       return tables;
     }
@@ -102,10 +123,10 @@ final class DurableState implements KvStateMachine.Storage {
     return tables;
   }
 
-  private static Tables records(SnapshotFile newest) {
+  private SnapshotLoader records(SnapshotFile newest, String what, Job job) {
     Heap.requireRoomForSnapshot(newest.name().bytes());
-    try {
-      return newest.records(From.CACHE, () -> false);
+    try (Progress.Task task = progress.begin(what, newest.name().bytes())) {
+      return newest.records(From.CACHE, task.of(job));
     } catch (MalformedException e) {
       throw new StoreException(
           "cannot open the state: "
@@ -147,6 +168,17 @@ final class DurableState implements KvStateMachine.Storage {
     levelFollower.accept(StateSummary.read(tables).level());
   }
 
+  /** Connects the state machine, by whose time and members the replicas take turns. */
+  void follow(KvStateMachine machine, DataDirectory.Owner owner) {
+    time = machine::time;
+    turn =
+        () -> {
+          List<ReplicaId> all = machine.epoch().map(Epoch::ids).orElse(owner.members().replicas());
+          return new SnapshotSchedule.Turn(
+              all.indexOf(owner.replica()), all.size(), machine.time(), tables.footprint());
+        };
+  }
+
   /** Connects the log, which may release the slots that a snapshot has. */
   void attach(Log opened, SnapshotSchedule when) {
     schedule = when;
@@ -162,13 +194,21 @@ final class DurableState implements KvStateMachine.Storage {
     truncatableBytes.addAndGet(bytes);
     var growth =
         new SnapshotSchedule.Growth(
-            bytesSinceSnapshot.addAndGet(bytes), operationsSinceSnapshot.get());
+            bytesSinceSnapshot.addAndGet(bytes),
+            operationsSinceSnapshot.get(),
+            time.getAsLong() - dueAt);
     long state = snapshots.newest().map(Snapshot::bytes).orElse(0L);
-    if (!snapshots.isMaking() && schedule.isDue(state, growth)) {
-      bytesSinceSnapshot.set(0);
-      operationsSinceSnapshot.set(0);
-      snapshots.make();
+    boolean isBusy = snapshots.isMaking() || snapshots.incoming().isPresent();
+    if (!isBusy && (schedule.isDue(state, growth) || schedule.isDueEarly(state, growth, turn))) {
+      restartGrowth(time.getAsLong());
+      snapshots.makeAtLeisure();
     }
+  }
+
+  private void restartGrowth(long now) {
+    dueAt = now;
+    bytesSinceSnapshot.set(0);
+    operationsSinceSnapshot.set(0);
   }
 
   /**
@@ -224,7 +264,7 @@ final class DurableState implements KvStateMachine.Storage {
 
   /** Runs the task on the thread of the snapshots, after those that wait there. */
   void runInBackground(Runnable task) {
-    background.run(task);
+    snapshots.hurry(task);
   }
 
   /** Returns when the tasks that wait now have run. For tests and tools, not for a role. */
@@ -242,14 +282,41 @@ final class DurableState implements KvStateMachine.Storage {
     return snapshots;
   }
 
+  /**
+   * The snapshot was verified when it arrived. A snapshot of the old state that is being written
+   * keeps the old keys, but it ends first, since it has the same thread.
+   */
+  @Override
+  public boolean load() {
+    if (loading.isEmpty()) {
+      SnapshotFile received = snapshots.sound();
+      CompletableFuture<Tables> loaded = new CompletableFuture<>();
+      loading = Optional.of(loaded);
+      tables = tables.withoutKeys();
+      snapshots.hurry(
+          () ->
+              loaded.complete(
+                  records(received, "loads a snapshot", background::isClosed).tables()));
+    }
+    return loading.orElseThrow().isDone();
+  }
+
   @Override
   public void install() {
-    tables = snapshots.takeReceived();
+    while (!load()) {
+      // Only tests and tools wait here. This throws if the disk has failed meanwhile.
+      background.await();
+      snapshots.stage();
+    }
+    tables = loading.orElseThrow().join();
+    loading = Optional.empty();
+    snapshots.abandon();
+    restartGrowth(StateSummary.read(tables).time());
     background.run(this::tellLevel);
   }
 
   @Override
-  public void applied(int operations) {
+  public void applied(long operations) {
     operationsSinceSnapshot.addAndGet(operations);
   }
 }

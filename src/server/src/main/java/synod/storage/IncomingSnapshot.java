@@ -9,15 +9,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.paxos.Snapshot;
 import synod.paxos.Snapshots.Stage;
-import synod.storage.DurableFiles.From;
 import synod.store.tables.MalformedException;
-import synod.store.tables.Tables;
 
 /**
  * A snapshot that a peer is sending, in a file named {@code SLOT-ID-BYTES}. A new process continues
@@ -25,7 +21,7 @@ import synod.store.tables.Tables;
  */
 final class IncomingSnapshot {
   /** Beyond so many unwritten bytes further pieces are dropped. The replica asks for them again. */
-  private static final int MAX_UNWRITTEN = 4 << 20;
+  private static final int MAX_UNWRITTEN = 8 << 20;
 
   private static final Pattern NAME = Pattern.compile("[0-8]?\\d{1,18}-[0-9a-f]{16}-\\d{1,18}");
 
@@ -34,9 +30,9 @@ final class IncomingSnapshot {
   private final AtomicInteger unwritten = new AtomicInteger();
   private final AtomicLong received = new AtomicLong();
   private volatile Stage stage = Stage.RECEIVING;
-  private volatile @Nullable Tables tables;
   private final boolean isResumed;
   private long written;
+  private long unsynced;
 
   /** The directory must exist. */
   IncomingSnapshot(Path directory, Snapshot snapshot, long received) {
@@ -115,24 +111,29 @@ final class IncomingSnapshot {
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       DurableFiles.writeAll(to.position(written), ByteBuffer.wrap(piece.array()));
       written += piece.size();
+      unsynced += piece.size();
+      if (unsynced > SnapshotFile.BYTES_PER_SYNC) {
+        to.force(false);
+        unsynced = 0;
+      }
       unwritten.addAndGet(-piece.size());
     } catch (IOException e) {
       throw DurableFiles.failure("write", file, e);
     }
   }
 
-  /** Loads the whole snapshot. Returns the file, which is durable then, if it is not damaged. */
-  Optional<Path> check(Supplier<Boolean> cancelled) {
+  /** Verifies the whole snapshot. Returns the file, which is durable then, if it is not damaged. */
+  Optional<Path> check(Job job) {
     try (FileChannel written =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       if (isResumed) {
         DurableFiles.writeAgain(written, written.size());
       }
       written.force(true);
-      tables = new SnapshotFile(file, snapshot).load(From.DISK, cancelled);
+      new SnapshotFile(file, snapshot).verify(job);
       return Optional.of(file);
     } catch (MalformedException e) {
-      stage = cancelled.get() ? stage : Stage.DAMAGED;
+      stage = job.isCancelled() ? stage : Stage.DAMAGED;
       return Optional.empty();
     } catch (IOException e) {
       throw DurableFiles.failure("sync", file, e);
@@ -142,14 +143,6 @@ final class IncomingSnapshot {
   /** The checked file has been moved to the other snapshots. */
   void setSound() {
     stage = Stage.SOUND;
-  }
-
-  Tables tables() {
-    Tables loaded = tables;
-    if (loaded == null) {
-      throw new IllegalStateException("not checked yet: " + snapshot);
-    }
-    return loaded;
   }
 
   void delete() {

@@ -48,7 +48,7 @@ final class LogReader {
    *
    * @param machine has the state of the newest snapshot
    */
-  record Start(int segmentBytes, StateMachine machine) {}
+  record Start(int segmentBytes, StateMachine machine, Progress progress) {}
 
   private LogReader(Path directory, StateMachine machine, long secret) {
     this.directory = directory;
@@ -65,7 +65,7 @@ final class LogReader {
     DurableFiles.create(directory);
     LogReader reader = new LogReader(directory, start.machine(), secret);
     try {
-      reader.read();
+      reader.read(start.progress());
     } catch (RuntimeException e) {
       reader.segments.forEach(Segment::close);
       throw e;
@@ -103,7 +103,7 @@ final class LogReader {
         .forEach(reader.segments::add);
     boolean isDamaged = false;
     try {
-      reader.readSegments();
+      reader.readSegments(Progress.unseen());
       reader.requireAllSlots();
     } catch (StoreException e) {
       isDamaged = true;
@@ -112,9 +112,9 @@ final class LogReader {
     return new Inspected(reader.state, reader.groups, reader.accepted, reader.learned, isDamaged);
   }
 
-  private void read() {
+  private void read(Progress progress) {
     openSegments();
-    readSegments();
+    readSegments(progress);
     cutBehindLastGroup();
     requireHeap();
     requireAllSlots();
@@ -166,13 +166,17 @@ final class LogReader {
     }
   }
 
-  private void readSegments() {
-    boolean more = true;
-    for (Segment segment : segments) {
-      ByteBuffer bytes = segment.read(0, Math.toIntExact(segment.size()));
-      int end = more ? readGroups(segment, bytes) : 0;
-      more = end > 0 || groups == 0;
-      requireNoGroupBehind(segment, bytes, end);
+  private void readSegments(Progress progress) {
+    long size = segments.stream().mapToLong(Segment::size).sum();
+    try (Progress.Task task = progress.begin("starts, and replays its log", size)) {
+      boolean more = true;
+      for (Segment segment : segments) {
+        ByteBuffer bytes = segment.read(0, Math.toIntExact(segment.size()));
+        int end = more ? readGroups(segment, bytes) : 0;
+        more = end > 0 || groups == 0;
+        requireNoGroupBehind(segment, bytes, end);
+        task.advance(segment.size());
+      }
     }
   }
 

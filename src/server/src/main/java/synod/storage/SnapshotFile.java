@@ -10,17 +10,19 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Snapshot;
 import synod.storage.DurableFiles.From;
 import synod.store.SnapshotAudit;
+import synod.store.SnapshotLoader;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
-import synod.store.StateRepair;
 import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
@@ -32,7 +34,7 @@ import synod.store.tables.Tables;
  */
 record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
   /** A sync of the log may have to wait until so many bytes of a snapshot are written. */
-  private static final int BYTES_PER_SYNC = 4 << 20;
+  static final int BYTES_PER_SYNC = 4 << 20;
 
   /** A block has some KiB, and a system call for each would cost more than making it. */
   private static final int BYTES_PER_WRITE = 128 << 10;
@@ -84,23 +86,25 @@ record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
    *
    * @return nothing if it was cancelled
    * @throws MalformedException if the disk does not return a sound snapshot
+   * @throws synod.store.tables.FrozenLeaves.Overtaken if the state changes too fast for the disk
    */
-  static Optional<SnapshotFile> write(
-      SnapshotWriter from, Path directory, Supplier<Boolean> cancelled) {
+  static Optional<SnapshotFile> write(SnapshotWriter from, Path directory, Job job) {
     Path draft = directory.resolve(DRAFT);
     DurableFiles.delete(draft);
     try (FileChannel to =
         FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       OutputStream buffer = new BufferedOutputStream(Channels.newOutputStream(to), BYTES_PER_WRITE);
-      int unsynced = 0;
+      long unsynced = 0;
       for (Optional<Bytes> piece = from.next(); piece.isPresent(); piece = from.next()) {
-        if (cancelled.get()) {
+        if (job.isCancelled()) {
           return Optional.empty();
         }
         buffer.write(piece.get().array());
         unsynced += piece.get().size();
-        if (unsynced > BYTES_PER_SYNC) {
+        // While the heap runs short of room for copies, the page cache has to take the bytes.
+        if (unsynced > BYTES_PER_SYNC && !from.isFallingBehind()) {
           to.force(false);
+          job.passed(unsynced);
           unsynced = 0;
         }
       }
@@ -110,7 +114,7 @@ record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
       throw DurableFiles.failure("write", draft, e);
     }
     SnapshotFile written = in(directory, from.name());
-    new SnapshotFile(draft, from.name()).verify(cancelled);
+    new SnapshotFile(draft, from.name()).verify(job);
     DurableFiles.rename(draft, written.path());
     return Optional.of(written);
   }
@@ -136,11 +140,11 @@ record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
     return new SnapshotFile(path, reader.name(), isCompressed);
   }
 
-  private void read(From from, Consumer<Bytes> to, Supplier<Boolean> cancelled) {
+  private void read(From from, Consumer<Bytes> to, Job job) {
     if (isCompressed) {
       decompress(path, to);
     } else {
-      DurableFiles.read(path, from, to, cancelled);
+      DurableFiles.read(path, from, to, job);
     }
   }
 
@@ -159,9 +163,9 @@ record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
    *
    * @throws MalformedException if the file is damaged, or the reading was cancelled
    */
-  void verify(Supplier<Boolean> cancelled) {
+  void verify(Job job) {
     SnapshotAudit audit = new SnapshotAudit();
-    read(From.DISK, audit::accept, cancelled);
+    read(From.DISK, audit::accept, job);
     requireComplete(audit.isComplete());
     requireName(audit.name(), audit.summary());
     requireNone(audit.flaw());
@@ -173,10 +177,10 @@ record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
    * @throws MalformedException if the file is damaged
    * @throws StoreException if the disk fails
    */
-  Tables load(From from, Supplier<Boolean> cancelled) {
-    Tables tables = records(from, cancelled);
-    requireNone(StateRepair.flawOf(tables));
-    return tables;
+  Tables load(From from, Job job) {
+    SnapshotLoader loaded = records(from, job);
+    requireNone(loaded.flaw());
+    return loaded.tables();
   }
 
   /**
@@ -186,13 +190,43 @@ record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
    * @throws MalformedException if the file is damaged
    * @throws StoreException if the disk fails
    */
-  Tables records(From from, Supplier<Boolean> cancelled) {
-    Tables tables = new Tables();
-    SnapshotReader reader = SnapshotReader.into(tables);
-    read(from, reader::accept, cancelled);
-    requireComplete(reader.isComplete());
-    requireName(reader.name(), StateSummary.read(tables));
-    return tables;
+  SnapshotLoader records(From from, Job job) {
+    SnapshotLoader loader = new SnapshotLoader();
+    try (SecondStage second = new SecondStage()) {
+      read(from, piece -> second.run(loader.accept(piece)), job);
+    }
+    requireComplete(loader.isComplete());
+    requireName(loader.name(), StateSummary.read(loader.tables()));
+    return loader;
+  }
+
+  /** Runs one task at a time on another core, while the caller prepares the next. */
+  private static final class SecondStage implements AutoCloseable {
+    private final ExecutorService thread =
+        Executors.newSingleThreadExecutor(task -> new Thread(task, "synod-load"));
+    private CompletableFuture<?> last = CompletableFuture.completedFuture(this);
+
+    void run(Runnable task) {
+      await();
+      last = CompletableFuture.runAsync(task, thread);
+    }
+
+    /** Throws what the task has thrown, since tools explain an {@link OutOfMemoryError}. */
+    private void await() {
+      Throwable failure = last.handle((done, wrapped) -> wrapped).join();
+      last = CompletableFuture.completedFuture(this);
+      if (failure != null && failure.getCause() instanceof Error error) {
+        throw error;
+      } else if (failure != null && failure.getCause() instanceof RuntimeException exception) {
+        throw exception;
+      }
+    }
+
+    @Override
+    public void close() {
+      thread.shutdown();
+      await();
+    }
   }
 
   private static void requireComplete(boolean isComplete) {

@@ -83,7 +83,7 @@ record Survivor(
   /** Nothing if the snapshot is damaged. */
   private static Optional<Tables> load(SnapshotFile snapshot) {
     try {
-      return Optional.of(withRightChecksums(snapshot.records(From.CACHE, () -> false)));
+      return Optional.of(withRightChecksums(snapshot.records(From.CACHE, () -> false).tables()));
     } catch (MalformedException e) {
       return Optional.empty();
     } catch (StoreException e) {

@@ -501,7 +501,8 @@ public final class MemoryReplica implements Replica {
         1 << 26,
         Optional.of(Instant.ofEpochSecond(1_000)),
         Optional.empty(),
-        Optional.of(Instant.ofEpochSecond(2_000)));
+        Optional.of(Instant.ofEpochSecond(2_000)),
+        List.of());
   }
 
   @Override

@@ -38,6 +38,7 @@ class DiskSnapshotsTest extends SnapshotsContractTest {
   private final CloseStack closing = new CloseStack();
   private final List<String> failures = new CopyOnWriteArrayList<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Progress progress = Progress.unseen();
   private Path temporary;
   private DurableState maker;
   private DurableState taker;
@@ -58,7 +59,10 @@ class DiskSnapshotsTest extends SnapshotsContractTest {
     FailureLatch latch = new FailureLatch(() -> {}, failures::add, () -> {});
     BackgroundThread background = closing.push(new BackgroundThread("snapshots", latch));
     return DurableState.open(
-        Directories.make(temporary.resolve(name)), background, latch, warnings::add);
+        Directories.make(temporary.resolve(name)),
+        background,
+        latch,
+        new DurableState.Reports(warnings::add, progress));
   }
 
   /** Opens a copy as the next process would find it after a kill. */
@@ -167,6 +171,36 @@ class DiskSnapshotsTest extends SnapshotsContractTest {
             "it was sound before the process died");
       }
     }
+  }
+
+  @Test
+  void makesNoSnapshotOfAStateWithoutKeys() {
+    StateSummary next = Transfers.filled(maker, 300).summary();
+    KvStateMachine machine = Transfers.filled(taker, 5);
+    received(made());
+    List<String> refusals = new CopyOnWriteArrayList<>();
+
+    machine.load();
+    taker.snapshots().make((file, summary) -> {}, refusals::add);
+    taker.await();
+
+    assertEquals(List.of("this replica is loading a newer state: try again"), refusals);
+    assertEquals(List.of(), warnings);
+    assertEquals(next, KvStateMachine.open(afterKill("taker", "again")).audit().counted());
+  }
+
+  @Test
+  void showsHowFarATransferHasCome() {
+    Transfers.filled(maker, 3_000);
+    Snapshot snapshot = made();
+    taker.snapshots().receive(snapshot);
+
+    Transfers.send(maker.snapshots(), taker.snapshots(), snapshot.bytes() / 2 + 1);
+    assertEquals(
+        List.of("sends a snapshot: 50 % of 0 MiB", "receives a snapshot: 50 % of 0 MiB"),
+        progress.lines());
+    sendAll(maker.snapshots(), taker.snapshots());
+    assertEquals(List.of(), progress.lines());
   }
 
   @Test
@@ -285,8 +319,8 @@ class DiskSnapshotsTest extends SnapshotsContractTest {
       taken++;
     }
 
-    assertEquals(5, taken);
-    assertEquals(5L << 20, incoming.received());
+    assertEquals(9, taken);
+    assertEquals(9L << 20, incoming.received());
     incoming.write(megabyte);
     incoming.write(megabyte);
     assertTrue(incoming.accept(megabyte));

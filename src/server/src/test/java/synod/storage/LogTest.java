@@ -90,7 +90,7 @@ class LogTest extends JournalContractTest {
     return closing.push(
         Log.open(
             temporary.resolve(name),
-            new LogReader.Start(SEGMENT, machine),
+            new LogReader.Start(SEGMENT, machine, Progress.unseen()),
             new Log.Context(
                 bounds,
                 IncarnationHistory.of(new Incarnation(1, 1)),

@@ -1,10 +1,12 @@
 package synod.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -42,11 +44,55 @@ class SnapshotScheduleTest {
     SnapshotSchedule schedule = new SnapshotSchedule(retained << 20);
     long log = 0;
 
-    while (!schedule.isDue(snapshot << 20, new SnapshotSchedule.Growth(log, log / value))) {
+    while (!schedule.isDue(snapshot << 20, new SnapshotSchedule.Growth(log, log / value, 0))) {
       log += 1 << 16;
     }
 
     assertEquals(due, log >> 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // snapshot in MiB, operations of 50 bytes, seconds since it, whether the next is due
+    "   0,   16384, 900, false",
+    "   0,   16385,   3, true",
+    "   0,  300000,   2, false",
+    "1000, 4000000, 900, false",
+    "1000, 4200000, 900, true"
+  })
+  void aLogThatIsSlowToApplyStaysShorter(long snapshot, long operations, long s, boolean isDue) {
+    var log = new SnapshotSchedule.Growth(50 * operations, operations, 1000 * s);
+
+    assertEquals(isDue, new SnapshotSchedule(64 << 20).isDue(snapshot << 20, log));
+  }
+
+  /** All replicas begin with a snapshot of the same moment. The rate is in MiB of log a second. */
+  @ParameterizedTest
+  @CsvSource({"3, 1300, 7", "5, 1300, 7", "5, 1300, 1", "3, 200, 10", "5, 6000, 10"})
+  void replicasWithEqualStatesTakeTurns(int members, long mebibytes, long rate) {
+    SnapshotSchedule schedule = new SnapshotSchedule(64 << 20);
+    long state = mebibytes << 20;
+    long[] since = new long[members];
+    List<Long> begun = new ArrayList<>();
+    long periodMs = 1000 * mebibytes / rate;
+
+    for (long now = 100; now < 20 * periodMs; now += 100) {
+      for (int rank = 0; rank < members; rank++) {
+        long bytes = (rate << 20) * (now - since[rank]) / 1000;
+        var log = new SnapshotSchedule.Growth(bytes, bytes / 150, now - since[rank]);
+        var turn = new SnapshotSchedule.Turn(rank, members, now, state);
+        if (schedule.isDue(state, log) || schedule.isDueEarly(state, log, () -> turn)) {
+          since[rank] = now;
+          begun.add(now);
+        }
+      }
+    }
+
+    long turnMs = new SnapshotSchedule.Turn(0, members, 0, state).lengthMs();
+    for (int i = 1; i < begun.size(); i++) {
+      assertTrue(begun.get(i) - begun.get(i - 1) >= turnMs * 3 / 4, begun::toString);
+    }
+    assertTrue(begun.size() >= 19 * members && begun.size() < 80 * members, begun::toString);
   }
 
   @Test
@@ -72,7 +118,8 @@ class SnapshotScheduleTest {
         commands.writeBytes(
             CommandCodec.encode(new CommandId(SESSION, number, number), set).array());
       }
-      Batch batch = new Batch(number, Bytes.of(commands.toByteArray()));
+      // Within a moment, so that only the length of the log counts.
+      Batch batch = new Batch(1, Bytes.of(commands.toByteArray()));
       Directories.apply(data, batch);
       data.journal().sync();
       data.backups().await();

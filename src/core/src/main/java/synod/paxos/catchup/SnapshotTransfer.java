@@ -19,13 +19,19 @@ import synod.paxos.catchup.CatchUpLearner.PeerRotation;
  * Transfers a snapshot from a replica whose log is truncated to one that was away for longer than
  * the log reaches back. This class is both ends.
  *
- * <p>The receiver pulls one piece at a time, so that neither memory nor a link fills. The snapshot
- * at the sender and the received pieces survive a restart. When a sender is silent, the other
- * replicas are asked for the same snapshot in turn. In the end any other snapshot will do.
+ * <p>The receiver pulls the pieces. It asks ahead for as many as have arrived in a tenth of {@code
+ * fetchMs}, so a fast link stays busy, and heartbeats do not wait on a slow one. The snapshot at
+ * the sender and the received pieces survive a restart. When a sender is silent, the other replicas
+ * are asked for the same snapshot in turn. In the end any other snapshot will do.
  */
 final class SnapshotTransfer {
   /** Bytes in a piece. */
   static final int PIECE_BYTES = 128 * 1024;
+
+  /** The most pieces that are on their way at once. */
+  static final int MAX_AHEAD = 16;
+
+  private static final int PERIODS_PER_FETCH = 10;
 
   /** After so many unanswered requests per replica, another snapshot will do as well. */
   private static final int PATIENCE = 3;
@@ -50,6 +56,14 @@ final class SnapshotTransfer {
   private long now;
   private long lastPiece;
   private int unanswered;
+
+  /** The end of the last piece that was asked for. */
+  private long askedUpTo;
+
+  /** The pieces that have arrived since {@link #periodBegan}. */
+  private int piecesInPeriod;
+
+  private long periodBegan;
 
   /** The newest snapshot at the last request to make one, and the time of that request. */
   private Optional<Snapshot> outdated = Optional.empty();
@@ -146,9 +160,24 @@ final class SnapshotTransfer {
     lacking.clear();
     lastPiece = now;
     unanswered = 0;
-    // While the disk is busy a piece is dropped, and asked for again later.
-    if (isMissingPieces() && snapshots().received() > before) {
-      ask(from, out);
+    if (snapshots().received() == before) {
+      // While the disk is busy a piece is dropped. The next tick asks for it again.
+      lastPiece = now - settings.fetchMs();
+    } else if (isMissingPieces()) {
+      askAhead(from, piece.snapshot(), out);
+    }
+  }
+
+  private void askAhead(ReplicaId from, Snapshot snapshot, Outbox out) {
+    if (now - periodBegan >= settings.fetchMs() / PERIODS_PER_FETCH) {
+      periodBegan = now;
+      piecesInPeriod = 0;
+    }
+    piecesInPeriod = Math.min(MAX_AHEAD, piecesInPeriod + 1);
+    long received = snapshots().received();
+    long end = Math.min(snapshot.bytes(), received + (long) piecesInPeriod * PIECE_BYTES);
+    for (askedUpTo = Math.max(askedUpTo, received); askedUpTo < end; askedUpTo += PIECE_BYTES) {
+      out.send(from, new Message.FetchSnapshot(snapshot, askedUpTo));
     }
   }
 
@@ -174,7 +203,7 @@ final class SnapshotTransfer {
     Snapshots.Stage stage = snapshots().stage();
     if (incoming.slot() <= machine.applied()) {
       abandon(out);
-    } else if (stage == Snapshots.Stage.SOUND) {
+    } else if (stage == Snapshots.Stage.SOUND && machine.load()) {
       machine.install();
       out.install(machine.applied());
       out.emit(new Event.SnapshotInstalled(incoming.slot(), incoming.bytes()));
@@ -188,7 +217,7 @@ final class SnapshotTransfer {
     return false;
   }
 
-  /** The sender is also asked during the check, since it keeps the log for a replica that asks. */
+  /** The sender keeps the log for a replica that asks, so it is asked until the installation. */
   private void askAgain(Snapshots.Stage stage, Outbox out) {
     if (stage == Snapshots.Stage.RECEIVING) {
       askAgain(out);
@@ -212,6 +241,7 @@ final class SnapshotTransfer {
   }
 
   private void ask(ReplicaId from, Outbox out) {
+    askedUpTo = 0;
     snapshots()
         .incoming()
         .ifPresent(

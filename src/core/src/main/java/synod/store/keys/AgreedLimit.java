@@ -84,7 +84,8 @@ public final class AgreedLimit {
    * is being written shares these copies, so its room counts too.
    */
   boolean hasRoomForCopies(long bytes) {
-    return Math.min(bytes, used()) - usedBefore / 2 <= budget.room() - budget.needed();
+    long ofSnapshot = rules.prices().heap().ofSnapshot(agreed().heap(), usedBefore);
+    return Math.min(bytes, used()) - ofSnapshot <= budget.room() - budget.needed();
   }
 
   /** Eviction can free so many of the {@link #used} bytes, so they refuse no command. */
@@ -107,9 +108,16 @@ public final class AgreedLimit {
     long limit = agreed().maxMemory();
     long beyond = used() - spare - limit;
     boolean isTooFar = adds ? beyond > limit / 6 : beyond > limit / 3 && used() > halfTheHeap();
-    if (isTooFar && used() > usedAtStart) {
+    if ((isTooFar || endangersLargeHeap(beyond)) && used() > usedAtStart) {
       throw LimitExceeded.ofState();
     }
+  }
+
+  /** The limit may be so large a part of such a heap that a third more would not fit. */
+  private boolean endangersLargeHeap(long beyond) {
+    long heap = agreed().heap();
+    return heap > rules.prices().heap().smallHeap()
+        && beyond > Math.max(0, heap - agreed().maxMemory()) / 2;
   }
 
   private long halfTheHeap() {

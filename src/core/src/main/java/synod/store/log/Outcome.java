@@ -83,6 +83,7 @@ public sealed interface Outcome {
     BEHIND(
         Code.BUSY,
         "this replica is still catching up; the command was not sent. Try another replica"),
+    LOADING(Code.BUSY, "this replica is loading a newer state; try again, or ask another replica"),
     STOPPING(Code.BUSY, "this replica is stopping; the command was not sent. Try another"),
     /** The launcher and the console of version 0.1.0 compare this sentence. */
     NO_MEMBER(

@@ -24,15 +24,23 @@ final class BPlusTree {
   private long size;
   private long bytes;
   private long memory;
+  private long regionWaste;
   private long footprint;
   private long steps;
 
   /** Nodes of another generation may belong to a {@linkplain #freeze frozen} tree too. */
   private int generation;
 
+  /**
+   * Leaves of this generation or a later one belong to no other tree but a {@link #lend lent} one.
+   */
+  private int ownSince;
+
   private long unshared;
 
-  /** Creates an empty tree that passes each leaf to {@code beforeChange} before changing it. */
+  /**
+   * Creates an empty tree. {@code beforeChange} gets a leaf before a generation first changes it.
+   */
   BPlusTree(Consumer<LeafNode> beforeChange) {
     this.beforeChange = beforeChange;
     this.memory = ((LeafNode) root).memory();
@@ -53,9 +61,50 @@ final class BPlusTree {
    * Structures Persistent, 1989: path copying).
    */
   BPlusTree freeze() {
-    BPlusTree frozen = fork(leaf -> {});
-    generation++;
+    BPlusTree frozen = lend();
+    ownSince = generation;
     return frozen;
+  }
+
+  /**
+   * The same, but this tree changes its leaves in place. So {@code beforeChange} must {@link #drop}
+   * each leaf from the result.
+   */
+  BPlusTree lend() {
+    BPlusTree lent = fork(leaf -> {});
+    generation++;
+    return lent;
+  }
+
+  /** Removes a leaf from a lent tree without changing the leaf. Returns whether the tree had it. */
+  boolean drop(LeafNode leaf) {
+    if (leaf.count() == 0) {
+      return false;
+    }
+    byte[] key = leaf.key(0);
+    if (leafOf(key) != leaf) {
+      return false;
+    }
+    size -= leaf.count();
+    if (size == 0) {
+      root = LeafNode.empty();
+    } else {
+      drop((InnerNode) ownRoot(), key);
+    }
+    return true;
+  }
+
+  /** Returns whether the node has become empty. */
+  private boolean drop(InnerNode inner, byte[] key) {
+    int child = inner.childOf(key);
+    if (inner.child(child) instanceof LeafNode || drop((InnerNode) ownChild(inner, child), key)) {
+      inner.remove(child);
+    }
+    return inner.count() == 0;
+  }
+
+  LeafNode firstLeaf() {
+    return leafOf(new byte[0]);
   }
 
   /** Returns a copy that may change, as long as this tree does not. It shares all nodes. */
@@ -65,10 +114,12 @@ final class BPlusTree {
     fork.size = size;
     fork.bytes = bytes;
     fork.memory = memory;
+    fork.regionWaste = regionWaste;
     fork.footprint = footprint;
     fork.steps = steps;
     fork.unshared = unshared;
     fork.generation = generation + 1;
+    fork.ownSince = fork.generation;
     return fork;
   }
 
@@ -82,8 +133,13 @@ final class BPlusTree {
     if (node instanceof InnerNode inner) {
       return inner.in(generation);
     }
-    LeafNode own = ((LeafNode) node).in(generation);
-    unshared += own == node ? 0 : own.memory();
+    LeafNode leaf = (LeafNode) node;
+    if (leaf.isOf(generation)) {
+      return leaf;
+    }
+    beforeChange.accept(leaf);
+    LeafNode own = leaf.in(generation, ownSince);
+    unshared += own == leaf ? 0 : own.memory();
     return own;
   }
 
@@ -113,6 +169,21 @@ final class BPlusTree {
   /** The heap memory that all leaves take, in bytes. */
   long memory() {
     return memory;
+  }
+
+  /** See {@link LeafNode#regionWaste}. */
+  long regionWaste() {
+    return regionWaste;
+  }
+
+  private void count(LeafNode leaf) {
+    memory += leaf.memory();
+    regionWaste += leaf.regionWaste();
+  }
+
+  private void discount(LeafNode leaf) {
+    memory -= leaf.memory();
+    regionWaste -= leaf.regionWaste();
   }
 
   /** The sum of the {@link Footprint}s of all records. Each change must keep it exact. */
@@ -242,7 +313,6 @@ final class BPlusTree {
       return false;
     }
     steps++;
-    beforeChange.accept(leaf);
     leaf.replace(place.record(), value.array());
     return true;
   }
@@ -281,14 +351,13 @@ final class BPlusTree {
       return inner.insertAfter(child, adopt(ownChild(inner, child), first, more));
     }
     LeafNode leaf = (LeafNode) node;
-    beforeChange.accept(leaf);
-    memory -= leaf.memory();
+    discount(leaf);
     leaf.join(more);
-    memory += leaf.memory();
+    count(leaf);
     if (more.count() == 0) {
       return null;
     }
-    memory += more.memory();
+    count(more);
     return new Split(Bytes.of(more.key(0)), more);
   }
 
@@ -305,9 +374,8 @@ final class BPlusTree {
   }
 
   private @Nullable Split put(LeafNode leaf, byte[] key, byte[] value) {
-    beforeChange.accept(leaf);
     int before = leaf.bytes();
-    memory -= leaf.memory();
+    discount(leaf);
     int record = leaf.find(key);
     footprint += Footprint.of(key.length, value.length);
     if (record >= 0) {
@@ -320,11 +388,12 @@ final class BPlusTree {
       size++;
     }
     if (leaf.bytes() <= LeafNode.MAX_BYTES || leaf.count() == 1) {
-      memory += leaf.memory();
+      count(leaf);
       return null;
     }
     LeafNode upper = leaf.split(-1 - record == leaf.count() - 1);
-    memory += leaf.memory() + upper.memory();
+    count(leaf);
+    count(upper);
     return new Split(Bytes.of(upper.key(0)), upper);
   }
 
@@ -353,7 +422,9 @@ final class BPlusTree {
       boolean isEmpty = remove(ownChild(inner, child), first, last);
       inner.addToSize(child, size - before);
       if (isEmpty) {
-        memory -= inner.child(child) instanceof LeafNode leaf ? leaf.memory() : 0;
+        if (inner.child(child) instanceof LeafNode leaf) {
+          discount(leaf);
+        }
         inner.remove(child);
       }
     }
@@ -366,12 +437,11 @@ final class BPlusTree {
     int end = found < 0 ? -1 - found : found + 1;
     int from = first == last ? (found < 0 ? end : found) : leaf.rank(first);
     if (from < end) {
-      beforeChange.accept(leaf);
       int before = leaf.bytes();
-      memory -= leaf.memory();
+      discount(leaf);
       footprint -= leaf.footprint(from, end);
       leaf.remove(from, end);
-      memory += leaf.memory();
+      count(leaf);
       bytes -= before - leaf.bytes() - (long) LeafNode.HEADER * (end - from);
       size -= end - from;
     }
@@ -439,7 +509,7 @@ final class BPlusTree {
   }
 
   /** The lowest key that may follow the last key of the leaf. */
-  static byte[] after(LeafNode leaf) {
+  private static byte[] after(LeafNode leaf) {
     return after(Bytes.of(leaf.key(leaf.count() - 1))).array();
   }
 
@@ -449,7 +519,7 @@ final class BPlusTree {
   }
 
   /** Returns the first leaf that contains this key or a higher one. */
-  @Nullable LeafNode leafFrom(byte[] key) {
+  private @Nullable LeafNode leafFrom(byte[] key) {
     return leafFrom(root, key);
   }
 

@@ -7,6 +7,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.heap.HeapPlan;
 
 /**
  * A leaf of a {@link BPlusTree}. One array contains all records, in the order of their keys. A new
@@ -46,18 +47,13 @@ final class LeafNode implements BPlusTree.Node {
   /** All keys begin with the same so many bytes. Their heads follow. */
   private int prefix;
 
-  /** The newest {@link View} that has a copy of this leaf. */
-  private long savedFor;
-
   /** See {@link BPlusTree#freeze}. */
   private int generation;
 
-  private LeafNode(long savedFor) {
-    this.savedFor = savedFor;
-  }
+  private LeafNode() {}
 
   static LeafNode empty() {
-    return new LeafNode(0);
+    return new LeafNode();
   }
 
   /**
@@ -67,7 +63,7 @@ final class LeafNode implements BPlusTree.Node {
    *     one
    */
   static Optional<LeafNode> of(byte[] packed) {
-    LeafNode leaf = new LeafNode(0);
+    LeafNode leaf = new LeafNode();
     leaf.page = packed;
     for (int at = 0; at < packed.length; at = leaf.bytes()) {
       long left = (long) packed.length - at - HEADER;
@@ -134,7 +130,6 @@ final class LeafNode implements BPlusTree.Node {
    * then has the lower records, and the other one the higher. If both are small, it has all.
    */
   void join(LeafNode other) {
-    other.savedFor = savedFor;
     if (count == 0 || compare(0, other.key(0)) > 0) {
       swap(other);
     }
@@ -170,12 +165,13 @@ final class LeafNode implements BPlusTree.Node {
     return generation == someGeneration;
   }
 
-  /** Returns this leaf if it is of that generation, else a copy that is. */
-  LeafNode in(int wanted) {
-    if (isOf(wanted)) {
+  /** Returns this leaf in another generation, or a copy if it is older than {@code ownSince}. */
+  LeafNode in(int wanted, int ownSince) {
+    if (generation >= ownSince) {
+      generation = wanted;
       return this;
     }
-    LeafNode copy = new LeafNode(savedFor);
+    LeafNode copy = new LeafNode();
     copy.generation = wanted;
     copy.page = page.clone();
     copy.entries = entries.clone();
@@ -185,7 +181,7 @@ final class LeafNode implements BPlusTree.Node {
   }
 
   private LeafNode copy(int first, int end) {
-    LeafNode copy = new LeafNode(savedFor);
+    LeafNode copy = new LeafNode();
     copy.generation = generation;
     copy.count = end - first;
     copy.entries = new long[lengthFor(copy.count)];
@@ -216,6 +212,11 @@ final class LeafNode implements BPlusTree.Node {
     return LEAF_OVERHEAD + separator + page.length + entries.length * Long.BYTES;
   }
 
+  /** What its page takes beyond its size in a heap of regions. */
+  long regionWaste() {
+    return page.length <= 2 * MAX_BYTES ? 0 : HeapPlan.wasteInRegions(page.length);
+  }
+
   /** The sum of the {@link Footprint}s of the records from {@code first} to before {@code end}. */
   long footprint(int first, int end) {
     long sum = 0;
@@ -223,14 +224,6 @@ final class LeafNode implements BPlusTree.Node {
       sum += Footprint.of(keyLength(record), start(record + 1) - valueAt(record));
     }
     return sum;
-  }
-
-  long savedFor() {
-    return savedFor;
-  }
-
-  void savedFor(long view) {
-    savedFor = view;
   }
 
   /** Copies all records, in the layout of {@link Records}. */

@@ -1,9 +1,11 @@
 package synod.store.tables;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -28,7 +30,7 @@ public final class Tables {
   /** In the order of {@link Table}. */
   private final BPlusTree[] trees = new BPlusTree[ALL.size()];
 
-  private final View.All views = new View.All(this);
+  private final List<FrozenLeaves> readers = new ArrayList<>();
 
   /** The record of {@link Table#STATE}, once it was decoded. Each read needs it. */
   private @Nullable StateSummary summary;
@@ -36,6 +38,7 @@ public final class Tables {
   /** Each write asks for it, so it is counted after each change and read without the lock. */
   private volatile long memory;
 
+  private volatile long regionWaste;
   private volatile long footprint;
   private volatile long unshared;
 
@@ -45,6 +48,8 @@ public final class Tables {
   /** What the present {@linkplain #readWithin read} may still do, in steps of a script. */
   private long allowance = UNLIMITED;
 
+  private boolean lacksKeys;
+
   /** Visits records in the order of their keys. */
   public interface Visitor {
     /** Returns whether to continue. */
@@ -53,7 +58,7 @@ public final class Tables {
 
   public Tables() {
     for (Table table : ALL) {
-      setTree(table, new BPlusTree(leaf -> views.save(table, leaf)));
+      setTree(table, new BPlusTree(toReaders(table)));
     }
     changed();
   }
@@ -195,6 +200,22 @@ public final class Tables {
     return frozen;
   }
 
+  /**
+   * Returns what a replica keeps while it loads a newer state: its users, members and sessions. The
+   * {@link #footprint} stays, since the newer state is about to take that memory.
+   */
+  public Tables withoutKeys() {
+    Tables rest = freeze();
+    ALL.stream().filter(Table::isOfKeys).forEach(rest::clear);
+    rest.lacksKeys = true;
+    return rest;
+  }
+
+  /** Whether these tables are {@link #withoutKeys}. No key may be read from them. */
+  public boolean lacksKeys() {
+    return lacksKeys;
+  }
+
   /** A sum that grows by the memory of each leaf that only frozen tables may still have. */
   public long unshared() {
     return unshared;
@@ -240,6 +261,14 @@ public final class Tables {
   }
 
   /**
+   * What large records take in addition in a heap of {@linkplain synod.heap.HeapPlan#REGION
+   * regions}.
+   */
+  public long regionWaste() {
+    return regionWaste;
+  }
+
+  /**
    * The sum of the {@link Footprint}s of all records. Unlike {@link #memory}, it is the same for
    * equal states. Saved answers count twice, since their sessions keep a copy.
    */
@@ -256,14 +285,17 @@ public final class Tables {
   private void changed() {
     summary = null;
     long all = 0;
+    long waste = 0;
     long left = cleared;
     long counted = tree(Table.SESSIONS).footprint() + tree(Table.ANSWERS).footprint();
     for (BPlusTree tree : trees) {
       all += tree.memory();
+      waste += tree.regionWaste();
       left += tree.unshared();
       counted += tree.footprint();
     }
     memory = all;
+    regionWaste = waste;
     unshared = left;
     footprint = counted;
   }
@@ -281,8 +313,7 @@ public final class Tables {
   }
 
   private void takeTrees(Tables other) {
-    views.keepRest();
-    ALL.forEach(table -> setTree(table, other.tree(table).fork(leaf -> views.save(table, leaf))));
+    ALL.forEach(table -> setTree(table, other.tree(table).fork(toReaders(table))));
     cleared = other.cleared;
     changed();
   }
@@ -309,16 +340,11 @@ public final class Tables {
     }
   }
 
-  /** Replaces a tree by an empty one. Views keep its records. */
+  /** Replaces a tree by an empty one. */
   private void clear(Table table) {
     BPlusTree tree = tree(table);
-    LeafNode leaf = views.isEmpty() ? null : tree.leafFrom(new byte[0]);
-    while (leaf != null) {
-      views.save(table, leaf);
-      leaf = tree.leafFrom(BPlusTree.after(leaf));
-    }
     cleared += tree.unshared() + tree.memory();
-    setTree(table, new BPlusTree(changed -> views.save(table, changed)));
+    setTree(table, new BPlusTree(toReaders(table)));
   }
 
   /**
@@ -340,14 +366,29 @@ public final class Tables {
   /** Returns an independent copy. */
   public Tables copy() {
     Tables copy = new Tables();
-    try (View view = view()) {
-      view.forEach(copy::put);
+    try (FrozenLeaves leaves = leaves()) {
+      leaves.forEach(copy::put);
     }
     return copy;
   }
 
-  /** Begins a view of the present state. The caller has to close it. */
-  public synchronized View view() {
-    return views.begin();
+  /** Freezes the present state for a reader of all its leaves. The caller has to close them. */
+  public FrozenLeaves leaves() {
+    return leaves(Long.MAX_VALUE);
+  }
+
+  /** The same with a bound for their {@link FrozenLeaves#backlog}. */
+  public synchronized FrozenLeaves leaves(long maxBacklog) {
+    FrozenLeaves leaves = new FrozenLeaves(this, maxBacklog);
+    readers.add(leaves);
+    return leaves;
+  }
+
+  synchronized void forget(FrozenLeaves closed) {
+    readers.remove(closed);
+  }
+
+  private Consumer<LeafNode> toReaders(Table table) {
+    return leaf -> readers.forEach(reader -> reader.copy(table, leaf));
   }
 }

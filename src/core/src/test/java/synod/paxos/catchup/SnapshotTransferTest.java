@@ -101,6 +101,54 @@ class SnapshotTransferTest {
     assertTrue(said.contains(new Message.Applied(40, List.of())), said::toString);
   }
 
+  /** In each round trip the sender answers all that it has been asked. */
+  private int roundTrips(long msEach) {
+    int trips = 0;
+    for (; late.machine.applied() == 0; trips++) {
+      late.probe.said(old.id).forEach(asked -> old.hear(late, (Message.ToLearner) asked));
+      old.probe.said(late.id).forEach(piece -> late.hear(old, (Message.ToLearner) piece));
+      late.pass(msEach);
+    }
+    return trips;
+  }
+
+  @Test
+  void asksForManyPiecesAtOnceOnAFastLink() {
+    give(400);
+    fetch();
+
+    assertEquals(10, roundTrips(0));
+  }
+
+  @Test
+  void asksForOnePieceAtATimeOnASlowLink() {
+    give(40);
+    fetch();
+
+    assertEquals(40 * 30_033 / SnapshotTransfer.PIECE_BYTES + 1, roundTrips(20));
+  }
+
+  @Test
+  void appliesNoSlotWhileTheSnapshotIsLoadedAndHoldsThePeersLog() {
+    give(3);
+    late.machine.loads(false);
+    fetch();
+    exchange(Integer.MAX_VALUE);
+    late.pass(10);
+
+    late.restart();
+    late.hear(old, new Message.Learned(1, old.machine.batches().subList(0, 1), 3));
+    late.hear(old, new Message.Proposed(ballot(1, 1), 1, old.machine.batches().get(0), 1));
+    late.probe.all();
+    late.pass(100);
+    assertEquals(0, late.machine.applied());
+    assertEquals(1, late.probe.only(Message.FetchSnapshot.class).size());
+
+    late.machine.loads(true);
+    late.pass(10);
+    assertEquals(old.machine.batches(), late.machine.batches());
+  }
+
   @Test
   void goesOnWithSlotsFromThere() {
     give(3);

@@ -92,11 +92,11 @@ class PlaceTest {
   }
 
   @Test
-  void aViewKeepsTheOldValue() {
+  void frozenLeavesKeepTheOldValue() {
     Tables seen = new Tables();
-    try (View view = tables.view()) {
+    try (FrozenLeaves frozen = tables.leaves()) {
       commitAfter(new Changes(), tables, "new");
-      view.forEach(seen::put);
+      frozen.forEach(seen::put);
     }
 
     assertEquals(Map.of("b", "old"), records(seen));

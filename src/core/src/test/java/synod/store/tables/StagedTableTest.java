@@ -162,11 +162,11 @@ class StagedTableTest {
     staged.stage(changes);
 
     List<Bytes> seen = new ArrayList<>();
-    try (View view = tables.view()) {
+    try (FrozenLeaves frozen = tables.leaves()) {
       long before = tables.steps();
       tables.commit(changes);
       assertTrue(tables.steps() - before < 200, "steps: " + (tables.steps() - before));
-      view.forEach(leaf -> leaf.forEach((key, value) -> seen.add(key)));
+      frozen.forEach(leaf -> leaf.forEach((key, value) -> seen.add(key)));
     }
 
     assertEquals(List.copyOf(map.keySet()), seen.stream().sorted().toList());

@@ -1,6 +1,7 @@
 package synod.store.tables;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 
-/** The tables behave like a map, and a view does not change. */
+/** The tables behave like a map, and frozen leaves do not change. */
 class TablesTest {
   private final Tables tables = new Tables();
   private final TreeMap<Bytes, Bytes> map = new TreeMap<>();
@@ -56,7 +57,7 @@ class TablesTest {
     return found;
   }
 
-  private static Map<Bytes, Bytes> records(View image) {
+  private static Map<Bytes, Bytes> records(FrozenLeaves image) {
     TreeMap<Bytes, Bytes> found = new TreeMap<>();
     image.forEach(
         records ->
@@ -124,8 +125,8 @@ class TablesTest {
       map.put(key, value);
     }
     List<Records> leaves = new ArrayList<>();
-    try (View view = source.view()) {
-      view.forEach(leaves::add);
+    try (FrozenLeaves frozen = source.leaves()) {
+      frozen.forEach(leaves::add);
     }
     for (int moved = seed % 2 == 0 ? random.nextInt(5) : 3 * leaves.size(); moved > 0; moved--) {
       leaves.add(random.nextInt(leaves.size()), leaves.remove(random.nextInt(leaves.size())));
@@ -177,8 +178,8 @@ class TablesTest {
       }
       Tables more = new Tables();
       more.commit(changes);
-      try (View view = more.view()) {
-        view.forEach(tables::put);
+      try (FrozenLeaves frozen = more.leaves()) {
+        frozen.forEach(tables::put);
       }
       map.forEach((key, value) -> assertEquals(Optional.of(value), tables.get(Table.DATA, key)));
     }
@@ -193,7 +194,7 @@ class TablesTest {
   }
 
   @Test
-  void aViewDoesNotSeeLeavesThatAreAddedLater() {
+  void frozenLeavesDoNotSeeLeavesThatAreAddedLater() {
     put(bytes("a"), bytes("1"));
     Tables more = new Tables();
     for (int i = 0; i < 1_000; i++) {
@@ -202,13 +203,30 @@ class TablesTest {
       more.commit(changes);
     }
 
-    try (View before = tables.view();
-        View added = more.view()) {
+    try (FrozenLeaves before = tables.leaves();
+        FrozenLeaves added = more.leaves()) {
       added.forEach(tables::put);
 
       assertEquals(map, records(before));
     }
     assertEquals(1_001, tables.size(Table.DATA));
+  }
+
+  @Test
+  void countsWhatLargeRecordsWasteInAHeapOfRegions() {
+    for (int i = 0; i < 1_000; i++) {
+      put(bytes("k" + i), Bytes.of(new byte[i]));
+    }
+    assertEquals(0, tables.regionWaste());
+
+    put(bytes("k500 takes two regions"), Bytes.of(new byte[9 << 20]));
+    put(bytes("k700 takes half a region"), Bytes.of(new byte[3 << 20]));
+    assertEquals(8 << 20, tables.regionWaste(), 10_000);
+    assertEquals(tables.regionWaste(), tables.copy().regionWaste(), 10_000);
+
+    remove(bytes("k500 takes two regions"));
+    put(bytes("k700 takes half a region"), Bytes.EMPTY);
+    assertEquals(0, tables.regionWaste());
   }
 
   /** The expiry index is a queue: new entries come last, and old ones are deleted first. */
@@ -302,16 +320,16 @@ class TablesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void viewsDoNotSeeLaterChanges(long seed) {
+  void frozenLeavesDoNotSeeLaterChanges(long seed) {
     random = new Random(seed);
     for (int i = 0; i < 3_000; i++) {
       change(5_000);
     }
     TreeMap<Bytes, Bytes> first = new TreeMap<>(map);
-    try (View one = tables.view()) {
+    try (FrozenLeaves one = tables.leaves()) {
       List<Records> read = readSomeWhileItChanges(one);
       TreeMap<Bytes, Bytes> second = new TreeMap<>(map);
-      try (View two = tables.view()) {
+      try (FrozenLeaves two = tables.leaves()) {
         read.addAll(readSomeWhileItChanges(one));
         assertEquals(second, records(two));
       }
@@ -328,6 +346,65 @@ class TablesTest {
     holdsWhatTheMapHolds();
   }
 
+  /** A copy of each changed leaf would take a large part of the heap, and then be old garbage. */
+  @Test
+  void aReaderOfAllLeavesKeepsOnlyCopiesThatItHasNotTaken() {
+    for (int i = 0; i < 20_000; i++) {
+      put(bytes("k" + i), bytes("old".repeat(30)));
+    }
+    TreeMap<Bytes, Bytes> before = new TreeMap<>(map);
+    Tables read = new Tables();
+    try (FrozenLeaves leaves = tables.leaves()) {
+      for (int i = 0; i < 20_000; i++) {
+        put(bytes("k" + random.nextInt(20_000)), bytes("new".repeat(30)));
+        assertTrue(leaves.backlog() <= LeafNode.MAX_BYTES);
+        leaves.next().ifPresent(read::put);
+      }
+    }
+
+    assertEquals(before, records(read, Bytes.EMPTY));
+    assertEquals(0, tables.unshared());
+  }
+
+  @Test
+  void aReaderThatFallsTooFarBehindIsGivenUp() {
+    for (int i = 0; i < 5_000; i++) {
+      put(bytes("k" + i), bytes("old".repeat(30)));
+    }
+    try (FrozenLeaves leaves = tables.leaves(50_000)) {
+      List.copyOf(map.keySet()).forEach(key -> put(key, bytes("new")));
+
+      assertTrue(leaves.backlog() <= 50_000 + LeafNode.MAX_BYTES);
+      assertThrows(FrozenLeaves.Overtaken.class, leaves::next);
+    }
+    holdsWhatTheMapHolds();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void frozenTablesAndFrozenLeavesShareATree(long seed) {
+    random = new Random(seed);
+    for (int i = 0; i < 20_000; i++) {
+      change(30_000);
+    }
+    TreeMap<Bytes, Bytes> first = new TreeMap<>(map);
+    Tables before = tables.freeze();
+    Tables read = new Tables();
+    try (FrozenLeaves leaves = tables.leaves()) {
+      readSomeWhileItChanges(leaves).forEach(read::put);
+      TreeMap<Bytes, Bytes> second = new TreeMap<>(map);
+      Tables meanwhile = tables.freeze();
+      readSomeWhileItChanges(leaves).forEach(read::put);
+      leaves.forEach(read::put);
+      readSomeWhileItChanges(leaves).forEach(read::put);
+      assertEquals(second, records(meanwhile, Bytes.EMPTY));
+    }
+
+    assertEquals(first, records(read, Bytes.EMPTY));
+    assertEquals(first, records(before, Bytes.EMPTY));
+    holdsWhatTheMapHolds();
+  }
+
   private void change(int range) {
     Bytes key = bytes("k" + random.nextInt(range));
     if (random.nextInt(3) == 0) {
@@ -337,7 +414,7 @@ class TablesTest {
     }
   }
 
-  private List<Records> readSomeWhileItChanges(View image) {
+  private List<Records> readSomeWhileItChanges(FrozenLeaves image) {
     List<Records> read = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       for (int changes = random.nextInt(60); changes > 0; changes--) {

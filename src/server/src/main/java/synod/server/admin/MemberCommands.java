@@ -134,6 +134,7 @@ public final class MemberCommands {
     fields.put("learners", nonVoters);
     fields.put("maxmemory_of", ReplicaId.join(" ", replica.leastMemory()));
     fields.put("disk_wait_ms", Long.toString(replica.flightRecorder().waitsForDisk() / 1_000));
+    fields.put("progress", String.join("; ", replica.upkeep().progress()));
     fields.putAll(EpochCommands.leaseFields(replica));
     fields.putAll(BackupFields.of(replica));
     if (isNonVoting(replica)) {

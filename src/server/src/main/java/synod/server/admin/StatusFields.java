@@ -38,6 +38,7 @@ import synod.paxos.ReplicaId;
  *   learners       6                            the same, under the name that all versions have
  *   maxmemory_of   3                            the members whose limit holds, unless all have it
  *   disk_wait_ms   0                            how long the present sync has lasted
+ *   progress       loads a snapshot: 40 % of…   its long tasks, separated by "; ", if it has any
  *   leases         on                           or off
  *   lease_ms       63                           for how long it may still read under its lease
  *   lease_reads    4711                         rounds that its leases have spared

@@ -27,7 +27,7 @@ public record RequestLimits(
    * Derives the limits from the settings and the cluster.
    *
    * @param level of the log; 0 if it has not begun
-   * @param heap the smallest of all members, in bytes
+   * @param heap the {@link HeapPlan#scale} of the smallest heap of all members, in bytes
    */
   public static RequestLimits of(ServerSettings.Limits limits, int level, long heap) {
     int inFlight = Math.min(limits.maxPipelinedBytes(), limits.maxRequestBytes());

@@ -18,6 +18,7 @@ import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.heap.Account;
+import synod.heap.HeapPlan;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
@@ -172,7 +173,8 @@ public final class StoreAccess {
   /** The limits of a request that begins now. */
   public RequestLimits requestLimits() {
     long heap = Math.min(HEAP, replica.state().capacity().heap());
-    return RequestLimits.of(limits, replica.level(), heap);
+    return RequestLimits.of(
+        limits, replica.level(), new HeapPlan(heap, replica.state().memory()).scale());
   }
 
   public DatabaseSelection databases() {

@@ -29,6 +29,7 @@ import synod.server.data.StoreAccess;
 import synod.server.monitoring.Costs;
 import synod.server.monitoring.EventFeed;
 import synod.store.Audit;
+import synod.store.StoreReader;
 import synod.store.log.Outcome;
 import synod.store.tables.StateSummary;
 
@@ -281,6 +282,8 @@ public final class SynodCommands {
         replica.summaries(applied, 1).stream().mapToLong(replica::age).findFirst().orElse(-1);
     Reply value =
         replica.state().read(List.of(Bytes.utf8("get"), call.argument(3)), store.limits(call));
-    return Reply.array(value, new Reply.Int(slots), new Reply.Int(age));
+    return value.equals(StoreReader.LOADING)
+        ? value
+        : Reply.array(value, new Reply.Int(slots), new Reply.Int(age));
   }
 }

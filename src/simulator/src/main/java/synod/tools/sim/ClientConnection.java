@@ -19,7 +19,8 @@ import synod.store.log.Outcome.Cause;
  */
 final class ClientConnection {
   /** The errors of a read that has missed its place in the log. */
-  private static final List<Cause> MISSED = List.of(Cause.READ_SKIPPED, Cause.READ_OUTGROWN);
+  private static final List<Cause> MISSED =
+      List.of(Cause.READ_SKIPPED, Cause.READ_OUTGROWN, Cause.LOADING);
 
   private final SimulatedReplica replica;
   private final SimulatedProcess process;

@@ -53,7 +53,12 @@ final class RestoreCheck {
 
   /** Makes the backup from a replica that lives, if there is one. */
   void backUp() {
-    backup = world.alive().stream().findFirst().map(replica -> replica.state().tables());
+    backup =
+        world.alive().stream()
+            .map(SimulatedReplica::state)
+            .filter(state -> !state.isLoading())
+            .findFirst()
+            .map(State::tables);
   }
 
   void check() {

@@ -257,7 +257,7 @@ final class SimulatedClient {
     if (isOver(one, attempt)) {
       return;
     }
-    if (outcome instanceof Outcome.Done) {
+    if (outcome instanceof Outcome.Done && !at.state().isLoading()) {
       clients.slotOrder().read(at.state().applied(), one.doneBefore);
       succeeded(one, one.request.answer(at.state().reader()));
     } else {

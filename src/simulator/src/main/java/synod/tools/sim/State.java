@@ -30,6 +30,8 @@ final class State implements StateMachine {
   /** On average a snapshot is made after so many slots. */
   private static final int SLOTS_PER_SNAPSHOT = 20;
 
+  private static final int MOST_TICKS_TO_LOAD = 4;
+
   private final Disk disk;
   private final Listener listener;
   private final SplittableRandom random;
@@ -45,6 +47,7 @@ final class State implements StateMachine {
   private boolean making;
   private boolean cutAtCommit;
   private long misapplied;
+  private long ticksToLoad;
 
   interface Listener {
     void applied(long slot, Batch batch, List<CommandResult> results);
@@ -201,6 +204,20 @@ final class State implements StateMachine {
   @Override
   public Snapshots snapshots() {
     return machine.snapshots();
+  }
+
+  /** Some snapshots take a few ticks, in which slots and reads arrive. */
+  @Override
+  public boolean load() {
+    if (!machine.isLoading()) {
+      ticksToLoad = snapshots().incoming().orElseThrow().slot() % MOST_TICKS_TO_LOAD;
+    }
+    return machine.load() && ticksToLoad-- <= 0;
+  }
+
+  @Override
+  public boolean isLoading() {
+    return machine.isLoading();
   }
 
   @Override

@@ -1,0 +1,105 @@
+package synod.store.tables;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Frozen {@link Tables} for a reader that needs each leaf once, in any order: a snapshot or an
+ * audit. It drops each leaf from its trees when it has copied the records.
+ *
+ * <p>A leaf that is about to change is copied and dropped first. The tables can then change it in
+ * place, and only the copies that the reader has not taken yet need memory. The lock of the tables
+ * guards this class.
+ */
+public final class FrozenLeaves implements AutoCloseable {
+  private final Tables tables;
+  private final Map<Table, BPlusTree> unread = new EnumMap<>(Table.class);
+  private final Deque<Records> copied = new ArrayDeque<>();
+  private final long maxBacklog;
+  private volatile long backlog;
+  private boolean isOvertaken;
+
+  /** The copies have outgrown their bound, and were dropped. */
+  public static final class Overtaken extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private Overtaken() {
+      super("the keys change faster than they can be written");
+    }
+  }
+
+  /** The caller holds the lock. */
+  FrozenLeaves(Tables tables, long maxBacklog) {
+    this.tables = tables;
+    this.maxBacklog = maxBacklog;
+    for (Table table : Table.values()) {
+      if (tables.tree(table).size() > 0) {
+        unread.put(table, tables.tree(table).lend());
+      }
+    }
+  }
+
+  public void forEach(Consumer<Records> reader) {
+    for (Optional<Records> some = next(); some.isPresent(); some = next()) {
+      reader.accept(some.get());
+    }
+  }
+
+  /**
+   * Returns the records of one more leaf, or empty at the end.
+   *
+   * @throws Overtaken if the reader was too slow
+   */
+  public Optional<Records> next() {
+    synchronized (tables) {
+      if (isOvertaken) {
+        throw new Overtaken();
+      }
+      if (copied.isEmpty() && !unread.isEmpty()) {
+        Map.Entry<Table, BPlusTree> first = unread.entrySet().iterator().next();
+        copy(first.getKey(), first.getValue().firstLeaf());
+      }
+      Optional<Records> next = Optional.ofNullable(copied.poll());
+      next.ifPresent(records -> count(-records.packed().size()));
+      return next;
+    }
+  }
+
+  /** Does nothing if the leaf was copied before, or is newer than the frozen trees. */
+  void copy(Table table, LeafNode leaf) {
+    BPlusTree tree = unread.get(table);
+    if (tree == null || !tree.drop(leaf)) {
+      return;
+    }
+    if (tree.size() == 0) {
+      unread.remove(table);
+    }
+    if (backlog > maxBacklog) {
+      isOvertaken = true;
+      unread.clear();
+      copied.clear();
+    } else {
+      copied.add(new Records(table, leaf.records()));
+      count(leaf.bytes());
+    }
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // under the lock
+  private void count(long bytes) {
+    backlog += bytes;
+  }
+
+  /** The bytes of the copies that wait for the reader. */
+  public long backlog() {
+    return backlog;
+  }
+
+  @Override
+  public void close() {
+    tables.forget(this);
+  }
+}
