@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import synod.heap.HeapPlan;
 
 /**
  * The settings that can change while a replica runs.
@@ -61,6 +62,9 @@ public record LiveSettings(
     /** The rest of the heap is needed to apply commands and to serve clients. */
     public static final Memory MOST = new Memory(80, true);
 
+    /** As much as the plan for the heap has room for. */
+    public static final Memory AUTO = new Memory(0, true);
+
     /** Says which limit holds for a cluster, in whole MiB if it is that large. */
     public static String ofCluster(long bytes) {
       return "the cluster's limit of memory is the smallest of all members: "
@@ -73,11 +77,17 @@ public record LiveSettings(
     }
 
     public long bytes(long heap) {
+      if (equals(AUTO)) {
+        return HeapPlan.fullState(heap);
+      }
       return isPercent ? heap / 100 * amount : amount;
     }
 
     @Override
     public String toString() {
+      if (equals(AUTO)) {
+        return "auto";
+      }
       return isPercent ? amount + " %" : Quantities.show(amount);
     }
   }
@@ -97,13 +107,17 @@ public record LiveSettings(
   private static Memory memory(KeyReader keys) {
     return keys.read(
         MAX_MEMORY,
-        new Memory(40, true),
+        Memory.AUTO,
         value ->
             Quantities.percent(value)
                 .filter(percent -> percent >= 1 && percent <= Memory.MOST.amount)
                 .map(percent -> new Memory(percent, true))
-                .or(() -> Quantities.size(value).filter(n -> n > 0).map(n -> new Memory(n, false))),
-        "a size, or a whole number from 1 % to " + Memory.MOST);
+                .or(() -> Quantities.size(value).filter(n -> n > 0).map(n -> new Memory(n, false)))
+                .or(
+                    () ->
+                        Optional.of(Memory.AUTO)
+                            .filter(auto -> auto.toString().equals(value.unwrapped()))),
+        "auto, a size, or a whole number from 1 % to " + Memory.MOST);
   }
 
   private static Duration threshold(KeyReader keys) {

@@ -101,7 +101,7 @@ class KubernetesTest {
     int heap = Integer.parseInt(only("SYNOD_JAVA_OPTS, value: -Xmx(\\d+)g"));
     int share = Integer.parseInt(only("store.max-memory = (\\d+) %"));
 
-    assertTrue(heap * 1024 * (100 - 2 * share) / 100 >= 200, "two states, and 200 MiB of queues");
+    assertTrue(heap * 1024 * (100 - 2 * share) / 100 >= 200, "the state, copies of it, and queues");
     assertTrue(Integer.parseInt(only("memory: (\\d+)Gi")) >= 2 * heap);
   }
 

@@ -156,7 +156,8 @@ final class ClassArchives {
   }
 
   private Process replica(Path training, String id, List<String> more) throws IOException {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, 1));
+    List<String> options =
+        new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.halfAmong(1)));
     options.addAll(more);
     options.addAll(List.of("-Dsynod.logs=" + training, "-Dsynod.stdout=OFF", "-Dsynod.id=" + id));
     return start(training, id, options, "synod.Main", training.resolve("two.conf").toString(), id);

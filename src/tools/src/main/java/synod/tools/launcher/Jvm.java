@@ -5,15 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The command lines of the JVMs that the launcher starts. */
 final class Jvm {
   private static final int NATIVE_ACCESS_IS_ASKED = 22;
   private static final int UNSAFE_IS_REPORTED = 23;
   private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
-  private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
-  private static final Pattern LARGEST_HEAP = Pattern.compile("-Xmx|-XX:MaxHeapSize=");
 
   /**
    * Runs a program in a session of its own, so that it outlives the terminal and no key of the
@@ -29,25 +26,12 @@ final class Jvm {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  /**
-   * The options of a replica: the smallest collector, small stacks, no files in /tmp. The young
-   * generation has room, since what a command leaves behind is garbage at the next collection. All
-   * keys are in the heap, which grows as they need it: up to a half of the machine's memory, or of
-   * its share if several replicas run here.
-   */
-  static List<String> replica(Installation installation, int replicas) {
-    List<String> user = userOptions(installation);
-    String all = String.join(" ", user) + " " + inherited(installation);
-    List<String> options = new ArrayList<>();
-    if (!COLLECTOR.matcher(all).find()) {
-      options.addAll(List.of("-XX:+UseSerialGC", "-Xmn64m"));
-    }
-    if (!LARGEST_HEAP.matcher(all).find()) {
-      options.add("-Xms96m");
-    }
+  /** The options of a replica: its heap, small stacks, no files in /tmp. */
+  static List<String> replica(Installation installation, HeapOptions.Share share) {
+    String given = inherited(installation) + " " + String.join(" ", userOptions(installation));
+    List<String> options = new ArrayList<>(HeapOptions.onThisMachine(given).options(share));
     options.addAll(
         List.of(
-            "-XX:MaxRAMPercentage=" + 50 / replicas,
             "-Xss512k",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:-UsePerfData",
@@ -117,9 +101,9 @@ final class Jvm {
 
   /** Options that each JVM takes from its environment. Two collectors would stop it. */
   private static String inherited(Installation installation) {
-    return installation.variable("JDK_JAVA_OPTIONS")
+    return installation.variable("JAVA_TOOL_OPTIONS")
         + " "
-        + installation.variable("JAVA_TOOL_OPTIONS");
+        + installation.variable("JDK_JAVA_OPTIONS");
   }
 
   /** A JVM in the background; its process id is that of the program. */

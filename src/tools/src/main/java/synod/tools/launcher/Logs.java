@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the ends of the replicas' logs. */
 final class Logs {
@@ -35,7 +36,34 @@ final class Logs {
   private static final int TIME_LENGTH = "2026-01-01 00:00:00.000".length();
   private static final String INFO = " INFO ";
 
+  /** The progress of a start, which a replica logs every five seconds. */
+  private static final Pattern START = Pattern.compile("starts, and [a-z ]+: \\d+ % of \\d+ MiB");
+
+  private static final Pattern REPLICA = Pattern.compile("replica-(\\d+)\\.log");
+  private static final long START_IS_OLD_MS = 15_000;
+
   private Logs() {}
+
+  /** How far the replicas here have come that still load their data, and so answer nobody. */
+  static List<String> starts(Path directory) throws IOException {
+    List<String> lines = new ArrayList<>();
+    if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
+      return lines;
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.sorted().toList()) {
+        Matcher name = REPLICA.matcher(String.valueOf(file.getFileName()));
+        long age = System.currentTimeMillis() - file.toFile().lastModified();
+        if (name.matches() && age < START_IS_OLD_MS) {
+          Matcher start = START.matcher(String.join("", tail(file, 0, 1)));
+          if (start.find()) {
+            lines.add("replica " + name.group(1) + " " + start.group());
+          }
+        }
+      }
+    }
+    return lines;
+  }
 
   /** The last lines of a file after an offset; none if there is no such file. */
   static List<String> tail(Path file, long from, int most) throws IOException {

@@ -124,7 +124,14 @@ public final class Main {
   private int runProgram(String command, List<String> arguments) throws Refused, IOException {
     Programs programs = new Programs(installation);
     return switch (command) {
-      case "status", "train", "top", "explain", "history", "costs", "metrics", "import" ->
+      case "status" -> {
+        int exitCode = console(command, arguments);
+        if (exitCode != 0 && url.isEmpty() && arguments.isEmpty()) {
+          Logs.starts(installation.run().resolve("logs")).forEach(System.out::println);
+        }
+        yield exitCode;
+      }
+      case "train", "top", "explain", "history", "costs", "metrics", "import" ->
           console(command, arguments);
       case "config", "cache" -> console(command, arguments);
       case "reload" ->

@@ -31,7 +31,7 @@ record Programs(Installation installation) {
               + installation.run().resolve("logs")
               + " is not writable");
     }
-    List<String> options = new ArrayList<>(Jvm.replica(installation, 1));
+    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
     options.addAll(new ClassArchives(installation).option());
     options.addAll(Jvm.userOptions(installation));
     options.add("-Dsynod.id=" + id);
@@ -105,7 +105,7 @@ record Programs(Installation installation) {
   }
 
   private List<String> withConfiguration(String classPath, String program, List<String> arguments) {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, 1));
+    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
     options.addAll(Jvm.userOptions(installation));
     options.addAll(List.of("-cp", classPath, program, installation.configuration().toString()));
     options.addAll(arguments);
@@ -197,7 +197,7 @@ record Programs(Installation installation) {
 
   /** Runs a program that has all keys in memory, and so may take the heap of a replica. */
   private int withAllKeys(String program, List<String> arguments) throws IOException {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, 1));
+    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
     options.add(EXPLAINS_FULL_HEAP);
     options.addAll(Jvm.userOptions(installation));
     options.addAll(List.of("-cp", installation.classPath(), program));

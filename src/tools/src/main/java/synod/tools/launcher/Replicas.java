@@ -128,8 +128,9 @@ final class Replicas {
     }
   }
 
-  private Started launch(String id) throws IOException {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, settings.replicas().size()));
+  private Started launch(String id) throws Refused, IOException {
+    List<String> options =
+        new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.of(settings, member(id))));
     options.addAll(new ClassArchives(installation).option());
     options.addAll(Jvm.userOptions(installation));
     options.add("-Dsynod.stdout=OFF");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -17,6 +18,18 @@ class LogsTest {
       "2026-12-24 08:04:41.000 INFO  2 Main - settings in effect:";
   private static final String CRASHED = "2026-12-24 08:04:42.600 WARN  2 proposer - crashed";
   private static final String LED = "2026-12-24 08:04:43.000 INFO  1 proposer - leads";
+
+  @Test
+  void tellsTheProgressOfReplicasThatStillStart(@TempDir Path logs) throws IOException {
+    String progress = "starts, and replays its log: 40 % of 900 MiB";
+    String line = "2026-12-24 08:04:42.533 INFO  1 DataDirectory - " + progress;
+    Files.write(logs.resolve("replica-1.log"), List.of(SETTINGS, line));
+    Files.write(logs.resolve("replica-2.log"), List.of(line, LED));
+    Path killed = Files.write(logs.resolve("replica-3.log"), List.of(line));
+    Files.setLastModifiedTime(killed, FileTime.fromMillis(0));
+
+    assertEquals(List.of("replica 1 " + progress), Logs.starts(logs));
+  }
 
   @Test
   void eventsOfAllReplicasStandInTheOrderOfTheirTimes() {

@@ -171,10 +171,33 @@ public final class ClusterStatus {
     if (leader().filter(leader -> field(leader, "leases").equals("on")).isPresent()) {
       screen.print("leases: on");
     }
+    roomLines().forEach(screen::print);
     BackupLines.of(up.values()).forEach(screen::print);
     // Without a quorum the read would wait.
     return serves()
         && bestInformed().map(replica -> UnfinishedImport.printAll(replica, screen)).orElse(false);
+  }
+
+  /** What the keys leave of the memory at the fullest replica, and the long tasks of each. */
+  List<String> roomLines() {
+    List<String> lines = new ArrayList<>();
+    up.values().stream()
+        .filter(replica -> replica.number("maxmemory") > 0)
+        .min(Comparator.comparing(one -> one.number("maxmemory") - one.number("memory")))
+        .ifPresent(one -> lines.add(memoryLine(one.number("memory"), one.number("maxmemory"))));
+    up.values().stream()
+        .filter(replica -> replica.has("progress"))
+        .forEach(one -> lines.add("replica " + one.id() + " " + one.text("progress")));
+    return lines;
+  }
+
+  private static String memoryLine(long used, long limit) {
+    return String.format(
+        Locale.ROOT,
+        "memory: the keys take %d of %d MiB, %d MiB are left",
+        used >> 20,
+        limit >> 20,
+        Math.max(0, (limit >> 20) - (used >> 20)));
   }
 
   /** The leader, or another replica that is up if this console has no route to the leader. */

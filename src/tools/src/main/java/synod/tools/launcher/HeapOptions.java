@@ -1,0 +1,122 @@
+package synod.tools.launcher;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import synod.config.HostAddress;
+import synod.config.Settings;
+import synod.heap.HeapPlan;
+
+/**
+ * Chooses the size of a replica's heap, and by that size its collector.
+ *
+ * @param given the JVM options of the user, which win
+ * @param machine the bytes of memory of the machine, or the limit of the container
+ */
+record HeapOptions(String given, LongSupplier machine) {
+  /** Beside a tenth of the memory: classes, compiled code, threads, buffers and a console. */
+  private static final long OUTSIDE_THE_HEAP = 256 << 20;
+
+  /**
+   * The serial collector costs the least time and memory. But it sometimes stops a replica for a
+   * quarter of a second for each GiB of the state, so a larger heap gets G1.
+   */
+  private static final long LARGEST_SERIAL = 2L << 30;
+
+  private static final String SIZE = "(\\d{1,15})([kKmMgGtT]?)\\b";
+  private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
+  private static final Pattern HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)" + SIZE);
+  private static final Pattern MEMORY = Pattern.compile("-XX:MaxRAM=" + SIZE);
+  private static final Pattern PERCENT = Pattern.compile("-XX:MaxRAMPercentage=(\\d+(?:\\.\\d+)?)");
+
+  /** The part of a machine's memory that a heap may take. */
+  interface Share {
+    /** For a replica that has its machine or container for itself. */
+    Share ALONE = memory -> Math.max(memory / 2, memory / 10 * 9 - OUTSIDE_THE_HEAP);
+
+    long of(long memory);
+
+    static Share halfAmong(int replicas) {
+      return memory -> memory / 2 / replicas;
+    }
+
+    /** For a replica in the background, beside which the others may run. */
+    static Share of(Settings settings, Settings.Member own) {
+      List<Settings.Member> all = settings.replicas();
+      boolean isAlone = all.stream().filter(one -> shareAHost(own, one)).count() == 1;
+      return isAlone ? ALONE : halfAmong(all.size());
+    }
+
+    private static boolean shareAHost(Settings.Member one, Settings.Member other) {
+      return one.host().equalsIgnoreCase(other.host())
+          || (HostAddress.isLoopback(one.host()) && HostAddress.isLoopback(other.host()));
+    }
+  }
+
+  static HeapOptions onThisMachine(String given) {
+    return new HeapOptions(
+        given,
+        () ->
+            ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+                .getTotalMemorySize());
+  }
+
+  List<String> options(Share share) {
+    List<String> options = new ArrayList<>();
+    long heap = size(HEAP).orElseGet(() -> addSize(share, options));
+    if (!COLLECTOR.matcher(given).find()) {
+      options.addAll(heap <= LARGEST_SERIAL ? serial() : garbageFirst());
+    }
+    return options;
+  }
+
+  /** The heap begins small, and grows as the keys need it. Returns how far. */
+  private long addSize(Share share, List<String> options) {
+    long memory = size(MEMORY).orElseGet(machine::getAsLong);
+    double percent =
+        last(PERCENT)
+            .map(found -> Double.valueOf(found.group(1)))
+            .orElseGet(() -> 100.0 * share.of(memory) / memory);
+    options.add("-Xms96m");
+    options.add(String.format(Locale.ROOT, "-XX:MaxRAMPercentage=%.2f", percent));
+    return (long) (memory * percent / 100);
+  }
+
+  /** The young generation has room, since what a command leaves behind is garbage at once. */
+  private static List<String> serial() {
+    return List.of("-XX:+UseSerialGC", "-Xmn64m");
+  }
+
+  private static List<String> garbageFirst() {
+    return List.of(
+        "-XX:+UseG1GC",
+        // Left alone, it grows to more than half of the heap, and its pauses with it.
+        "-Xmn64m",
+        "-XX:MaxGCPauseMillis=40",
+        "-XX:G1HeapRegionSize=" + HeapPlan.REGION,
+        "-D" + HeapPlan.HAS_REGIONS + "=true",
+        // With the default of 45 %, G1 would search a full state for garbage without a break.
+        "-XX:-G1UseAdaptiveIHOP",
+        "-XX:InitiatingHeapOccupancyPercent=80");
+  }
+
+  private Optional<Long> size(Pattern option) {
+    return last(option)
+        .map(
+            found -> {
+              String unit = found.group(2).toLowerCase(Locale.ROOT);
+              int powers = unit.isEmpty() ? 0 : 1 + "kmgt".indexOf(unit);
+              return Long.parseLong(found.group(1)) << (10 * powers);
+            });
+  }
+
+  private Optional<MatchResult> last(Pattern option) {
+    return option.matcher(given).results().reduce((earlier, later) -> later);
+  }
+}

@@ -1,0 +1,63 @@
+package synod.tools.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import synod.config.BadSettings;
+import synod.config.Settings;
+import synod.config.SettingsFile;
+import synod.heap.HeapPlan;
+import synod.tools.launcher.HeapOptions.Share;
+
+class HeapOptionsTest {
+  /** The manual has this table. Sizes are in MiB. */
+  @ParameterizedTest
+  @CsvSource({"512, 256, 102", "1024, 665, 266", "4096, 3430, 2188", "32768, 29235, 21542"})
+  void aReplicaThatIsAloneUsesItsMachine(long machine, long heap, long data) {
+    long bytes = Share.ALONE.of(machine << 20);
+
+    assertEquals(List.of(heap, data), List.of(bytes >> 20, HeapPlan.fullState(bytes) >> 20));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2048, '', -XX:MaxRAMPercentage=77.50 -XX:+UseSerialGC",
+    "4096, '', -XX:MaxRAMPercentage=83.75 -XX:+UseG1GC",
+    "65536, -Xmx2g, -XX:+UseSerialGC",
+    "1024, -Xmx1g -Xmx2049M, -XX:+UseG1GC",
+    "1024, -XX:MaxHeapSize=5000000000, -XX:+UseG1GC",
+    "65536, -XX:MaxRAM=2g, -XX:MaxRAMPercentage=77.50 -XX:+UseSerialGC",
+    "65536, -XX:MaxRAMPercentage=2.5, -XX:MaxRAMPercentage=2.50 -XX:+UseSerialGC",
+    "4096, -XX:+UseZGC, -XX:MaxRAMPercentage=83.75"
+  })
+  void choosesTheCollectorByTheSizeOfTheHeap(long machine, String given, String chosen) {
+    List<String> options = new HeapOptions(given, () -> machine << 20).options(Share.ALONE);
+
+    assertEquals(
+        List.of(chosen.split(" ", -1)),
+        options.stream().filter(one -> one.matches(".*(RAM.*|GC)")).toList());
+  }
+
+  @Test
+  void replicasOnOneHostShareIt(@TempDir Path directory) throws IOException, BadSettings {
+    String ports = "artery-port = 255%1$d, link-port = 256%1$d, client-port = 700%1$d";
+    StringBuilder file = new StringBuilder("insecure = true\nreplicas = [\n");
+    List<String> hosts = List.of("10.0.0.1", "10.0.0.2", "10.0.0.2");
+    for (int id = 1; id <= hosts.size(); id++) {
+      file.append(("{ id = %1$d, host = %2$s, " + ports + " }\n").formatted(id, hosts.get(id - 1)));
+    }
+    Path path = Files.writeString(directory.resolve("synod.conf"), file + "]\n");
+    Settings settings = SettingsFile.open(path, Map.of()).atStart();
+
+    assertEquals(Share.ALONE, Share.of(settings, settings.replicas().get(0)));
+    assertEquals(1_000, Share.of(settings, settings.replicas().get(1)).of(6_000));
+  }
+}
