@@ -13,6 +13,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   tls                  Synod with and without TLS
   redis                beside one Redis; needs redis-server, redis-cli and redis-benchmark
   disk                 bytes written, and waits during snapshots; needs redis-cli
+  scale [PART...]      millions of keys; needs valkey-server and valkey-benchmark
   shapes               typical pipelines beside five Valkeys; needs valkey-server
   zones                the same with a delay between the servers; also needs root and ip
   queues               BullMQ and Sidekiq; needs redis-server, npm and Sidekiq 6
@@ -23,11 +24,14 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
 A STORE is zookeeper, jraft or synod (the default is these three), or ratis, synod-tls or etcd,
 which needs the program etcd. The last store is compared with the best of the others.
 
+A PART is valkey or three (the default is both, with nine million keys), one (a single replica with
+40 million) or full (three replicas that may take 4 GiB each).
+
 Options of all benchmarks but jmh and scripts:
   --seconds N   length of a turn
   --warm-up N   seconds of load before the first turn (not for start and queues)
   --rounds N    turns of each store (not for disk and queues)
-  --keys N      size of the large data set of redis and disk (900000)
+  --keys N      size of the large data set of redis and disk (900000), and of scale
   --rtt N       round-trip time between zones in ms (10)
 
 SKIP_BUILD=1 uses the last build. The benchmarks need Linux, and keep their data below target.
@@ -67,6 +71,7 @@ benchmark=${1:-}
 case $benchmark in
   redis) need redis-server redis-cli redis-benchmark ;;
   disk) need redis-cli ;;
+  scale) need valkey-server valkey-benchmark ;;
   shapes) need valkey-server ;;
   zones) need valkey-server ip ;;
   queues) need redis-server npm sidekiq ;;
@@ -79,7 +84,7 @@ case $benchmark in
     build redis zookeeper etcd jraft ratis
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
-  redis | disk | shapes | zones | queues)
+  redis | disk | scale | shapes | zones | queues)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

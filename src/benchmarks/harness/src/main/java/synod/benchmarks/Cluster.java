@@ -72,6 +72,16 @@ public final class Cluster {
     return Usage.of(running.values().stream().map(Process::pid).toList());
   }
 
+  /** The greatest resident size that one of the running servers has had. */
+  public double peakResidentMb() throws IOException {
+    checkAlive();
+    double peak = 0;
+    for (Process server : running.values()) {
+      peak = Math.max(peak, Usage.peakResidentMb(server.pid()));
+    }
+    return peak;
+  }
+
   /** Repeats an attempt until it throws nothing. Gives up at once if a server has ended. */
   public <T> T await(Callable<T> attempt) throws IOException, InterruptedException {
     long end = System.nanoTime() + PATIENCE.toNanos();

@@ -61,8 +61,8 @@ public final class Options {
   }
 
   /** The size of the large data set. */
-  public int keys() {
-    return numbers.getOrDefault("--keys", 900_000);
+  public int keys(int byDefault) {
+    return numbers.getOrDefault("--keys", byDefault);
   }
 
   /** The round-trip time between two zones. */

@@ -47,6 +47,11 @@ public record Usage(
         stolenSeconds - before.stolenSeconds);
   }
 
+  /** The greatest resident size that a process has had. */
+  static double peakResidentMb(long pid) throws IOException {
+    return number("/proc/" + pid + "/status", "VmHWM:", 1) / 1024;
+  }
+
   private static double number(String file, String label, int column) throws IOException {
     for (String line : Files.readAllLines(Path.of(file))) {
       if (line.startsWith(label)) {

@@ -113,7 +113,8 @@ public final class Workspace implements AutoCloseable {
     }
   }
 
-  private static void delete(Path directory) {
+  /** Deletes a directory with its content. */
+  public static void delete(Path directory) {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);

@@ -49,10 +49,10 @@ final class BesideRedis {
     List<Double> memory = new ArrayList<>();
     for (Servers servers : stores) {
       servers.call(servers.leader(), "FLUSHALL");
-      RedisTools.fill(workspace, servers, options.keys());
+      RedisTools.fill(workspace, servers, options.keys(RedisTools.KEYS));
       memory.add(servers.cluster().usage().residentMb());
     }
-    table.row("MB of a process after loading " + options.keys() + " keys", memory);
+    table.row("MB of a process after loading " + options.keys(RedisTools.KEYS) + " keys", memory);
     row("seconds for a start with these keys", this::restart);
     memory.clear();
     for (Servers servers : stores) {

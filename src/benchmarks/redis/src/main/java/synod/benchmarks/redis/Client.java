@@ -44,7 +44,16 @@ public final class Client implements AutoCloseable {
 
   String call(String... command) {
     send(command);
-    Object reply = receive().get(0);
+    return text(receive().get(0));
+  }
+
+  /** For a command that answers with an array. */
+  List<String> callForList(String... command) {
+    send(command);
+    return ((List<?>) receive().get(0)).stream().map(Client::text).toList();
+  }
+
+  private static String text(Object reply) {
     return reply instanceof byte[] text ? new String(text, UTF_8) : String.valueOf(reply);
   }
 

@@ -32,7 +32,7 @@ final class Disk implements Benchmark {
     table.row("bytes written for a byte put", List.of(large.usage().writtenBytes() / bytesPut));
 
     synod.call(0, "FLUSHALL");
-    RedisTools.fill(workspace, synod, options.keys());
+    RedisTools.fill(workspace, synod, options.keys(RedisTools.KEYS));
     Load load = Load.start(driver, Workload.PUT_64);
     Turn before = load.measure(cluster, () -> Thread.sleep(options.turn(4).toMillis()));
     Turn during = load.measure(cluster, () -> snapshotAll(synod));

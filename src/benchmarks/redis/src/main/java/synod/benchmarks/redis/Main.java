@@ -12,6 +12,7 @@ final class Main {
         switch (arguments[0]) {
           case "redis" -> (workspace, options) -> new BesideRedis(workspace, options).run();
           case "disk" -> new Disk();
+          case "scale" -> new Scale();
           case "queues" -> new Queues();
           case "shapes" -> BesideValkey::onOneHost;
           case "zones" -> BesideValkey::inZones;

@@ -50,6 +50,10 @@ public final class RedisServers implements Servers {
     return new RedisServers(workspace, durable("redis-server"), 1, Network.LOOPBACK);
   }
 
+  static RedisServers durableValkey(Workspace workspace) throws IOException {
+    return new RedisServers(workspace, durable("valkey-server"), 1, Network.LOOPBACK);
+  }
+
   static RedisServers durableValkeys(Workspace workspace, Network network) throws IOException {
     return new RedisServers(workspace, durable("valkey-server"), Cluster.SIZE, network);
   }

@@ -9,6 +9,9 @@ import synod.benchmarks.Workspace;
 
 /** The programs {@code redis-benchmark} and {@code redis-cli}, at the leader of a cluster. */
 final class RedisTools {
+  /** The usual size of a large data set. */
+  static final int KEYS = 900_000;
+
   private static final String VALUE = "v".repeat(100);
 
   private RedisTools() {}

@@ -27,6 +27,8 @@ public sealed class SynodStore implements Store, Servers {
   private static final int CONNECTIONS = 16;
 
   private final Network network;
+  private final Size size;
+  private final Path directory;
   private final List<Integer> ports;
   private final Cluster cluster;
   private final @Nullable TrustManagerFactory authority;
@@ -43,9 +45,17 @@ public sealed class SynodStore implements Store, Servers {
   }
 
   SynodStore(Workspace workspace, Network network, boolean tls) throws Exception {
+    this(workspace, network, tls, new Size(Cluster.SIZE, Cluster.HEAP));
+  }
+
+  /** {@code SYNOD_JAVA_OPTS} in the environment replaces the options. */
+  record Size(int replicas, String javaOptions) {}
+
+  SynodStore(Workspace workspace, Network network, boolean tls, Size size) throws Exception {
     this.network = network;
-    this.ports = workspace.newPorts(Cluster.SIZE);
-    Path directory = workspace.newDirectory("synod");
+    this.size = size;
+    this.ports = workspace.newPorts(size.replicas());
+    this.directory = workspace.newDirectory("synod");
     List<String> settings = new ArrayList<>(members(workspace));
     settings.add("insecure = " + (network != Network.LOOPBACK));
     Path file = Files.write(directory.resolve("synod.conf"), settings);
@@ -59,7 +69,7 @@ public sealed class SynodStore implements Store, Servers {
       authority = null;
     }
     List<ProcessBuilder> replicas =
-        IntStream.rangeClosed(1, Cluster.SIZE)
+        IntStream.rangeClosed(1, size.replicas())
             .mapToObj(id -> launcher(workspace, file, "replica", Integer.toString(id)))
             .toList();
     cluster = new Cluster(directory, replicas, network);
@@ -67,7 +77,7 @@ public sealed class SynodStore implements Store, Servers {
 
   private List<String> members(Workspace workspace) throws IOException {
     List<String> lines = new ArrayList<>(List.of("replicas = ["));
-    for (int server = 0; server < Cluster.SIZE; server++) {
+    for (int server = 0; server < size.replicas(); server++) {
       List<Integer> own = workspace.newPorts(2);
       lines.add(
           String.format(
@@ -83,7 +93,7 @@ public sealed class SynodStore implements Store, Servers {
     return lines;
   }
 
-  private static ProcessBuilder launcher(Workspace workspace, Path settings, String... command) {
+  private ProcessBuilder launcher(Workspace workspace, Path settings, String... command) {
     ProcessBuilder launcher =
         new ProcessBuilder(workspace.home().resolve("run-cluster.sh").toString());
     launcher.command().addAll(List.of(command));
@@ -91,7 +101,7 @@ public sealed class SynodStore implements Store, Servers {
     environment.put("SYNOD_CONF", settings.toString());
     environment.put("SYNOD_RUN", settings.resolveSibling("run").toString());
     environment.remove("SYNOD_DATA");
-    environment.putIfAbsent("SYNOD_JAVA_OPTS", Cluster.HEAP);
+    environment.putIfAbsent("SYNOD_JAVA_OPTS", size.javaOptions());
     return launcher;
   }
 
@@ -111,6 +121,11 @@ public sealed class SynodStore implements Store, Servers {
   @Override
   public Cluster cluster() {
     return cluster;
+  }
+
+  /** The working directory of the replicas. Their data and logs are in {@code run} below it. */
+  Path directory() {
+    return directory;
   }
 
   @Override
@@ -141,7 +156,7 @@ public sealed class SynodStore implements Store, Servers {
   @Override
   public void start() throws Exception {
     cluster.start();
-    for (int server = 0; server < Cluster.SIZE; server++) {
+    for (int server = 0; server < size.replicas(); server++) {
       awaitVoter(server);
     }
   }
