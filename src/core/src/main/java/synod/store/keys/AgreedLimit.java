@@ -93,9 +93,14 @@ public final class AgreedLimit {
     spare = bytes;
   }
 
+  /** The spare bytes are an estimate, and may exceed the state. */
+  private long fixed() {
+    return used() - Math.min(spare, Math.max(0, used()));
+  }
+
   /** The room for a command that begins now. */
   Room room() {
-    return Room.of(used() - spare, agreed().maxMemory());
+    return Room.of(fixed(), agreed().maxMemory());
   }
 
   /**
@@ -106,7 +111,7 @@ public final class AgreedLimit {
    */
   void check(long usedAtStart, boolean adds) {
     long limit = agreed().maxMemory();
-    long beyond = used() - spare - limit;
+    long beyond = fixed() - limit;
     boolean isTooFar = adds ? beyond > limit / 6 : beyond > limit / 3 && used() > halfTheHeap();
     if ((isTooFar || endangersLargeHeap(beyond)) && used() > usedAtStart) {
       throw LimitExceeded.ofState();

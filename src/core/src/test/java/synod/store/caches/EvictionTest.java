@@ -266,6 +266,16 @@ class EvictionTest {
   }
 
   @Test
+  void aCacheHasItsSizeAlsoInAStoreWithoutALimit() {
+    state.limitTo(Long.MAX_VALUE);
+    state.addCache(1, "", LIMIT / 4);
+
+    state.writeAll(1, "set # 1", 4000);
+
+    assertEquals(LIMIT / 4.0, (double) state.footprint(), SLACK);
+  }
+
+  @Test
   void aKeyThatIsLargerThanItsCacheGoesAlone() {
     state.addCache(1, "", LIMIT / 4);
     state.writeAll(1, "set page:# 1", 100);
