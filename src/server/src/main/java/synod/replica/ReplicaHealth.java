@@ -47,8 +47,10 @@ final class ReplicaHealth {
     KvStateMachine machine = parts.storage().machine();
     this.resources =
         new ResourceGuard(
-            () -> machine.memory() + waste(machine),
-            () -> waste(machine) == 0 ? machine.fixedMemory() : machine.memory() + waste(machine),
+            () -> machine.memory() + waste(machine.regionWaste()),
+            () ->
+                machine.fixedMemory()
+                    + waste(machine.regionWaste() - machine.caches().wasteBytes()),
             () -> capacities.least().maxMemory(),
             disk);
     this.leaderless =
@@ -61,10 +63,10 @@ final class ReplicaHealth {
 
   /**
    * What large values waste in the heap beyond what its reserves absorb. It would end the process
-   * before the agreed limit is reached, and eviction does not know of it.
+   * before the agreed limit is reached.
    */
-  private static long waste(KvStateMachine machine) {
-    return HAS_REGIONS ? Math.max(0, machine.regionWaste() - TOLERATED_WASTE) : 0;
+  private static long waste(long bytes) {
+    return HAS_REGIONS ? Math.max(0, bytes - TOLERATED_WASTE) : 0;
   }
 
   ResourceGuard guard() {

@@ -88,6 +88,15 @@ public final class Caches {
     return all.stream().mapToLong(Cache::bytes).sum();
   }
 
+  /** What their large strings take in addition in a heap of regions. Eviction allows for it. */
+  public long wasteBytes() {
+    long bytes = 0;
+    for (int i = 0; i < all.size(); i++) {
+      bytes += all.get(i).wasteBytes();
+    }
+    return bytes;
+  }
+
   /** The memory that the state gives back when other data needs it. */
   public long spareBytes() {
     return spareBytes;

@@ -58,7 +58,8 @@ final class Eviction {
 
   /** Memory that later slots free anyway must not cost another key. */
   private boolean isOverLimit() {
-    return keys.used() - caches.garbageBytes - caches.staleBytes > limit();
+    long waste = keys.hasRegions() ? caches.wasteBytes() : 0;
+    return keys.used() + waste - caches.garbageBytes - caches.staleBytes > limit();
   }
 
   private long limit() {

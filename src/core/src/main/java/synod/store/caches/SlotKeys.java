@@ -27,6 +27,9 @@ public interface SlotKeys {
   /** The bytes that it may take. */
   long limit();
 
+  /** Whether the heaps of the members are so large that they may consist of regions. */
+  boolean hasRegions();
+
   /** The bytes of the heap that this slot may take while it runs. */
   long room();
 

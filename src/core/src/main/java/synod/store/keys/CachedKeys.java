@@ -126,6 +126,11 @@ final class CachedKeys implements SlotKeys {
   }
 
   @Override
+  public boolean hasRegions() {
+    return keys.limit().capacities().agreed().heap() > keys.prices().heap().smallHeap();
+  }
+
+  @Override
   public long room() {
     return keys.budget().room();
   }

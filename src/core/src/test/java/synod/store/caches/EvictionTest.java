@@ -144,6 +144,18 @@ class EvictionTest {
     assertTrue(state.footprint() > 88 * LIMIT);
   }
 
+  /** Such a value takes a region of 8 MiB. */
+  @Test
+  void aLargeHeapHoldsOnlyAsManyLargeValuesAsItsRegionsDo() {
+    state.limitTo(26 * LIMIT, 4096 * LIMIT);
+    state.addCache(1, "", 0);
+
+    IntStream.range(0, 6).forEach(i -> state.write(1, "setrange page:" + i + " 4200000 x"));
+
+    assertEquals("3", state.read(1, "dbsize"));
+    assertEquals(state.machine().regionWaste(), state.machine().caches().wasteBytes(), 10_000.0);
+  }
+
   @Test
   void aCommandThatNoHeapHoldsIsRefusedInTheEnd() {
     state.limitTo(20 * LIMIT, 140 * LIMIT);

@@ -37,6 +37,7 @@ import synod.paxos.ReplicaId;
  *   non_voting     6                            the members that do not vote
  *   learners       6                            the same, under the name that all versions have
  *   maxmemory_of   3                            the members whose limit holds, unless all have it
+ *   memory_caches  0                            the bytes that caches can give back
  *   disk_wait_ms   0                            how long the present sync has lasted
  *   progress       loads a snapshot: 40 % of…   its long tasks, separated by "; ", if it has any
  *   leases         on                           or off

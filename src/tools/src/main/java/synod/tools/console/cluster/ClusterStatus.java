@@ -184,20 +184,24 @@ public final class ClusterStatus {
     up.values().stream()
         .filter(replica -> replica.number("maxmemory") > 0)
         .min(Comparator.comparing(one -> one.number("maxmemory") - one.number("memory")))
-        .ifPresent(one -> lines.add(memoryLine(one.number("memory"), one.number("maxmemory"))));
+        .ifPresent(one -> lines.add(memoryLine(one)));
     up.values().stream()
         .filter(replica -> replica.has("progress"))
         .forEach(one -> lines.add("replica " + one.id() + " " + one.text("progress")));
     return lines;
   }
 
-  private static String memoryLine(long used, long limit) {
+  private static String memoryLine(ReplicaFields replica) {
+    long used = replica.number("memory");
+    long limit = replica.number("maxmemory");
+    long caches = replica.number("memory_caches");
     return String.format(
         Locale.ROOT,
-        "memory: the keys take %d of %d MiB, %d MiB are left",
+        "memory: the keys take %d of %d MiB, %d MiB are left%s",
         used >> 20,
         limit >> 20,
-        Math.max(0, (limit >> 20) - (used >> 20)));
+        Math.max(0, (limit >> 20) - (used >> 20)),
+        caches > 0 ? ", and caches can give back " + (caches >> 20) : "");
   }
 
   /** The leader, or another replica that is up if this console has no route to the leader. */

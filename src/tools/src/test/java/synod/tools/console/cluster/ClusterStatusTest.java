@@ -74,12 +74,23 @@ final class ClusterStatusTest {
   void showsTheMemoryThatIsLeftAndTheLongTasks() throws IOException {
     String limit = String.valueOf(2188L << 20);
     String task = "loads a snapshot: 40 % of 1300 MiB";
-    String fuller = status(1, 1, "memory", String.valueOf(2000L << 20), "maxmemory", limit);
+    String fuller =
+        status(
+            1,
+            1,
+            "memory",
+            String.valueOf(2000L << 20),
+            "maxmemory",
+            limit,
+            "memory_caches",
+            String.valueOf(1500L << 20));
     String loading = status(2, 1, "memory", "9", "maxmemory", limit, "progress", task);
     try (FakeReplica one = new FakeReplica(arguments -> fuller);
         FakeReplica two = new FakeReplica(arguments -> loading)) {
       assertEquals(
-          List.of("memory: the keys take 2000 of 2188 MiB, 188 MiB are left", "replica 2 " + task),
+          List.of(
+              "memory: the keys take 2000 of 2188 MiB, 188 MiB are left, and caches can give back 1500",
+              "replica 2 " + task),
           ClusterStatus.query(List.of(one.address(1), two.address(2))).roomLines());
     }
   }
