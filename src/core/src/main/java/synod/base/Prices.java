@@ -95,11 +95,12 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
   /**
    * The bytes that a slot is charged beside the lengths of its keys, values and replies.
    *
-   * @param record a key that a slot reads, an element that it writes, or a new range of changes
-   * @param change each change of a key, an element or a range, and each reply, message or notice,
-   *     until its command ends
+   * @param record a key that a slot reads; below level 9 also an element that it writes, or a new
+   *     range of changes
+   * @param change each change of a key, and each reply, message or notice, until its command ends
    * @param changedKey more for each key that a command has changed, until it ends
-   * @param undoAction below level 9, instead of the last two: each action that can undo a command
+   * @param oldRecord each change of an element or a range, until its command ends
+   * @param undoAction below level 9, instead of the last three: each action that can undo a command
    * @param event a message, or the notice of a changed key, until the slot ends
    * @param replyItem an item of a reply
    * @param gatheredItem an item that a command holds while it works
@@ -110,7 +111,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param creditPerRemoved the room grows by so much for each byte that the slot removes
    * @param leftForQueues what the state and a slot leave to queues, beside a quarter of the heap
    * @param leastRoom the room of a slot, however full the heap is
-   * @param part a command that runs in parts commits when its changes take so much
+   * @param part a command that runs in parts makes a checkpoint when its changes take so much
    * @param copiedPerItem the room that each item of such a command needs
    * @param longString a record of this size is changed in place from its second change in a slot
    * @param smallHeap only a larger heap has a {@link #scale} below its size; none below level 9
@@ -119,6 +120,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       int record,
       int change,
       int changedKey,
+      int oldRecord,
       int undoAction,
       int event,
       int replyItem,
@@ -139,6 +141,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* record= */ 160,
           /* change= */ since(level, 9, 40, 0),
           /* changedKey= */ since(level, 9, 80, 0),
+          /* oldRecord= */ since(level, 9, 104, 0),
           /* undoAction= */ since(level, 9, 0, 40),
           /* event= */ 96,
           /* replyItem= */ since(level, 8, 32, 8),

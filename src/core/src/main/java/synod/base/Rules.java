@@ -251,8 +251,13 @@ public record Rules(int level, Prices prices) {
     return level >= Level.COUNTED_LIMITS;
   }
 
-  /** A slot pays for each range of elements that it changes, however it holds the changes. */
-  public boolean chargesForRanges() {
+  /** A scan and {@code RANDOMKEY} depend on no key as it was before the slot. */
+  public boolean seesOnlyPresentKeys() {
+    return level >= Level.COUNTED_LIMITS;
+  }
+
+  /** Changes of elements cost what the undo log keeps of them, and only until the command ends. */
+  public boolean chargesForUndoLog() {
     return level >= Level.COUNTED_LIMITS;
   }
 }

@@ -66,7 +66,7 @@ final class HeapEstimate {
 
   private static boolean fits(Command command, StagedSlot slot) {
     try {
-      slot.apply(command);
+      slot.tryOut(command);
       return true;
     } catch (NoRoom full) {
       return false;

@@ -12,15 +12,14 @@ import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandId;
-import synod.store.tables.SlotBudget;
 
 /**
  * The state between two commands of the slot that is being applied. Only this replica reads it.
  *
  * <ol>
  *   <li>A read sees the earlier commands of the slot, at the time of the slot.
- *   <li>A read changes nothing that the slot computes. It has a view of its own, with its own
- *       budget, work and random numbers.
+ *   <li>A read changes nothing that the slot computes. It reads the tables, with its own budget,
+ *       work and random numbers.
  *   <li>No read begins once those of the slot have worked for half of {@link Database#MAX_WORK},
  *       and nothing is frozen after twice that limit.
  *   <li>A read never throws.
@@ -30,11 +29,12 @@ public final class InterimState {
   /** {@link Keyspace#work} does not count the search for a key. */
   private static final int STEPS_PER_ARGUMENT = 25;
 
-  /** The heap memory of the copy of one staged key or element, without its value. */
-  private static final int BYTES_PER_COPY = 128;
+  /** The roots of a frozen state, and the inner nodes that the next change leaves to it. */
+  private static final int BYTES_TO_FREEZE = 8 << 10;
 
-  /** Freezing costs so many steps, and those of copying the staged bytes. */
   private static final long STEPS_TO_FREEZE = 200;
+
+  private static final int BYTES_PER_STEP = Rules.NEWEST.prices().steps().copiedBytesPerStep();
 
   private final Keyspace slot;
   private final TableReader reader;
@@ -61,8 +61,9 @@ public final class InterimState {
     if (steps >= Database.MAX_WORK / 2) {
       return Optional.empty();
     }
+    writeKeys();
     try {
-      Keyspace view = reader.viewOf(slot, limits);
+      Keyspace view = reader.readerOf(slot, limits);
       Optional<Reply> reply =
           TableReader.readBriefly(new Arguments(arguments), view.tables(), () -> view);
       steps +=
@@ -83,38 +84,38 @@ public final class InterimState {
     if (steps >= 2 * Database.MAX_WORK) {
       return Optional.empty();
     }
+    writeKeys();
     try {
       Kept kept = new Kept(this, earlier);
-      steps += STEPS_TO_FREEZE + kept.bytes / Rules.NEWEST.prices().steps().copiedBytesPerStep();
+      steps += STEPS_TO_FREEZE + kept.bytes / BYTES_PER_STEP;
       return Optional.of(kept);
     } catch (RuntimeException fault) {
       return Optional.empty(); // a line in the slot's log would count towards its memory
     }
   }
 
-  /** A frozen state from within a slot. It keeps a copy of the slot's changes so far. */
+  /** A fault here is one of the slot, which would write the same keys at its end. */
+  private void writeKeys() {
+    steps += slot.writeKeys() / BYTES_PER_STEP;
+  }
+
+  /** A frozen state from within a slot. */
   public static final class Kept {
-    private final Keyspace keys;
     private final FrozenState state;
     private final long slot;
-    private final long needed;
+    private final long unshared;
     private final long bytes;
 
     private Kept(InterimState of, @Nullable Kept earlier) {
       Keyspace frozen = of.slot.freeze();
       TableReader reader = of.reader;
-      SlotBudget budget = of.slot.budget();
-      this.keys = frozen;
       this.state =
-          new FrozenState((limits, inPages) -> reader.viewOf(frozen, limits), reader.frozenBytes());
+          new FrozenState(
+              (limits, inPages) -> reader.readerOf(frozen, limits), reader.frozenBytes());
       this.slot = reader.begun();
-      this.needed = budget.needed();
-      if (earlier == null || earlier.slot != slot) {
-        this.bytes = needed;
-      } else {
-        long values = Math.max(needed - earlier.needed, frozen.bytesNotIn(earlier.keys));
-        this.bytes = Math.min(needed, values + BYTES_PER_COPY * budget.records());
-      }
+      this.unshared = frozen.tables().unshared();
+      boolean isOfSameSlot = earlier != null && earlier.slot == slot;
+      this.bytes = BYTES_TO_FREEZE + (isOfSameSlot ? unshared - earlier.unshared : 0);
     }
 
     public FrozenState state() {

@@ -55,11 +55,11 @@ import synod.store.tables.Tables;
  * All other methods are safe for any thread.
  *
  * <ol>
- *   <li>Slot s is applied directly after slot s - 1. One commit contains all of its changes.
- *   <li>{@link #summary} is that of the last commit. A later read of the tables sees that slot or a
- *       newer one.
- *   <li>After a failed apply nothing more is applied, because the sessions in memory may be ahead
- *       of the tables.
+ *   <li>Slot s is applied directly after slot s - 1. No reader sees a part of its changes.
+ *   <li>{@link #summary} is that of the last whole slot. A later read of the tables sees that slot
+ *       or a newer one.
+ *   <li>After a failed apply nothing more is applied, because the tables and the sessions in memory
+ *       may hold a part of the slot.
  * </ol>
  */
 public final class KvStateMachine implements StateMachine, StoreReader {
@@ -196,39 +196,75 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     isApplying = true;
     begun = slot;
     SlotWatch watch = new SlotWatch(storage, capacities.agreed().heap(), summary.rules(), hooks);
-    try {
-      return applyNext(batch, watch);
-    } catch (HeapEstimate.NoRoom full) {
-      throw tooSmall(slot, batch, watch);
-    }
-  }
-
-  private List<CommandResult> applyNext(Batch batch, SlotWatch watch) {
     if (Batch.isLarge(batch.commands().size())) {
       watch.takesLong();
     }
+    Applied done;
+    try {
+      done = storage.tables().change(() -> applyNext(batch, watch));
+    } catch (HeapEstimate.NoRoom full) {
+      throw tooSmall(slot, batch, watch);
+    }
+    summary = done.summary();
+    history.add(summary);
+    storage.applied(done.operations());
+    if (batch.endsEpoch()) {
+      epoch = StoredEpoch.read(storage.tables());
+    }
+    isApplying = false;
+    tellFollowers(done.events());
+    return done.results();
+  }
+
+  /** {@code operations}: see {@link Storage#applied}. */
+  private record Applied(
+      List<CommandResult> results, StateSummary summary, SlotEvents events, long operations) {}
+
+  private Applied applyNext(Batch batch, SlotWatch watch) {
+    List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
+    Tables tables = storage.tables();
     StagedSlot slot = begin(atLevelOf(batch), batch, watch);
+    long editsBefore = tables.edits();
+    List<CommandResult> results = runWithinHeap(commands, slot, watch);
+    Changes sessions = new Changes();
+    exactlyOnce.stage(summary.applied() + 1, sessions);
+    StateSummary after = slot.finish(sessions);
+    tables.commit(sessions);
+    capacities = slot.keys().limit().capacities();
+    caches = slot.caches();
+    long operations = Math.max(commands.size(), tables.edits() - editsBefore);
+    operations += slot.keys().work() / STEPS_OF_OPERATION;
+    return new Applied(results, after, slot.keys().events().all(), operations);
+  }
+
+  /** The estimate of a larger heap needs the state before the slot, and the room of its changes. */
+  private List<CommandResult> runWithinHeap(
+      List<Command.Numbered> commands, StagedSlot slot, SlotWatch watch) {
+    if (!watch.isNeeded()) {
+      return run(commands, slot);
+    }
+    Runnable restore = storage.tables().mark(table -> true);
+    try {
+      List<CommandResult> results = run(commands, slot);
+      watch.requireHeap(slot.keys().budget());
+      return results;
+    } catch (HeapEstimate.NoRoom full) {
+      restore.run();
+      throw full;
+    }
+  }
+
+  private List<CommandResult> run(List<Command.Numbered> commands, StagedSlot slot) {
     Keyspace keys = slot.keys();
     if (hooks.wantNotifications()) {
       keys.events().collectNotifications();
     }
     hooks.trace.ifPresent(keys::traceWith);
-    List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
     slot.beginCaches(caches);
     slot.removeExpired(commands.size());
     exactlyOnce.limitTo(capacities.agreed());
     exactlyOnce.beginSlot(keys.now(), keys.rules());
-    List<CommandResult> results =
-        new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
-    watch.requireHeap(keys.budget());
-    Changes committed = commit(slot);
-    storage.applied(Math.max(commands.size(), committed.size()) + keys.work() / STEPS_OF_OPERATION);
-    if (batch.endsEpoch()) {
-      epoch = StoredEpoch.read(storage.tables());
-    }
-    isApplying = false;
-    tellFollowers(keys.events().all());
-    return results;
+    return new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
   }
 
   private StagedSlot begin(StateSummary before, Batch batch, SlotWatch watch) {
@@ -267,18 +303,6 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   private void tellFollowers(SlotEvents events) {
     changes.add(events.changes(), StoredValue.versionBefore(summary.applied() + 1));
     hooks.applied(events);
-  }
-
-  private Changes commit(StagedSlot slot) {
-    Changes changes = new Changes();
-    exactlyOnce.stage(summary.applied() + 1, changes);
-    StateSummary after = slot.stage(changes);
-    storage.tables().commit(changes);
-    capacities = slot.keys().limit().capacities();
-    caches = slot.caches();
-    summary = after;
-    history.add(after);
-    return changes;
   }
 
   @Override

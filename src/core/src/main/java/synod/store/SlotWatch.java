@@ -41,9 +41,13 @@ final class SlotWatch implements SlotBudget.Watcher {
   }
 
   /** The agreed limit protects a heap that is as large as agreed. Others have to be watched. */
+  boolean isNeeded() {
+    return storage.heap() < agreedHeap;
+  }
+
   void requireHeap(SlotBudget slot) {
     long heap = storage.heap();
-    boolean isAtRisk = heap < agreedHeap && storage.tables().memory() + slot.needed() > heap / 3;
+    boolean isAtRisk = isNeeded() && storage.tables().memory() + slot.needed() > heap / 3;
     if (isAtRisk && slot.needed() > 0 && !storage.hasHeapFor(Math.max(0, slot.growth()))) {
       throw new HeapEstimate.NoRoom();
     }

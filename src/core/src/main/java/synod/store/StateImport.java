@@ -159,7 +159,7 @@ public final class StateImport {
       Optional<Bytes> next = change.apply(old);
       next.ifPresentOrElse(
           record -> changes.put(Table.DATA, key, record), () -> changes.delete(Table.DATA, key));
-      expiry.stage(Space.FIRST, key, expiresAt(old), expiresAt(next), changes);
+      expiry.move(Space.FIRST, key, expiresAt(old), expiresAt(next));
       count += next.isPresent() ? 0 : -1;
       digest += digest(key, next) - digest(key, old);
     }

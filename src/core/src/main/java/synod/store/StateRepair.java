@@ -34,8 +34,8 @@ public final class StateRepair {
     Changes changes = new Changes();
     exactlyOnce.stage(slot, changes);
     long sessions = before.sessions() + changes.sessionDigestChange();
-    sessions += StoredEpoch.forget(state, changes);
-    sessions += StoredSubscribers.forget(state, changes);
+    sessions += StoredEpoch.forget(state);
+    sessions += StoredSubscribers.forget(state);
     StateSummary after = before.skipTo(slot).withCounts(before.keys(), before.digest(), sessions);
     after.stage(changes);
     state.commit(changes);

@@ -115,8 +115,8 @@ final class TableReader implements StoreReader {
     return machine.begun();
   }
 
-  Keyspace viewOf(Keyspace slot, CallLimits limits) {
-    return slot.view(machine.helpers(cursors), limits, cursors.nextSeed());
+  Keyspace readerOf(Keyspace slot, CallLimits limits) {
+    return slot.reader(machine.helpers(cursors), limits, cursors.nextSeed());
   }
 
   /** Tells later how much memory only a state keeps that is frozen now. */

@@ -68,7 +68,9 @@ final class Attempts {
     return host.state().inspect(database, source::supply);
   }
 
-  /** The reply of a command on the local state. Its changes are thrown away. */
+  /**
+   * The reply of a command on the local state. A write shows only its errors, and changes nothing.
+   */
   Reply readLocally(Waiter waiter, List<Bytes> command) {
     Permission permission = waiter.client().permission();
     return permission instanceof Granted granted

@@ -83,7 +83,7 @@ final class DraftsTest {
   @ValueSource(
       strings = {
         "setbit s #000 1",
-        "setbit s #000 1,pexpire s 1#,strlen s,type s",
+        "setbit s #000 1,pexpire s 1#,strlen s,type s,scan 0",
         "setrange s #00 x",
         "append s #",
         "bitfield s incrby u8 #0 1 incrby u8 99999000 1",

@@ -52,17 +52,17 @@ class InterimStateTest {
   private final StateMachineFixture state = new StateMachineFixture();
 
   @ParameterizedTest
-  @CsvSource({"1, 8", "2, 8", "3, 8", "4, 7"})
+  @CsvSource({"1, 8", "2, 8", "3, 9", "4, 7"})
   void aReadSeesTheEarlierCommandsAndChangesNothingOfTheSlot(long seed, int level) {
     RandomCalls calls = new RandomCalls(seed);
     StateMachineFixture undisturbed = new StateMachineFixture();
     for (int slot = 1; slot <= 60; slot++) {
       Command[] commands =
-          Stream.generate(level == 8 ? calls::transactionInDatabases : calls::transaction)
+          Stream.generate(level >= 8 ? calls::transactionInDatabases : calls::transaction)
               .limit(2 + calls.random().nextInt(12))
               .toArray(Command[]::new);
       String key = "k" + calls.random().nextInt(6);
-      var limits = LIMITS.in(level == 8 ? calls.random().nextInt(3) : 0);
+      var limits = LIMITS.in(level >= 8 ? calls.random().nextInt(3) : 0);
       int ms = calls.random().nextInt(60);
       List<List<Reply>> seen = new ArrayList<>();
       List<FrozenState> frozen = new ArrayList<>();
@@ -95,7 +95,7 @@ class InterimStateTest {
   }
 
   @Test
-  void aReadThatChangesItsViewChangesNothingOfTheSlot() {
+  void aReadThatTriesToWriteChangesNothingOfTheSlot() {
     observe(interim -> interim.read(argumentsOf("hset h f other g other"), LIMITS));
 
     state.apply(call("hset h f 1"), call("hset h e 2"));

@@ -6,7 +6,7 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 
 /**
@@ -22,7 +22,7 @@ import synod.store.tables.Table;
  * sample, and a report of reads needs no names.
  */
 final class CacheIndex {
-  private final StagedTable table;
+  private final LoggedTable table;
 
   /** An entry with its key in the index. */
   record Found(Bytes key, CacheEntry entry) {
@@ -35,7 +35,7 @@ final class CacheIndex {
     }
   }
 
-  CacheIndex(StagedTable table) {
+  CacheIndex(LoggedTable table) {
     this.table = table;
   }
 

@@ -8,9 +8,8 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.store.log.Command.OfCaches;
-import synod.store.tables.Changes;
 import synod.store.tables.Hash64;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 
 /**
  * The caches as one slot sees and changes them. While a command runs they only hear of its reads,
@@ -22,7 +21,7 @@ public final class StagedCaches {
    */
   private static final int MOST_KEYS_OF_COMMAND = 16_384;
 
-  private final StagedTable table;
+  private final LoggedTable table;
   private final Caches caches;
   private final SlotKeys keys;
   private final CacheIndex index;
@@ -49,7 +48,7 @@ public final class StagedCaches {
    * @param table {@link synod.store.tables.Table#CACHES}
    * @param seed differs between slots, and is the same on all replicas
    */
-  public StagedCaches(Caches before, StagedTable table, SlotKeys keys, long seed) {
+  public StagedCaches(Caches before, LoggedTable table, SlotKeys keys, long seed) {
     this.table = table;
     this.caches = before.copy();
     this.keys = keys;
@@ -211,14 +210,14 @@ public final class StagedCaches {
 
   // ---------------------------------------------------------------- commit
 
-  /** Adds the changes to those of the slot, and returns their difference to the digest. */
-  public long stage(Changes to) {
+  /** Writes the caches, and returns what all changes of their table add to the digest. */
+  public long write() {
     if (caches.isEmpty()) {
       table.delete(Caches.KEY);
     } else {
       table.put(Caches.KEY, caches.encode());
     }
-    return table.stage(to);
+    return table.digestChange();
   }
 
   /** The caches for the next slot. They equal those that a replica reads from the tables. */

@@ -10,8 +10,7 @@ import synod.commands.CommandError;
 import synod.commands.Imports;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.Changes;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -30,24 +29,15 @@ public final class StoredImports implements Imports {
   private static final Bytes NOTES = Bytes.utf8("n");
   private static final Bytes STEPS = Bytes.utf8("s");
 
-  private final StagedTable table;
+  private final LoggedTable table;
   private final LongConsumer work;
   private Optional<Bytes> present = Optional.empty();
   private boolean hasEnded;
 
   /** {@code work}: is told the steps of each scan and change. */
   public StoredImports(Tables tables, Undo undo, LongConsumer work) {
-    this(new StagedTable(tables, Table.IMPORTS, undo, false), work);
-  }
-
-  private StoredImports(StagedTable table, LongConsumer work) {
-    this.table = table;
+    this.table = new LoggedTable(tables, Table.IMPORTS, undo);
     this.work = work;
-  }
-
-  /** See {@link StagedTable#view}. */
-  public StoredImports view(Tables stored, Undo undo, LongConsumer ofView) {
-    return new StoredImports(table.view(stored, undo), ofView);
   }
 
   /** The next command of the log belongs to no import yet. */
@@ -151,9 +141,9 @@ public final class StoredImports implements Imports {
     hasEnded = true;
   }
 
-  /** Adds the changes to those of the slot, and returns their difference to the digest. */
-  public long stage(Changes changes) {
-    return table.stage(changes);
+  /** What the changes so far add to the digest. */
+  public long digestChange() {
+    return table.digestChange();
   }
 
   // ---------------------------------------------------------------- records

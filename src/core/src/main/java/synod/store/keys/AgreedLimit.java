@@ -7,10 +7,9 @@ import synod.paxos.Epoch;
 import synod.store.log.Command;
 import synod.store.log.Command.Capacity;
 import synod.store.log.Command.Room;
-import synod.store.tables.Changes;
 import synod.store.tables.LimitExceeded;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.SlotBudget;
-import synod.store.tables.StagedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -144,13 +143,13 @@ public final class AgreedLimit {
     hasChanged = true;
   }
 
-  /** Returns by how much the digest changes. */
-  long stage(Changes changes) {
+  /** Writes the capacities, and returns by how much the digest changes. */
+  long write() {
     if (!hasChanged) {
       return 0;
     }
-    StagedTable members = new StagedTable(tables, Table.MEMBERS, new Undo(), false);
+    LoggedTable members = new LoggedTable(tables, Table.MEMBERS, new Undo());
     capacities.write(members);
-    return members.stage(changes);
+    return members.digestChange();
   }
 }

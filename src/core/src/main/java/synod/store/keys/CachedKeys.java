@@ -17,8 +17,8 @@ import synod.store.caches.SlotKeys;
 import synod.store.caches.StagedCaches;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.tables.Footprint;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Space;
-import synod.store.tables.StagedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 
@@ -43,7 +43,7 @@ final class CachedKeys implements SlotKeys {
     this.keys = keys;
     this.told = keys.events().changes().size();
     this.changesAtCall = told;
-    var table = new StagedTable(keys.tables(), Table.CACHES, keys.undo(), false);
+    var table = new LoggedTable(keys.tables(), Table.CACHES, keys.undo());
     this.caches = new StagedCaches(before, table, this, seed);
   }
 
@@ -187,6 +187,7 @@ final class CachedKeys implements SlotKeys {
   @Override
   public List<Integer> databases() {
     TreeSet<Integer> all = new TreeSet<>();
+    keys.writeKeys(); // a read at this replica may have written some
     SpaceDirectory.sizes(keys.tables()).forEach(size -> all.add(size.database()));
     keys.events().changes().forEach(change -> all.add(change.database()));
     return List.copyOf(all.tailSet(0));

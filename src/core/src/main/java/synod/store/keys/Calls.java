@@ -28,6 +28,7 @@ import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Transaction;
 import synod.store.log.ReplyCodec;
 import synod.store.tables.ByteSink;
+import synod.store.tables.ChangeInRead;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.MalformedException;
 import synod.store.tables.SlotNeeded;
@@ -138,6 +139,9 @@ public final class Calls {
   /**
    * Runs a command that only reads. An error is a reply, too: nobody else waits for an exception,
    * and the connection has other replies to send.
+   *
+   * <p>A blocking command is tried here for its errors. It ends with nil where it would change
+   * elements.
    */
   public static Reply read(Arguments arguments, Keyspace keys) {
     try {
@@ -150,6 +154,8 @@ public final class Calls {
       return new Reply.Failure(limit.refusal().reply(keys.rules()).text());
     } catch (SlotNeeded due) {
       return Reply.NEEDS_SLOT;
+    } catch (ChangeInRead change) {
+      return find(arguments, keys).usage().kind().isWrite() ? Reply.NIL : fault(change);
     } catch (TooLongForLock again) {
       throw again;
     } catch (RuntimeException fault) {

@@ -3,7 +3,10 @@ package synod.store.keys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.store.tables.Table;
+import synod.store.tables.Tables;
 import synod.store.tables.Tables.Part;
 import synod.store.tables.Undo;
 
@@ -15,16 +18,24 @@ import synod.store.tables.Undo;
  *   <li>The drafts of one key share their array as long as it has room. Only the newest is valid,
  *       until an undo has made an older one valid again.
  *   <li>Zeros follow the value in the array.
- *   <li>The array never leaves the slot: events, frozen states and the tables get a {@link
- *       #record}.
+ *   <li>The array never leaves the slot: events and the tables get copies.
  * </ol>
  */
 final class Draft {
   private final byte[] array;
+  private final Range unwritten;
   private final int length;
 
-  private Draft(byte[] array, int length) {
+  /** The part of an array that has changed since the tables got it. */
+  private static final class Range {
+    private int from = Integer.MAX_VALUE;
+    private int to;
+    private @Nullable StagedKey writer;
+  }
+
+  private Draft(byte[] array, Range unwritten, int length) {
     this.array = array;
+    this.unwritten = unwritten;
     this.length = length;
   }
 
@@ -35,14 +46,14 @@ final class Draft {
     byte[] array =
         new byte[(int) Math.max(length, length > before ? Math.min(2L * before, most) : 0)];
     value.get(array, 0, before);
-    return new Draft(array, length);
+    return new Draft(array, new Range(), length);
   }
 
   /** The same value, with zeros up to a length. It is a copy only if the array is too short. */
   Draft grownTo(int leastLength, int most) {
     return leastLength > array.length
         ? of(value(), leastLength, most)
-        : new Draft(array, Math.max(length, leastLength));
+        : new Draft(array, unwritten, Math.max(length, leastLength));
   }
 
   boolean sharesArrayWith(Draft other) {
@@ -66,9 +77,37 @@ final class Draft {
   void write(int offset, byte[] part, Undo undo) {
     if (undo.isActive()) {
       byte[] old = Arrays.copyOfRange(array, offset, offset + part.length);
-      undo.add(old.length, () -> System.arraycopy(old, 0, array, offset, old.length));
+      undo.add(old.length, () -> write(offset, old));
     }
+    write(offset, part);
+  }
+
+  private void write(int offset, byte[] part) {
     System.arraycopy(part, 0, array, offset, part.length);
+    if (part.length > 0) {
+      unwritten.from = Math.min(unwritten.from, offset);
+      unwritten.to = Math.max(unwritten.to, offset + part.length);
+    }
+  }
+
+  /** Updates a record that has an earlier draft with this array, and a header of the same size. */
+  void patch(Tables tables, Table table, Bytes key, Bytes header) {
+    int to = Math.min(unwritten.to, length);
+    int from = Math.min(unwritten.from, to);
+    tables.patch(table, key, 0, ByteBuffer.wrap(header.array()));
+    tables.patch(table, key, header.size() + from, ByteBuffer.wrap(array, from, to - from));
+    tables.patch(table, key, header.size() + length, ByteBuffer.allocate(0));
+  }
+
+  boolean wasWrittenBy(StagedKey key) {
+    return unwritten.writer == key;
+  }
+
+  /** The tables have the present value under this key. */
+  void markWrittenBy(StagedKey key) {
+    unwritten.writer = key;
+    unwritten.from = Integer.MAX_VALUE;
+    unwritten.to = 0;
   }
 
   /** Copies the value into a record. */

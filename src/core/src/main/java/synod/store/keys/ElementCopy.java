@@ -8,7 +8,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import synod.base.Bytes;
 import synod.commands.WorkLimit;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 
 /** Copies the records of a value's elements to another id, whatever its type is. */
 final class ElementCopy {
@@ -46,7 +46,7 @@ final class ElementCopy {
     return prefix != null && key.startsWith(prefix);
   }
 
-  private void copy(StagedTable table) {
+  private void copy(LoggedTable table) {
     List<Map.Entry<Bytes, Bytes>> part = partFrom(ElementTables.key(from, Bytes.EMPTY), table);
     while (!part.isEmpty()) {
       limit.spend((long) limit.prices().steps().copiedElement() * part.size());
@@ -61,7 +61,7 @@ final class ElementCopy {
     }
   }
 
-  private List<Map.Entry<Bytes, Bytes>> partFrom(Bytes first, StagedTable table) {
+  private List<Map.Entry<Bytes, Bytes>> partFrom(Bytes first, LoggedTable table) {
     Bytes all = ElementTables.key(from, Bytes.EMPTY);
     List<Map.Entry<Bytes, Bytes>> part = new ArrayList<>();
     long[] bytes = {0};

@@ -10,8 +10,7 @@ import synod.base.Prices;
 import synod.base.Rules;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.Changes;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -35,13 +34,12 @@ final class ElementTables {
   private static final int SAMPLED_PARTS = 4;
   private static final int SAMPLED_PART = 16;
 
-  private final Tables tables;
   private final Prices prices;
   private final boolean hasRanks;
   private final boolean hasOneZero;
-  private final StagedTable elements;
-  private final StagedTable order;
-  private final StagedTable garbage;
+  private final LoggedTable elements;
+  private final LoggedTable order;
+  private final LoggedTable garbage;
 
   /** What the slot had written before the present command, in bytes. */
   private long writtenBefore;
@@ -49,32 +47,13 @@ final class ElementTables {
   /** The garbage that is still to be deleted for the last command, in bytes. */
   private long owedBytes;
 
-  /**
-   * @param isCleared the stored records do not count, because all keys have been deleted
-   */
-  ElementTables(Tables tables, Undo undo, boolean isCleared, Rules rules) {
-    this.tables = tables;
+  ElementTables(Tables tables, Undo undo, Rules rules) {
     this.prices = undo.prices();
     this.hasRanks = rules.usesRanks();
     this.hasOneZero = rules.sharesEdgeCases();
-    this.elements = new StagedTable(tables, Table.ELEMENTS, undo, isCleared);
-    this.order = new StagedTable(tables, Table.ORDER, undo, isCleared);
-    this.garbage = new StagedTable(tables, Table.GARBAGE, undo, isCleared);
-  }
-
-  private ElementTables(ElementTables viewed, Tables tables, Undo undo) {
-    this.tables = tables;
-    this.prices = undo.prices();
-    this.hasRanks = viewed.hasRanks;
-    this.hasOneZero = viewed.hasOneZero;
-    this.elements = viewed.elements.view(tables, undo);
-    this.order = viewed.order.view(tables, undo);
-    this.garbage = viewed.garbage.view(tables, undo);
-  }
-
-  /** See {@link StagedTable#view}. */
-  ElementTables view(Keyspace reader) {
-    return new ElementTables(this, reader.tables(), reader.undo());
+    this.elements = new LoggedTable(tables, Table.ELEMENTS, undo);
+    this.order = new LoggedTable(tables, Table.ORDER, undo);
+    this.garbage = new LoggedTable(tables, Table.GARBAGE, undo);
   }
 
   Prices prices() {
@@ -97,7 +76,7 @@ final class ElementTables {
   }
 
   /** The records of one id in the table of elements. */
-  StagedTable elements() {
+  LoggedTable elements() {
     return elements;
   }
 
@@ -106,7 +85,7 @@ final class ElementTables {
     return hasOneZero;
   }
 
-  StagedTable order() {
+  LoggedTable order() {
     return order;
   }
 
@@ -125,7 +104,7 @@ final class ElementTables {
     return footprint(elements, id) + footprint(order, id);
   }
 
-  private static long footprint(StagedTable table, long id) {
+  private static long footprint(LoggedTable table, long id) {
     long first = table.rank(key(id, Bytes.EMPTY));
     long count = table.rank(key(id + 1, Bytes.EMPTY)) - first;
     if (count <= SAMPLED_PARTS * SAMPLED_PART) {
@@ -155,10 +134,9 @@ final class ElementTables {
     return firstKeys(garbage, all, key -> key.startsWith(all), Integer.MAX_VALUE);
   }
 
-  void deleteGarbage() {
-    int left =
-        prices.quotas().garbage()
-            + (int) tables.size(Table.GARBAGE) / prices.quotas().garbageKeysPerExtra();
+  /** {@code waiting}: the size of {@link Table#GARBAGE} before the slot. */
+  void deleteGarbage(long waiting) {
+    int left = prices.quotas().garbage() + (int) waiting / prices.quotas().garbageKeysPerExtra();
     for (Bytes prefix : firstKeys(garbage, Bytes.EMPTY, key -> true, left)) {
       left -= 1 + deleteFrom(elements, prefix, left);
       left -= deleteFrom(order, prefix, left);
@@ -183,7 +161,7 @@ final class ElementTables {
   }
 
   /** Deletes the elements with a prefix while bytes are owed. Returns whether all are gone. */
-  private boolean cutOwed(StagedTable table, Bytes prefix) {
+  private boolean cutOwed(LoggedTable table, Bytes prefix) {
     Bytes[] last = {Bytes.EMPTY};
     table.scan(
         prefix,
@@ -202,7 +180,7 @@ final class ElementTables {
   }
 
   /** Deletes some elements with a prefix, and returns for how many they count. */
-  private int deleteFrom(StagedTable table, Bytes prefix, int most) {
+  private int deleteFrom(LoggedTable table, Bytes prefix, int most) {
     if (most <= 0) {
       return 0;
     }
@@ -223,17 +201,14 @@ final class ElementTables {
   }
 
   private static List<Bytes> firstKeys(
-      StagedTable table, Bytes from, Predicate<Bytes> isWanted, int count) {
+      LoggedTable table, Bytes from, Predicate<Bytes> isWanted, int count) {
     List<Bytes> keys = new ArrayList<>();
     table.scan(from, (key, value) -> isWanted.test(key) && keys.add(key) && keys.size() < count);
     return keys;
   }
 
-  /** Adds all changes to those of the slot, and returns their difference to the digest. */
-  long stage(Changes changes) {
-    long difference = elements.stage(changes);
-    order.stage(changes);
-    garbage.stage(changes);
-    return difference;
+  /** What the changes so far add to the digest. */
+  long digestChange() {
+    return elements.digestChange();
   }
 }

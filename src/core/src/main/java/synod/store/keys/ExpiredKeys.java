@@ -2,8 +2,8 @@ package synod.store.keys;
 
 import java.util.function.BiPredicate;
 import synod.base.Bytes;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Space;
-import synod.store.tables.StagedTable;
 
 /** Removes as many expired keys as one slot may spend its time on. */
 public final class ExpiredKeys implements BiPredicate<Space, Bytes> {
@@ -27,7 +27,7 @@ public final class ExpiredKeys implements BiPredicate<Space, Bytes> {
       return false;
     }
     StagedKey key = keys.databases().in(space).key(name);
-    budget -= Math.max(keys.prices().quotas().expiredKeyBytes(), StagedTable.sizeOf(key.record()));
+    budget -= Math.max(keys.prices().quotas().expiredKeyBytes(), LoggedTable.sizeOf(key.record()));
     key.delete();
     return true;
   }

@@ -1,36 +1,43 @@
 package synod.store.keys;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Database.Names;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Space;
-import synod.store.tables.StagedTable;
 import synod.store.tables.Tables.Visitor;
+import synod.store.tables.Undo;
 
 /**
- * The stored keys and those that a slot has changed, in one order. A slot keeps its keys unsorted,
- * since few commands need an order. Each use sorts in the keys that have changed since the last.
+ * The keys of a space in their order, which only the tables have. Each use first writes the keys
+ * that have come or gone since the last one, and pays for all that have changed. It pays the same
+ * if a read at this replica has written them already.
  */
 final class KeyOrder implements Names {
   private final Keyspace keys;
   private final StagedSpace staged;
   private final Space space;
-  private final StagedTable records;
-  private Set<StagedKey> unsorted = new LinkedHashSet<>();
+  private final LoggedTable records;
 
-  KeyOrder(StagedSpace staged, StagedTable records) {
+  /** The keys that have changed since the last use, and whether each may be new in the tables. */
+  private Map<StagedKey, Boolean> changed = new LinkedHashMap<>();
+
+  KeyOrder(StagedSpace staged) {
     this.keys = staged.slot();
     this.staged = staged;
     this.space = staged.space();
-    this.records = records;
+    this.records =
+        new LoggedTable(
+            keys.tables(), space.table(), new Undo(keys.rules(), Undo.Tariff.READ_ONLY));
   }
 
-  void changed(StagedKey key) {
-    unsorted.add(key);
+  void changed(StagedKey key, boolean mayBeNew) {
+    changed.merge(key, mayBeNew, Boolean::logicalOr);
   }
 
   @Override
@@ -48,7 +55,7 @@ final class KeyOrder implements Names {
     return use(table -> space.nameOf(table.keyAt(rankOfFirst(table) + rank)));
   }
 
-  private long rankOfFirst(StagedTable table) {
+  private long rankOfFirst(LoggedTable table) {
     return space.isFirst() ? 0 : table.rank(space.stored(Bytes.EMPTY));
   }
 
@@ -57,27 +64,62 @@ final class KeyOrder implements Names {
     staged.scan(from, key -> visitor.test(key.name()));
   }
 
-  /** Visits the records from this name on, also those that have expired. */
+  /**
+   * Visits the records from this name on, also those that have expired. Drafts lack their value.
+   */
   void scan(Bytes from, Visitor visitor) {
-    long before = work();
+    Visitor ofNames = new Scan(visitor);
+    Bytes end = space.isFirst() ? null : space.end();
     use(
         table -> {
-          table.scan(
-              space.stored(from),
-              (key, record) -> {
-                keys.expectWork(work() - before);
-                return space.holds(key) && visitor.visit(space.nameOf(key), record);
-              });
+          boolean isAtEnd = keys.tables().scan(space.table(), space.stored(from), end, ofNames);
+          if (isAtEnd && end != null && !keys.rules().seesOnlyPresentKeys()) {
+            countNextRecord();
+          }
           return table;
         });
   }
 
+  private final class Scan implements Visitor {
+    private final Visitor visitor;
+    private final long workBefore = work();
+
+    Scan(Visitor visitor) {
+      this.visitor = visitor;
+    }
+
+    @Override
+    public @Nullable Bytes instead(Bytes key) {
+      return staged.cachedHeader(space.nameOf(key));
+    }
+
+    @Override
+    public boolean visit(Bytes key, Bytes record) {
+      records.countVisit(key, record);
+      keys.expectWork(work() - workBefore);
+      return visitor.visit(space.nameOf(key), record);
+    }
+  }
+
+  /** Older versions found the end of a space by visiting the record after it. */
+  private void countNextRecord() {
+    keys.databases()
+        .before()
+        .scan(
+            space.table(),
+            space.end(),
+            (key, record) -> {
+              records.countVisit(key, record);
+              return false;
+            });
+  }
+
   /** Brings the order up to date, and charges the slot for that and for the use. */
-  private <T> T use(Function<StagedTable, T> use) {
+  private <T> T use(Function<LoggedTable, T> use) {
     long before = work();
-    if (!unsorted.isEmpty()) {
-      unsorted.forEach(this::sortIn);
-      unsorted = new LinkedHashSet<>();
+    if (!changed.isEmpty()) {
+      changed.forEach(this::sortIn);
+      changed = new LinkedHashMap<>();
     }
     try {
       T result = use.apply(records);
@@ -90,10 +132,13 @@ final class KeyOrder implements Names {
     }
   }
 
-  private void sortIn(StagedKey key) {
-    Bytes stored = space.stored(key.name());
-    key.header()
-        .ifPresentOrElse(record -> records.put(stored, record), () -> records.delete(stored));
+  private void sortIn(StagedKey key, boolean mayBeNew) {
+    if (key.addedToTables() != 0) {
+      staged.write(key);
+    }
+    if (key.header().isPresent()) {
+      records.countSearch(key.header().get().size() + (mayBeNew ? key.draftBytes() : 0));
+    }
   }
 
   private long work() {

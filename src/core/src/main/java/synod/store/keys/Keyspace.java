@@ -30,10 +30,9 @@ import synod.paxos.Batch;
 import synod.paxos.TimeOfDay;
 import synod.store.caches.Caches;
 import synod.store.caches.StagedCaches;
-import synod.store.keys.StagedDatabases.Base;
+import synod.store.legacy.StagingCharges;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
-import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
 import synod.store.tables.LastTime;
@@ -41,13 +40,14 @@ import synod.store.tables.LimitExceeded;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
+import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
 
 /**
  * The keys as the commands of one slot see and change them. A command sees the changes of all
- * earlier commands in its slot. The changes stay here until their {@link StagedSlot} collects them
- * for one commit.
+ * earlier commands in its slot. Elements go into the tables at once. The record of a key does so
+ * when something reads the keys from the tables: see {@link StagedKey}.
  */
 public final class Keyspace implements Database {
   /** More do not fit into the ids of one slot. */
@@ -61,6 +61,7 @@ public final class Keyspace implements Database {
 
   private int notifiedBefore;
   private boolean isInParts;
+  private final Tables tables;
   private final StateSummary before;
   private final Batch batch;
   private final Rules rules;
@@ -69,7 +70,7 @@ public final class Keyspace implements Database {
   private final Undo undo;
   private final SlotMemory memory;
   private final AgreedLimit limit;
-  private boolean isReadOnly;
+  private final boolean isReadOnly;
   private boolean isFrozen;
 
   /** Null until it is asked for. Most reads have no events. */
@@ -95,19 +96,35 @@ public final class Keyspace implements Database {
     }
   }
 
-  /** {@code age}: for reads, how many ms ago the last slot was applied. */
-  Keyspace(Tables tables, Helpers helpers, StateSummary before, Batch batch, LongSupplier age) {
+  /** The keys for the commands of a batch. */
+  Keyspace(Tables tables, Helpers helpers, StateSummary before, Batch batch) {
+    this(tables, helpers, before, batch, null);
+  }
+
+  /** {@code age}: how many ms ago the last slot was applied; null unless this is for a read. */
+  private Keyspace(
+      Tables tables,
+      Helpers helpers,
+      StateSummary before,
+      Batch batch,
+      @Nullable LongSupplier age) {
+    this.tables = tables;
+    this.isReadOnly = age != null;
     this.helpers = helpers;
     this.before = before;
     this.batch = batch;
     this.rules = Rules.of(before.levelWith(batch));
-    this.undo = new Undo(rules);
-    this.time = new SlotTime(before, batch, age);
+    this.undo = new Undo(rules, isReadOnly ? Undo.Tariff.READ_ONLY : tariffOf(rules));
+    this.time = new SlotTime(before, batch, age == null ? () -> 0 : age);
     this.memory = new SlotMemory(undo, rules);
     this.limit = new AgreedLimit(tables, undo, rules);
-    this.databases = new StagedDatabases(this, new Base(tables, before.digest(), 0), before.keys());
+    this.databases = new StagedDatabases(this, before.digest(), before.keys());
     this.side = new SideTables(this, helpers.compiled());
     this.random = before.chain();
+  }
+
+  private static Undo.Tariff tariffOf(Rules rules) {
+    return rules.chargesForUndoLog() ? Undo.Tariff.OF_LOG : StagingCharges::new;
   }
 
   /**
@@ -128,7 +145,6 @@ public final class Keyspace implements Database {
     int level = last.applied() == 0 ? Level.NEWEST : last.level();
     Batch none = new Batch(level, last.time(), last.timeOfDay(), Bytes.EMPTY);
     Keyspace keys = new Keyspace(tables, helpers, last, none, reading.age());
-    keys.isReadOnly = true;
     keys.isFrozen = reading.isFrozen() && keys.rules.takesLargeCommands();
     keys.begin(limits);
     keys.random = reading.seed();
@@ -137,37 +153,35 @@ public final class Keyspace implements Database {
   }
 
   /**
-   * The keys after the commands so far, for one read before the next command. The view shares the
-   * staged changes, and nothing that it could change.
+   * Brings the tables up to date with the commands so far.
+   *
+   * @return the bytes of long strings that it has copied as a whole
    */
-  public Keyspace view(Helpers ofReads, CallLimits limits, long seed) {
-    Keyspace view = view(tables(), ofReads);
-    view.isFrozen = isFrozen;
-    view.random = seed;
-    view.begin(limits);
-    return view;
+  public long writeKeys() {
+    return databases.writeKeys();
   }
 
-  /** The keys after the commands so far, for later views. It copies the staged changes. */
+  /** One read of the {@linkplain #writeKeys written} keys, at the time of this slot. */
+  public Keyspace reader(Helpers ofReads, CallLimits limits, long seed) {
+    Keyspace reader = reader(tables, ofReads);
+    reader.isFrozen = isFrozen;
+    reader.random = seed;
+    reader.begin(limits);
+    return reader;
+  }
+
+  /** Keeps the written keys as they are, for later {@linkplain #reader readers}. */
   public Keyspace freeze() {
-    Keyspace frozen = view(tables().freeze(), helpers);
+    Keyspace frozen = reader(tables.freeze(), helpers);
     frozen.isFrozen = rules.takesLargeCommands();
     return frozen;
   }
 
-  /** Of two frozen states: the bytes of the staged keys whose records only this one has. */
-  public long bytesNotIn(Keyspace earlier) {
-    return databases.bytesNotIn(earlier.databases);
-  }
-
-  private Keyspace view(Tables stored, Helpers ofReads) {
+  private Keyspace reader(Tables state, Helpers ofReads) {
     Batch none = new Batch(batch.level(), time.now(), time.ofDay(), Bytes.EMPTY);
-    Keyspace view = new Keyspace(stored, ofReads, before.withLastTime(time.last()), none, () -> 0);
-    view.isReadOnly = true;
-    view.databases = new StagedDatabases(view, databases);
-    view.side.show(side);
-    view.limit.begin(limit.capacities());
-    return view;
+    Keyspace reader = new Keyspace(state, ofReads, before.withLastTime(time.last()), none, () -> 0);
+    reader.limit.begin(limit.capacities());
+    return reader;
   }
 
   /** The next changes get this version. */
@@ -224,22 +238,28 @@ public final class Keyspace implements Database {
 
   @Override
   public long inParts(int count, int step, Part part) {
-    return PartialCommits.run(this, count, step, part);
+    return Checkpoints.run(this, count, step, part);
   }
 
-  /** Commits all changes of keys so far to a fork: a new one, or that of the present command. */
-  void commitPart(boolean isFirst) {
+  /** Writes all keys, and begins anew without them. See {@link Checkpoints}. */
+  void checkpoint(boolean isFirst) {
     isInParts = true;
     endCall(Objects.requireNonNull(running));
     databases.deleteGarbageForWrites();
     StagedDatabases last = databases;
-    Changes changes = new Changes();
-    long digest = last.stage(helpers.expiry(), changes);
+    long digest = last.finish();
     if (isFirst) {
-      undo.add(0, () -> databases = last);
+      Runnable restore = tables.mark(Table::isOfKeys);
+      undo.add(
+          0,
+          () -> {
+            restore.run();
+            databases = last;
+          });
     }
     work += workOnElements();
-    databases = last.commitTo(isFirst ? tables().fork() : tables(), changes, digest);
+    databases = new StagedDatabases(this, digest, last.keys());
+    databases.select(last.selected());
   }
 
   /** Runs an effect. If it throws, its changes and their notifications are undone. */
@@ -297,9 +317,12 @@ public final class Keyspace implements Database {
     return time.last();
   }
 
-  /** The stored tables, or the last fork of {@link PartialCommits}. */
   public Tables tables() {
-    return databases.tables();
+    return tables;
+  }
+
+  ExpiryIndex expiry() {
+    return helpers.expiry();
   }
 
   boolean isReadOnly() {

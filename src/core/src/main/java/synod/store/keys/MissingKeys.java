@@ -5,9 +5,8 @@ import synod.base.Bytes;
 import synod.base.Prices;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.Changes;
 import synod.store.tables.Hash64;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -28,11 +27,11 @@ import synod.store.tables.Undo;
 final class MissingKeys {
   private static final Bytes BY_AGE = Bytes.utf8("o");
 
-  private final StagedTable table;
+  private final LoggedTable table;
   private final Prices prices;
 
   MissingKeys(Tables tables, Undo undo) {
-    this.table = new StagedTable(tables, Table.WATCHED, undo, false);
+    this.table = new LoggedTable(tables, Table.WATCHED, undo);
     this.prices = undo.prices();
   }
 
@@ -87,8 +86,8 @@ final class MissingKeys {
     return table.work();
   }
 
-  /** Returns the change of the digest. */
-  long stage(Changes changes) {
-    return table.stage(changes);
+  /** What the changes so far add to the digest. */
+  long digestChange() {
+    return table.digestChange();
   }
 }

@@ -5,8 +5,7 @@ import synod.commands.CalledCommands;
 import synod.commands.CompiledScripts;
 import synod.commands.Database.Cursors;
 import synod.store.imports.StoredImports;
-import synod.store.tables.Changes;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredCursors;
 import synod.store.tables.Table;
 
@@ -18,7 +17,7 @@ final class SideTables {
   private final Keyspace keys;
   private final CompiledScripts compiled;
   private @Nullable StoredScripts scripts;
-  private @Nullable StagedTable users;
+  private @Nullable LoggedTable users;
   private @Nullable StoredSubscribers subscribers;
   private @Nullable MissingKeys missingKeys;
   private @Nullable StoredImports imports;
@@ -34,15 +33,6 @@ final class SideTables {
   SideTables(Keyspace keys, CompiledScripts compiled) {
     this.keys = keys;
     this.compiled = compiled;
-  }
-
-  /** These belong to a {@linkplain Keyspace#view view}, and show the changes of its slot. */
-  void show(SideTables slot) {
-    scripts = slot.scripts == null ? null : new StoredScripts(keys, slot.scripts);
-    users = slot.users == null ? null : slot.users.view(keys.tables(), keys.undo());
-    subscribers = slot.subscribers == null ? null : slot.subscribers.view(keys);
-    imports =
-        slot.imports == null ? null : slot.imports.view(keys.tables(), keys.undo(), keys::addWork);
   }
 
   StoredScripts scripts() {
@@ -66,9 +56,9 @@ final class SideTables {
     return taken;
   }
 
-  StagedTable users() {
+  LoggedTable users() {
     if (users == null) {
-      users = new StagedTable(keys.tables(), Table.USERS, keys.undo(), false);
+      users = new LoggedTable(keys.tables(), Table.USERS, keys.undo());
     }
     return users;
   }
@@ -125,13 +115,13 @@ final class SideTables {
     }
   }
 
-  /** Adds the changes to those of the slot, and returns their difference to the digest. */
-  long stage(Changes changes) {
-    long digest = scripts == null ? 0 : scripts.stage(changes);
-    digest += missingKeys == null ? 0 : missingKeys.stage(changes);
-    digest += imports == null ? 0 : imports.stage(changes);
-    digest += cursors == null ? 0 : cursors.stage(changes);
-    digest += users == null ? 0 : users.stage(changes);
-    return digest + (subscribers == null ? 0 : subscribers.stage(changes));
+  /** What the changes so far add to the digest. */
+  long digestChange() {
+    long digest = scripts == null ? 0 : scripts.digestChange();
+    digest += missingKeys == null ? 0 : missingKeys.digestChange();
+    digest += imports == null ? 0 : imports.digestChange();
+    digest += cursors == null ? 0 : cursors.digestChange();
+    digest += users == null ? 0 : users.digestChange();
+    return digest + (subscribers == null ? 0 : subscribers.digestChange());
   }
 }

@@ -9,7 +9,7 @@ import synod.base.DatabaseKey;
 import synod.base.Rules;
 import synod.commands.Database;
 import synod.commands.Topic;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Undo;
 
@@ -90,7 +90,7 @@ public record SlotEvents(
     }
 
     private int size() {
-      return StagedTable.sizeOf(record);
+      return LoggedTable.sizeOf(record);
     }
 
     public boolean isOfAllKeys() {

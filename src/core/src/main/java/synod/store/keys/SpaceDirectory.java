@@ -9,9 +9,8 @@ import synod.base.Bytes;
 import synod.commands.Databases;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.Changes;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Space;
-import synod.store.tables.StagedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -37,11 +36,11 @@ public final class SpaceDirectory {
   private final Tables tables;
   private final Undo undo;
 
-  /** The stored table has no records, or they have been deleted in this slot. */
+  /** The table had no records when this object was made. */
   private final boolean wasEmpty;
 
   /** Most slots and reads never need it. */
-  private @Nullable StagedTable records;
+  private @Nullable LoggedTable records;
 
   /**
    * The database that a space holds.
@@ -56,24 +55,17 @@ public final class SpaceDirectory {
   /** How many keys a database has, and how many of them expire. */
   public record Size(int database, long keys, long expiring) {}
 
-  SpaceDirectory(Tables tables, Undo undo, boolean isCleared) {
+  SpaceDirectory(Tables tables, Undo undo) {
     this.tables = tables;
     this.undo = undo;
-    this.wasEmpty = isCleared || tables.size(Table.SPACES) == 0;
-  }
-
-  /** See {@link StagedTable#view}. */
-  SpaceDirectory view(Keyspace reader) {
-    SpaceDirectory view = new SpaceDirectory(reader.tables(), reader.undo(), wasEmpty);
-    view.records = records == null ? null : records.view(reader.tables(), reader.undo());
-    return view;
+    this.wasEmpty = tables.size(Table.SPACES) == 0;
   }
 
   // ---------------------------------------------------------------- the stored state
 
   /** The databases that have keys, in the order of their numbers. */
   public static List<Size> sizes(Tables tables) {
-    SpaceDirectory directory = new SpaceDirectory(tables, new Undo(), false);
+    SpaceDirectory directory = new SpaceDirectory(tables, new Undo());
     List<Size> sizes = new ArrayList<>();
     for (Space space : usedSpaces(tables)) {
       Owner owner = directory.ownerOf(space);
@@ -88,7 +80,7 @@ public final class SpaceDirectory {
 
   /** The length of the records of these keys. It copies none of them. */
   public static long bytesOf(Tables tables, int database, List<Bytes> names) {
-    Space space = new SpaceDirectory(tables, new Undo(), false).spaceOf(database);
+    Space space = new SpaceDirectory(tables, new Undo()).spaceOf(database);
     long bytes = 0;
     for (Bytes name : names) {
       bytes +=
@@ -115,7 +107,7 @@ public final class SpaceDirectory {
 
   /** Whether later slots have keys of a flushed database to delete. */
   public static boolean hasDropped(Tables tables) {
-    return new SpaceDirectory(tables, new Undo(), false).droppedAfter(-1).isPresent();
+    return new SpaceDirectory(tables, new Undo()).droppedAfter(-1).isPresent();
   }
 
   /** How many stored keys belong to no database, according to this record of the table. */
@@ -200,9 +192,9 @@ public final class SpaceDirectory {
     }
   }
 
-  /** Adds the changes to those of the slot, and returns their difference to the digest. */
-  long stage(Changes changes) {
-    return records == null ? 0 : records.stage(changes);
+  /** What the changes so far add to the digest. */
+  long digestChange() {
+    return records == null ? 0 : records.digestChange();
   }
 
   // ---------------------------------------------------------------- records
@@ -211,9 +203,9 @@ public final class SpaceDirectory {
     return records == null && wasEmpty;
   }
 
-  private StagedTable records() {
+  private LoggedTable records() {
     if (records == null) {
-      records = new StagedTable(tables, Table.SPACES, undo, wasEmpty);
+      records = new LoggedTable(tables, Table.SPACES, undo);
     }
     return records;
   }

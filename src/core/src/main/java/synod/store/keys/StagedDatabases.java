@@ -8,9 +8,8 @@ import synod.base.Bytes;
 import synod.commands.Databases;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.keys.SpaceDirectory.Owner;
-import synod.store.tables.Changes;
-import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Space;
+import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
 /**
@@ -34,7 +33,10 @@ import synod.store.tables.Tables;
  */
 final class StagedDatabases implements Databases {
   private final Keyspace slot;
-  private final Base base;
+
+  /** Of the keys in the tables when this object was made. */
+  private final long digestBefore;
+
   private Content content;
   private int selected;
 
@@ -43,15 +45,6 @@ final class StagedDatabases implements Databases {
 
   /** The space of the selected database, once it was asked for. */
   private @Nullable StagedSpace current;
-
-  /**
-   * The tables on which the changes are staged.
-   *
-   * @param digest of their keys
-   * @param changed how many records {@link PartialCommits} have changed in them; 0 unless they are
-   *     a fork
-   */
-  record Base(Tables tables, long digest, long changed) {}
 
   /** All that a deletion of all keys replaces. */
   private final class Content {
@@ -63,45 +56,24 @@ final class StagedDatabases implements Databases {
     private long keys;
 
     private @Nullable ElementTables elements;
+    private @Nullable Tables before;
 
     Content(boolean isCleared, long keys) {
       this.isCleared = isCleared;
-      this.directory = new SpaceDirectory(tables(), slot.undo(), isCleared);
+      this.directory = new SpaceDirectory(tables(), slot.undo());
       this.keys = keys;
-    }
-
-    Content(Content viewed) {
-      this.isCleared = viewed.isCleared;
-      this.directory = viewed.directory.view(slot);
-      this.keys = viewed.keys;
-      this.elements = viewed.elements == null ? null : viewed.elements.view(slot);
-      viewed.spaces.forEach((space, staged) -> spaces.put(space, staged.view(slot)));
     }
   }
 
-  /** {@code keys}: of all databases, in the base. */
-  StagedDatabases(Keyspace slot, Base base, long keys) {
-    this.base = base;
+  /** The digest and the number of the keys of all databases are those in the tables. */
+  StagedDatabases(Keyspace slot, long digest, long keys) {
     this.slot = slot;
+    this.digestBefore = digest;
     this.content = new Content(false, keys);
   }
 
-  /** For a {@linkplain Keyspace#view view}. */
-  StagedDatabases(Keyspace view, StagedDatabases viewed) {
-    this.slot = view;
-    this.base = new Base(view.tables(), viewed.base.digest(), viewed.base.changed());
-    this.content = new Content(viewed.content);
-  }
-
-  Tables tables() {
-    return base.tables();
-  }
-
-  /** See {@link Keyspace#bytesNotIn}. */
-  long bytesNotIn(StagedDatabases earlier) {
-    return content.spaces.values().stream()
-        .mapToLong(staged -> staged.bytesNotIn(earlier.content.spaces.get(staged.space())))
-        .sum();
+  private Tables tables() {
+    return slot.tables();
   }
 
   @Override
@@ -170,7 +142,7 @@ final class StagedDatabases implements Databases {
 
   ElementTables elements() {
     if (content.elements == null) {
-      content.elements = new ElementTables(tables(), slot.undo(), content.isCleared, slot.rules());
+      content.elements = new ElementTables(tables(), slot.undo(), slot.rules());
     }
     return content.elements;
   }
@@ -223,7 +195,15 @@ final class StagedDatabases implements Databases {
 
   private void clear() {
     Content last = content;
-    ifUndone(() -> content = last);
+    if (slot.undo().isActive()) {
+      Runnable restore = tables().mark(Table::isOfKeys);
+      ifUndone(
+          () -> {
+            restore.run();
+            content = last;
+          });
+    }
+    tables().clearKeys();
     slot.addWork(slot.workOnElements());
     content = new Content(true, 0);
     current = null;
@@ -251,38 +231,43 @@ final class StagedDatabases implements Databases {
     }
   }
 
-  // ---------------------------------------------------------------- commit
+  // ---------------------------------------------------------------- the tables
 
-  /** Commits the {@linkplain #stage staged} changes to a fork, and returns the databases in it. */
-  StagedDatabases commitTo(Tables fork, Changes changes, long digest) {
-    fork.commit(changes);
-    Base next = new Base(fork, digest, base.changed() + 1 + changes.size());
-    StagedDatabases committed = new StagedDatabases(slot, next, keys());
-    committed.select(selected);
-    return committed;
+  /** See {@link Keyspace#writeKeys}. */
+  long writeKeys() {
+    long copied = 0;
+    for (StagedSpace space : content.spaces.values()) {
+      copied += space.writeKeys();
+    }
+    return copied;
   }
 
-  /** Like {@link #stage}, with the changes that have been committed to a fork before. */
-  long stageWithParts(ExpiryIndex expiry, Changes changes) {
-    if (base.changed() > 0) {
-      changes.follow(tables(), base.changed());
+  /**
+   * The records of the keys as they were before the slot, its last checkpoint or its last deletion
+   * of all keys. Only levels without {@link synod.base.Rules#seesOnlyPresentKeys} need them.
+   */
+  Tables before() {
+    if (slot.isReadOnly()) {
+      return tables();
     }
-    return stage(expiry, changes);
+    if (content.before == null) {
+      content.spaces.values().forEach(StagedSpace::takeKeysBack);
+      content.before = tables().freeze(table -> table == Table.DATA || table == Table.OTHER_DATA);
+      writeKeys();
+    }
+    return content.before;
   }
 
-  /** Adds all changes since the base, and returns the new digest of the keys. */
-  long stage(ExpiryIndex expiry, Changes changes) {
-    long digest = content.isCleared ? 0 : base.digest();
-    if (content.isCleared) {
-      changes.clearKeys();
-    }
+  /** Writes all keys and the directory, and returns the new digest of the keys. */
+  long finish() {
+    long digest = content.isCleared ? 0 : digestBefore;
     if (hasMovedImport) {
-      expiry.rewind();
+      slot.expiry().rewind();
     }
     for (StagedSpace space : content.spaces.values()) {
-      digest += space.stage(expiry, content.directory, changes);
+      digest += space.finish(content.directory);
     }
-    digest += content.directory.stage(changes);
-    return digest + (content.elements == null ? 0 : content.elements.stage(changes));
+    digest += content.directory.digestChange();
+    return digest + (content.elements == null ? 0 : content.elements.digestChange());
   }
 }

@@ -15,12 +15,10 @@ import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.commands.Lifetime;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Place;
 import synod.store.tables.SlotBudget;
-import synod.store.tables.Space;
-import synod.store.tables.StagedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
 import synod.store.tables.Tables;
@@ -28,6 +26,11 @@ import synod.store.tables.Tables;
 /**
  * One key as the commands of a slot see and change it. An expired record counts as missing, unless
  * an import holds its database.
+ *
+ * <p>The object is a write-back cache of the record. A command with many elements changes that
+ * record for each of them, and many commands of a slot may change one key. So it goes into the
+ * tables only when the slot ends, or before something reads the keys there. The undo log restores
+ * the object, and the next {@link #write} corrects the tables.
  *
  * <p>The version of a key is 0, and its expiry {@link Expiry#NONE}, while it does not exist.
  */
@@ -52,12 +55,16 @@ final class StagedKey implements Database.Key {
   /** The header and the draft in one, once somebody has needed that. */
   private @Nullable Bytes joined;
 
+  /** The {@link #record} and the {@link #draft} as the tables have them. */
+  private Optional<Bytes> written;
+
+  private @Nullable Draft writtenDraft;
+
+  /** Whether its space has it on the list of keys to write. */
+  private boolean isListed;
+
   /** The index of the last change in {@link SlotEvents}, or -1. */
   private int lastChange = -1;
-
-  StagedKey(StagedSpace space, Bytes name, Optional<Bytes> record) {
-    this(space, name, record, null);
-  }
 
   StagedKey(StagedSpace space, Bytes name, Optional<Bytes> record, @Nullable Place place) {
     this.place = place;
@@ -66,13 +73,7 @@ final class StagedKey implements Database.Key {
     this.name = name;
     this.recordBefore = record;
     this.record = record;
-  }
-
-  /** The same key for a reader that ends before the next change. */
-  StagedKey viewIn(StagedSpace view) {
-    StagedKey key = new StagedKey(view, name, record);
-    key.draft = draft;
-    return key;
+    this.written = record;
   }
 
   /** It may be a copy. */
@@ -219,7 +220,7 @@ final class StagedKey implements Database.Key {
   /** Counts a draft that comes (1) or goes (-1), and the record that it will become. */
   private void countMemory(Optional<Bytes> header, @Nullable Draft some, int sign) {
     if (some != null) {
-      int start = StagedTable.sizeOf(header);
+      int start = LoggedTable.sizeOf(header);
       int end = start + some.length();
       int nameBytes = space.space().prefix() + name.size();
       keys.budget().hold(sign * ((long) some.capacity() + some.length()));
@@ -231,7 +232,7 @@ final class StagedKey implements Database.Key {
   private int keptForUndo(Optional<Bytes> last, Optional<Bytes> next) {
     return next.isEmpty() && keys.rules().takesLargeCommands()
         ? sizeIfNew(last)
-        : StagedTable.sizeOf(last);
+        : LoggedTable.sizeOf(last);
   }
 
   /** A key that expires has a second record, with its name. */
@@ -254,7 +255,7 @@ final class StagedKey implements Database.Key {
     "ReferenceEquality"
   }) // it asks for the copy, not the value
   private int sizeIfNew(Optional<Bytes> some) {
-    return some == recordBefore ? 0 : StagedTable.sizeOf(some);
+    return some == recordBefore ? 0 : LoggedTable.sizeOf(some);
   }
 
   private static Optional<Bytes> inExpiryIndex(Optional<Bytes> record) {
@@ -532,21 +533,79 @@ final class StagedKey implements Database.Key {
     }
   }
 
-  // ---------------------------------------------------------------- commit
+  // ---------------------------------------------------------------- the tables
 
-  /** Adds the change to those of the slot, and returns its difference to the digest. */
-  long stage(ExpiryIndex expiry, Changes changes) {
-    Optional<Bytes> whole = record();
-    if (whole.equals(recordBefore)) {
+  /** Returns whether that is a change. */
+  boolean markListed(boolean listed) {
+    boolean isChange = isListed != listed;
+    isListed = listed;
+    return isChange;
+  }
+
+  /** 1 if the next write adds a record to the tables, -1 if it removes one. */
+  int addedToTables() {
+    return count(record) - count(written);
+  }
+
+  /** Brings the tables up to date. Returns the length of a draft that it has copied as a whole. */
+  long write() {
+    Bytes stored = space.space().stored(name);
+    if (draft != null && canPatch(draft)) {
+      draft.patch(keys.tables(), space.space().table(), stored, record.orElseThrow());
+      wrote(stored, record, draft);
       return 0;
     }
-    Space home = space.space();
-    Bytes stored = home.stored(name);
-    changes.set(home.table(), stored, whole, place);
-    expiry.stage(home, stored, expiresAt(recordBefore), expiresAt(record), changes);
-    expiry.stageFields(
-        home, name, firstFieldExpiry(recordBefore), firstFieldExpiry(record), changes);
-    return home.digestChange(stored, recordBefore, whole);
+    writeWhole(stored);
+    return draftBytes();
+  }
+
+  private boolean canPatch(Draft next) {
+    return writtenDraft != null
+        && next.sharesArrayWith(writtenDraft)
+        && next.wasWrittenBy(this)
+        && next.length() >= writtenDraft.length()
+        && LoggedTable.sizeOf(record) == LoggedTable.sizeOf(written);
+  }
+
+  private void writeWhole(Bytes stored) {
+    if (draft != null || writtenDraft != null || !record.equals(written)) {
+      keys.tables()
+          .set(space.space().table(), stored, record(), writtenDraft == null ? place : null);
+      wrote(stored, record, draft);
+    }
+  }
+
+  private void wrote(Bytes stored, Optional<Bytes> next, @Nullable Draft nextDraft) {
+    ExpiryIndex index = keys.expiry();
+    index.move(space.space(), stored, expiresAt(written), expiresAt(next));
+    index.moveFields(space.space(), name, firstFieldExpiry(written), firstFieldExpiry(next));
+    written = next;
+    writtenDraft = nextDraft;
+    if (nextDraft != null) {
+      nextDraft.markWrittenBy(this);
+    }
+  }
+
+  /** Gives the tables the record before the slot. */
+  void takeBack() {
+    if (writtenDraft != null || !written.equals(recordBefore)) {
+      Bytes stored = space.space().stored(name);
+      keys.tables().set(space.space().table(), stored, recordBefore, place);
+      wrote(stored, recordBefore, null);
+    }
+  }
+
+  /** Writes the record for the last time, and returns what its change adds to the digest. */
+  long finish() {
+    isListed = false;
+    Optional<Bytes> whole = record();
+    boolean isUnchanged = whole.equals(recordBefore);
+    if (isUnchanged && writtenDraft == null && written.equals(recordBefore)) {
+      return 0;
+    }
+    Bytes stored = space.space().stored(name);
+    writeWhole(stored);
+    return isUnchanged ? 0 : space.space().digestChange(stored, recordBefore, whole);
   }
 
   /**

@@ -19,8 +19,8 @@ import synod.store.tables.Tables;
 
 /**
  * What one slot does to the keys, in this order: it {@linkplain #removeExpired removes expired
- * keys}, {@linkplain #apply applies} its commands, and {@linkplain #stage collects} all changes for
- * one commit. The tables do not change before that commit.
+ * keys}, {@linkplain #apply applies} its commands, and {@linkplain #finish writes} the keys that
+ * are left. The caller keeps other readers from the tables: see {@link Tables#change}.
  */
 public final class StagedSlot {
   /** Beyond so many, an eviction shares the version of a command: a slot has no more. */
@@ -40,7 +40,7 @@ public final class StagedSlot {
     this.before = before;
     this.batch = batch;
     this.expiry = helpers.expiry();
-    this.keys = new Keyspace(tables, helpers, before, batch, () -> 0);
+    this.keys = new Keyspace(tables, helpers, before, batch);
   }
 
   /** The keys after the commands so far. */
@@ -59,6 +59,7 @@ public final class StagedSlot {
   public void removeExpired(int commandsInSlot) {
     SlotEvents.Collector events = keys.events();
     long version = StoredValue.versionBefore(before.applied() + 1);
+    long garbage = keys.tables().size(Table.GARBAGE);
     expiry.removeExpired(keys.now(), new ExpiredKeys(keys, commandsInSlot));
     keys.useVersion(version);
     events.end(version, SlotEvents.KeyChange.EXPIRED);
@@ -67,8 +68,8 @@ public final class StagedSlot {
     events.notifications().forgetCommand();
     long used = keys.limit().used();
     DroppedKeys.deleteSome(keys.databases(), keys.prices());
-    if (keys.tables().size(Table.GARBAGE) > 0) {
-      keys.elements().deleteGarbage();
+    if (garbage > 0) {
+      keys.elements().deleteGarbage(garbage);
     }
     CachedKeys cached = keys.cached();
     if (cached != null) {
@@ -142,21 +143,31 @@ public final class StagedSlot {
     return wasCrowdedOut;
   }
 
-  /** Adds all changed keys and the new summary to the changes of the slot. */
-  public StateSummary stage(Changes changes) {
+  /** Applies a command, and takes its changes out of the tables. The slot cannot go on then. */
+  public Bytes tryOut(Command command) {
+    Runnable restore = keys.tables().mark(table -> true);
+    try {
+      return apply(command);
+    } finally {
+      restore.run();
+    }
+  }
+
+  /** Writes all keys, and adds the new summary to the records of the sessions. */
+  public StateSummary finish(Changes changes) {
     keys.events().copyDrafts(true);
-    long digest = keys.databases().stageWithParts(expiry, changes);
-    long sessions = before.sessions() + changes.sessionDigestChange() + keys.side().stage(changes);
+    long digest = keys.databases().finish();
+    long sessions = before.sessions() + changes.sessionDigestChange() + keys.side().digestChange();
     if (keys.side().hasImports() && keys.side().imports().hasEnded()) {
       expiry.rewind();
     }
     if (batch.endsEpoch()) {
-      sessions += StoredEpoch.stage(batch, before.applied() + 1, keys.tables(), changes);
+      sessions += StoredEpoch.write(batch, before.applied() + 1, keys.tables());
       keys.limit().enter(Epoch.decode(batch.commands()));
     }
-    sessions += keys.limit().stage(changes);
+    sessions += keys.limit().write();
     CachedKeys cached = keys.cached();
-    sessions += cached == null ? 0 : cached.caches().stage(changes);
+    sessions += cached == null ? 0 : cached.caches().write();
     StateSummary after =
         before.next(batch, keys.databases().keys(), digest, sessions).withLastTime(keys.lastTime());
     after.stage(changes);

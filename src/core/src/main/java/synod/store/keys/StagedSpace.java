@@ -1,7 +1,8 @@
 package synod.store.keys;
 
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -11,11 +12,9 @@ import synod.base.Level;
 import synod.commands.Database;
 import synod.commands.StringParts;
 import synod.store.keys.SpaceDirectory.Owner;
-import synod.store.tables.Changes;
-import synod.store.tables.ExpiryIndex;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.Space;
-import synod.store.tables.StagedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -34,13 +33,13 @@ final class StagedSpace {
   private final Keyspace slot;
   private final Space space;
 
-  /** All keys that the tables contain have been deleted in this slot. */
+  /** The slot has deleted all keys. It then pays for each key that it looks at. */
   private final boolean isCleared;
 
   private final Map<Bytes, StagedKey> keys = new LinkedHashMap<>();
 
-  /** In a {@link #view}, the keys of the slot that it shows. */
-  private Map<Bytes, StagedKey> viewed = Collections.emptyMap();
+  /** Those of them that may differ from their records in the tables. */
+  private final List<StagedKey> unwritten = new ArrayList<>();
 
   private Owner owner;
   private @Nullable KeyOrder order;
@@ -53,31 +52,6 @@ final class StagedSpace {
     this.space = space;
     this.owner = owner;
     this.isCleared = isCleared;
-  }
-
-  /** For a {@linkplain Keyspace#view view}. A frozen one copies all keys at once. */
-  StagedSpace view(Keyspace reader) {
-    StagedSpace view = new StagedSpace(reader, space, owner, isCleared);
-    if (reader.tables() == slot.tables()) {
-      view.viewed = keys;
-    } else {
-      keys.forEach((name, key) -> view.keys.put(name, new StagedKey(view, name, key.record())));
-    }
-    view.added = added;
-    return view;
-  }
-
-  /** See {@link Keyspace#bytesNotIn}. */
-  @SuppressWarnings("ReferenceEquality") // an equal record is a second copy
-  long bytesNotIn(@Nullable StagedSpace earlier) {
-    long bytes = 0;
-    for (StagedKey key : keys.values()) {
-      StagedKey before = earlier == null ? null : earlier.keys.get(key.name());
-      boolean isShared =
-          before != null && before.record().orElse(null) == key.record().orElse(null);
-      bytes += isShared ? 0 : StagedTable.sizeOf(key.record());
-    }
-    return bytes;
   }
 
   Keyspace slot() {
@@ -114,23 +88,20 @@ final class StagedSpace {
   StagedKey key(Bytes name) {
     StagedKey known = keys.get(name);
     if (known == null) {
-      known = load(name);
+      known = stored(name);
       keep(known);
     }
     return known;
   }
 
-  private StagedKey load(Bytes name) {
-    StagedKey ofSlot = viewed.get(name);
-    if (ofSlot != null) {
-      return ofSlot.viewIn(this);
-    }
-    return isCleared ? new StagedKey(this, name, Optional.empty()) : stored(name);
+  private boolean isStaged(Bytes name) {
+    return isCleared || keys.containsKey(name);
   }
 
-  /** Whether the tables may have another record for this key. */
-  private boolean isStaged(Bytes name) {
-    return isCleared || keys.containsKey(name) || viewed.containsKey(name);
+  /** The {@linkplain StagedKey#header header} of a key that the slot has; null for any other. */
+  @Nullable Bytes cachedHeader(Bytes name) {
+    StagedKey staged = keys.get(name);
+    return staged == null ? null : staged.header().orElse(null);
   }
 
   /** The bytes that the record of a key lacks in a scan of the {@link #order}. */
@@ -163,7 +134,7 @@ final class StagedSpace {
     if (slot.isReadOnly() && budget.needed() > KEPT_BY_READ) {
       return;
     }
-    if (slot.isFrozen() && budget.needed() + StagedTable.sizeOf(key.header()) > KEPT_BY_PAGES) {
+    if (slot.isFrozen() && budget.needed() + LoggedTable.sizeOf(key.header()) > KEPT_BY_PAGES) {
       return;
     }
     keys.put(key.name(), key);
@@ -173,6 +144,7 @@ final class StagedSpace {
       undo.add(
           0,
           () -> {
+            write(key);
             keys.remove(key.name());
             budget.unload(bytes);
           });
@@ -182,7 +154,7 @@ final class StagedSpace {
   private StagedKey stored(Bytes name) {
     Optional<Tables.Found> found = slot.tables().find(space.table(), space.stored(name));
     if (found.isEmpty()) {
-      return new StagedKey(this, name, Optional.empty());
+      return new StagedKey(this, name, Optional.empty(), null);
     }
     Bytes record = slot.copied(found.get().value());
     return new StagedKey(this, name, Optional.of(record), found.get().place());
@@ -190,11 +162,7 @@ final class StagedSpace {
 
   /** The number of keys, with those that have expired. */
   long count() {
-    return storedCount() + added;
-  }
-
-  private long storedCount() {
-    return isCleared ? 0 : space.size(slot.tables());
+    return space.size(slot.tables()) + added;
   }
 
   /** A key has got another record, or its old one again. It came (1), went (-1) or stayed (0). */
@@ -203,21 +171,23 @@ final class StagedSpace {
     if (!isDropped()) {
       slot.databases().countKeys(difference);
     }
+    markUnwritten(key);
     if (order != null) {
-      order.changed(key);
+      order.changed(key, difference > 0);
     }
   }
 
   // ---------------------------------------------------------------- order
 
-  /** Visits stored and changed keys in one order. */
+  /** Visits the keys in the order of their names. The visitor must not change them. */
   void scan(Bytes from, Predicate<Database.Key> visitor) {
     order()
         .scan(
             from,
             (name, record) -> {
               StagedKey staged = keys.get(name);
-              StagedKey key = staged == null ? visited(name, record) : staged;
+              StagedKey key =
+                  staged == null ? new StagedKey(this, name, Optional.of(record), null) : staged;
               return !key.exists() || visitor.test(key);
             });
     if (!slot.rules().chargesForActualWork()) {
@@ -225,41 +195,77 @@ final class StagedSpace {
     }
   }
 
-  /** The order of a view has only the headers of the keys of its slot. */
-  private StagedKey visited(Bytes name, Bytes record) {
-    return viewed.containsKey(name) ? load(name) : new StagedKey(this, name, Optional.of(record));
-  }
-
   /**
    * Before {@link Level#RANKS}, each scan has sorted the keys of the slot anew, and paid for it.
    */
   KeyOrder order() {
     if (order == null || !slot.rules().chargesForActualWork()) {
-      Tables tables = slot.tables();
-      order =
-          new KeyOrder(
-              this, new StagedTable(tables, space.table(), new Undo(slot.rules()), isCleared));
-      viewed.values().forEach(order::changed);
-      keys.values().forEach(order::changed);
+      order = new KeyOrder(this);
+      for (StagedKey key : keys.values()) {
+        order.changed(key, true);
+      }
     }
     return order;
   }
 
   Bytes randomPlace() {
-    int stored = (int) Math.min(storedCount(), Integer.MAX_VALUE);
-    return stored == 0 ? Bytes.EMPTY : space.nameAt(slot.tables(), slot.random(stored));
+    if (slot.rules().seesOnlyPresentKeys()) {
+      int count = (int) Math.min(count(), Integer.MAX_VALUE);
+      return count == 0 ? Bytes.EMPTY : order().nameAt(slot.random(count));
+    }
+    Tables tables = slot.databases().before();
+    int stored = (int) Math.min(space.size(tables), Integer.MAX_VALUE);
+    return stored == 0 ? Bytes.EMPTY : space.nameAt(tables, slot.random(stored));
   }
 
-  // ---------------------------------------------------------------- commit
+  // ---------------------------------------------------------------- the tables
 
-  /** Adds the changes to those of the slot, and returns their difference to the digest. */
-  long stage(ExpiryIndex expiry, SpaceDirectory directory, Changes changes) {
+  private void markUnwritten(StagedKey key) {
+    if (key.markListed(true)) {
+      unwritten.add(key);
+    }
+  }
+
+  /** See {@link Keyspace#writeKeys}. */
+  long writeKeys() {
+    long copied = 0;
+    for (StagedKey key : unwritten) {
+      key.markListed(false);
+      copied += write(key);
+    }
+    unwritten.clear();
+    return copied;
+  }
+
+  /** See {@link StagedKey#write}. A read keeps its changes to itself. */
+  long write(StagedKey key) {
+    if (slot.isReadOnly()) {
+      return 0;
+    }
+    added -= key.addedToTables();
+    return key.write();
+  }
+
+  /** Gives the tables the records that the slot has found in them. */
+  void takeKeysBack() {
+    for (StagedKey key : keys.values()) {
+      added -= key.addedToTables();
+      key.takeBack();
+      added += key.addedToTables();
+      markUnwritten(key);
+    }
+  }
+
+  /** Writes all keys, and returns what their changes add to the digest. */
+  long finish(SpaceDirectory directory) {
     long digest = 0;
     long expiring = 0;
     for (StagedKey key : keys.values()) {
-      digest += key.stage(expiry, changes);
+      digest += key.finish();
       expiring += space.isFirst() ? 0 : key.addedToExpiryIndex();
     }
+    added = 0;
+    unwritten.clear();
     directory.addExpiring(space, expiring);
     if (isDropped()) {
       directory.setKeysLeft(space, count());

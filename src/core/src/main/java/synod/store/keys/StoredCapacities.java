@@ -12,7 +12,7 @@ import synod.paxos.ReplicaId;
 import synod.store.log.Command.Capacity;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
@@ -85,7 +85,7 @@ public final class StoredCapacities {
   }
 
   /** Replaces the record in the table of members. */
-  void write(StagedTable table) {
+  void write(LoggedTable table) {
     if (members.isEmpty()) {
       table.delete(KEY);
       return;

@@ -4,8 +4,7 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
-import synod.store.tables.Changes;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -21,17 +20,17 @@ public final class StoredEpoch {
   }
 
   /** The log begins its first epoch again. Returns by how much the digest changes. */
-  public static long forget(Tables tables, Changes changes) {
-    StagedTable members = new StagedTable(tables, Table.MEMBERS, new Undo(), false);
+  public static long forget(Tables tables) {
+    LoggedTable members = new LoggedTable(tables, Table.MEMBERS, new Undo());
     members.delete(KEY);
     StoredCapacities.NONE.write(members);
-    return members.stage(changes);
+    return members.digestChange();
   }
 
   /** The batch of this slot is a change. Returns by how much the digest changes. */
-  static long stage(Batch change, long slot, Tables tables, Changes changes) {
-    StagedTable members = new StagedTable(tables, Table.MEMBERS, new Undo(), false);
+  static long write(Batch change, long slot, Tables tables) {
+    LoggedTable members = new LoggedTable(tables, Table.MEMBERS, new Undo());
     members.put(KEY, Epoch.decode(change.commands()).after(slot).encode());
-    return members.stage(changes);
+    return members.digestChange();
   }
 }

@@ -7,7 +7,7 @@ import synod.commands.Lifetime;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
 import synod.store.tables.Hash64;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredValue.FieldTimes;
 
 /**
@@ -24,11 +24,11 @@ final class StoredFieldTimes {
   private static final int BY_TIME = 1;
   private static final int PREFIX = Long.BYTES + 1;
 
-  private final StagedTable table;
+  private final LoggedTable table;
   private final StoredElements fields;
   private FieldTimes summary;
 
-  StoredFieldTimes(StagedTable table, StoredElements fields, FieldTimes summary) {
+  StoredFieldTimes(LoggedTable table, StoredElements fields, FieldTimes summary) {
     this.table = table;
     this.fields = fields;
     this.summary = summary;

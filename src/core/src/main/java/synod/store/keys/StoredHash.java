@@ -13,7 +13,7 @@ import synod.commands.Database;
 import synod.commands.Database.DataType;
 import synod.commands.Expiry;
 import synod.commands.HashFields;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
 
@@ -208,7 +208,7 @@ final class StoredHash implements HashFields, StoredElements.Owner {
     times.scanBefore(
         now,
         field -> {
-          long size = (long) field.size() + StagedTable.sizeOf(elements.get(field));
+          long size = (long) field.size() + LoggedTable.sizeOf(elements.get(field));
           amount[0] += Math.max(leastFieldBytes, size);
           return expired.add(field) && amount[0] < bytes;
         });

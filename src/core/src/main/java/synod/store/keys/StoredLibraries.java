@@ -16,8 +16,7 @@ import synod.lua.LuaScript;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteSink;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.Changes;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -40,20 +39,13 @@ final class StoredLibraries implements Libraries {
   private static final List<ScriptFlag> FLAGS = List.of(ScriptFlag.values());
 
   private final Keyspace keys;
-  private final StagedTable table;
+  private final LoggedTable table;
   private final CompiledLibraries compiled;
 
   StoredLibraries(Keyspace keys, Tables tables, CompiledLibraries compiled) {
     this.keys = keys;
-    this.table = new StagedTable(tables, Table.LIBRARIES, keys.undo(), false);
+    this.table = new LoggedTable(tables, Table.LIBRARIES, keys.undo());
     this.compiled = compiled;
-  }
-
-  /** For a {@linkplain Keyspace#view view}. */
-  StoredLibraries(Keyspace view, StoredLibraries viewed) {
-    this.keys = view;
-    this.table = viewed.table.view(view.tables(), view.undo());
-    this.compiled = viewed.compiled;
   }
 
   private static Bytes key(char kind, Bytes name) {
@@ -119,12 +111,12 @@ final class StoredLibraries implements Libraries {
   }
 
   /** The table counts bytes, so even an unpaid read shifts the rounding of later charges. */
-  private StagedTable uncounted() {
-    return table.view(keys.tables(), new Undo());
+  private LoggedTable uncounted() {
+    return new LoggedTable(keys.tables(), Table.LIBRARIES, new Undo());
   }
 
   private Bytes textToCompile(Bytes library) {
-    StagedTable source = keys.rules().hidesCaches() ? uncounted() : table;
+    LoggedTable source = keys.rules().hidesCaches() ? uncounted() : table;
     Bytes text = source.get(key(TEXT, library)).orElseThrow();
     keys.budget().worked((long) keys.prices().scripts().token() * text.size());
     return text;
@@ -189,9 +181,9 @@ final class StoredLibraries implements Libraries {
     table.delete(key);
   }
 
-  /** Returns the change of the digest. */
-  long stage(Changes changes) {
-    return table.stage(changes);
+  /** What the changes so far add to the digest. */
+  long digestChange() {
+    return table.digestChange();
   }
 
   // ---------------------------------------------------------------- records

@@ -18,8 +18,7 @@ import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.Changes;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
@@ -40,7 +39,7 @@ public final class StoredScripts implements Database.Scripts {
   private static final long FOR_EVER = 0;
 
   private final Keyspace keys;
-  private final StagedTable table;
+  private final LoggedTable table;
   private final CompiledScripts compiled;
   private final StoredLibraries libraries;
 
@@ -67,17 +66,9 @@ public final class StoredScripts implements Database.Scripts {
 
   StoredScripts(Keyspace keys, Tables tables, CompiledScripts compiled) {
     this.keys = keys;
-    this.table = new StagedTable(tables, Table.SCRIPTS, keys.undo(), false);
+    this.table = new LoggedTable(tables, Table.SCRIPTS, keys.undo());
     this.libraries = new StoredLibraries(keys, tables, compiled.libraries());
     this.compiled = compiled;
-  }
-
-  /** For a {@linkplain Keyspace#view view}. */
-  StoredScripts(Keyspace view, StoredScripts viewed) {
-    this.keys = view;
-    this.table = viewed.table.view(view.tables(), view.undo());
-    this.libraries = new StoredLibraries(view, viewed.libraries);
-    this.compiled = viewed.compiled;
   }
 
   @Override
@@ -191,9 +182,9 @@ public final class StoredScripts implements Database.Scripts {
     keys.rights().check(ServerInScripts.find(arguments).orElseThrow().usage(), arguments);
   }
 
-  /** Returns the change of the digest. */
-  long stage(Changes changes) {
-    return table.stage(changes) + libraries.stage(changes);
+  /** What the changes so far add to the digest. */
+  long digestChange() {
+    return table.digestChange() + libraries.digestChange();
   }
 
   /**

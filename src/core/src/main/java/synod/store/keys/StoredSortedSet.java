@@ -9,7 +9,7 @@ import synod.commands.Database.Names;
 import synod.commands.Database.SortedSet;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 
 /**
  * Members whose values are scores, with a second record each for their order. In that record the
@@ -23,7 +23,7 @@ final class StoredSortedSet implements SortedSet {
   private static final long PART_BYTES = 16 << 20;
 
   private final StoredElements scores;
-  private final StagedTable order;
+  private final LoggedTable order;
   private final boolean hasOneZero;
   private final int elementBytes;
 

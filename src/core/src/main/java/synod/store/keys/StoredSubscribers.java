@@ -15,8 +15,7 @@ import synod.paxos.ReplicaId;
 import synod.store.log.Command;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
-import synod.store.tables.Changes;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -37,25 +36,15 @@ public final class StoredSubscribers implements Topic.Subscribers {
   private static final int REGISTRATION = 0;
   private static final int PREFIX_BYTES = 1 + Integer.BYTES;
 
-  private final StagedTable table;
+  private final LoggedTable table;
   private final Rules rules;
   private final LongConsumer pay;
 
   /** {@code pay} gets the steps of each question. */
   StoredSubscribers(Tables tables, Undo undo, Rules rules, LongConsumer pay) {
-    this(new StagedTable(tables, Table.SUBSCRIBERS, undo, false), rules, pay);
-  }
-
-  private StoredSubscribers(StagedTable table, Rules rules, LongConsumer pay) {
-    this.table = table;
+    this.table = new LoggedTable(tables, Table.SUBSCRIBERS, undo);
     this.rules = rules;
     this.pay = pay;
-  }
-
-  /** See {@link StagedTable#view}. */
-  StoredSubscribers view(Keyspace reader) {
-    return new StoredSubscribers(
-        table.view(reader.tables(), reader.undo()), rules, reader::addWork);
   }
 
   /** The registration of each replica that has one. */
@@ -75,12 +64,12 @@ public final class StoredSubscribers implements Topic.Subscribers {
   }
 
   /** A restored store has no clients yet. Returns by how much the digest changes. */
-  public static long forget(Tables tables, Changes changes) {
-    StagedTable table = new StagedTable(tables, Table.SUBSCRIBERS, new Undo(), false);
+  public static long forget(Tables tables) {
+    LoggedTable table = new LoggedTable(tables, Table.SUBSCRIBERS, new Undo());
     if (table.size() > 0) {
       table.cut(0, table.size());
     }
-    return table.stage(changes);
+    return table.digestChange();
   }
 
   // ---------------------------------------------------------------- reports
@@ -123,9 +112,9 @@ public final class StoredSubscribers implements Topic.Subscribers {
     }
   }
 
-  /** Returns by how much the digest changes. */
-  long stage(Changes changes) {
-    return table.stage(changes);
+  /** What the changes so far add to the digest. */
+  long digestChange() {
+    return table.digestChange();
   }
 
   // ---------------------------------------------------------------- questions

@@ -7,7 +7,7 @@ import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.store.log.Command;
-import synod.store.tables.StagedTable;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
@@ -19,7 +19,7 @@ public final class StoredUsers {
   private StoredUsers() {}
 
   static Reply change(Command.ChangeUser change, Keyspace keys) {
-    StagedTable users = keys.side().users();
+    LoggedTable users = keys.side().users();
     boolean isUnchanged = users.get(change.name()).equals(change.before());
     if (isUnchanged) {
       change
@@ -31,7 +31,7 @@ public final class StoredUsers {
     return Reply.of(isUnchanged);
   }
 
-  static User find(Bytes name, StagedTable users) {
+  static User find(Bytes name, LoggedTable users) {
     return users
         .get(name)
         .map(rules -> User.parse(name.utf8(), rules.utf8()))

@@ -1,7 +1,7 @@
 package synod.store.tables;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.ConcurrentModificationException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +28,9 @@ final class BPlusTree {
   private long footprint;
   private long steps;
 
+  /** Counts the changes that may move records, so that a scan notices them. */
+  private int edits;
+
   /** Nodes of another generation may belong to a {@linkplain #freeze frozen} tree too. */
   private int generation;
 
@@ -52,6 +55,13 @@ final class BPlusTree {
     long size();
   }
 
+  /** Sees the records from one position to before another, before they leave their leaf. */
+  interface Removal {
+    Removal UNSEEN = (leaf, first, end) -> {};
+
+    void accept(LeafNode leaf, int first, int end);
+  }
+
   /** The result of a split: the new right neighbour and the lowest key that it may contain. */
   record Split(Bytes lowest, Node upper) {}
 
@@ -71,7 +81,9 @@ final class BPlusTree {
    * each leaf from the result.
    */
   BPlusTree lend() {
-    BPlusTree lent = fork(leaf -> {});
+    BPlusTree lent = new BPlusTree(leaf -> {});
+    lent.restore(this);
+    lent.unshared = unshared;
     generation++;
     return lent;
   }
@@ -107,20 +119,25 @@ final class BPlusTree {
     return leafOf(new byte[0]);
   }
 
-  /** Returns a copy that may change, as long as this tree does not. It shares all nodes. */
-  BPlusTree fork(Consumer<LeafNode> beforeItsChange) {
-    BPlusTree fork = new BPlusTree(beforeItsChange);
-    fork.root = root;
-    fork.size = size;
-    fork.bytes = bytes;
-    fork.memory = memory;
-    fork.regionWaste = regionWaste;
-    fork.footprint = footprint;
-    fork.steps = steps;
-    fork.unshared = unshared;
-    fork.generation = generation + 1;
-    fork.ownSince = fork.generation;
-    return fork;
+  /** Has the records of a frozen tree from now on, and shares its nodes. */
+  void restore(BPlusTree frozen) {
+    edits++;
+    root = frozen.root;
+    size = frozen.size;
+    bytes = frozen.bytes;
+    memory = frozen.memory;
+    regionWaste = frozen.regionWaste;
+    footprint = frozen.footprint;
+    generation = Math.max(generation, frozen.generation) + 1;
+    ownSince = generation;
+  }
+
+  /** Removes all records, and changes no node. */
+  void clear() {
+    if (size > 0) {
+      unshared += memory;
+      restore(new BPlusTree(beforeChange));
+    }
   }
 
   /** The memory of all leaves that were left to frozen trees. */
@@ -144,6 +161,7 @@ final class BPlusTree {
   }
 
   private Node ownRoot() {
+    edits++;
     root = own(root);
     return root;
   }
@@ -252,19 +270,8 @@ final class BPlusTree {
         : Optional.of(new Found(Bytes.of(leaf.value(record)), new Place(this, leaf, record)));
   }
 
-  /**
-   * Where a key is, or would be.
-   *
-   * @param rank the number of records before it
-   * @param record empty if there is none, or the search has not asked for it
-   */
-  record Location(long rank, Optional<Found> record) {
-    Optional<Bytes> value() {
-      return record.map(Found::value);
-    }
-  }
-
-  Location locate(Bytes key, boolean withRecord) {
+  /** The number of records before a key. */
+  long rank(Bytes key) {
     steps++;
     Node node = root;
     long before = 0;
@@ -273,11 +280,7 @@ final class BPlusTree {
       before += inner.sizeBefore(child);
       node = inner.child(child);
     }
-    LeafNode leaf = (LeafNode) node;
-    int record = leaf.find(key.array());
-    return new Location(
-        before + (record < 0 ? -1 - record : record),
-        withRecord ? found(leaf, record) : Optional.empty());
+    return before + ((LeafNode) node).rank(key.array());
   }
 
   /** The key with this number in their order; the first one has the number 0. */
@@ -295,9 +298,9 @@ final class BPlusTree {
     return Bytes.of(((LeafNode) node).key((int) left));
   }
 
-  void put(Bytes key, Bytes value) {
+  void put(Bytes key, Bytes value, Removal gone) {
     steps++;
-    grow(put(ownRoot(), key.array(), value.array()));
+    grow(put(ownRoot(), key.array(), value.array(), gone));
   }
 
   /**
@@ -313,8 +316,26 @@ final class BPlusTree {
       return false;
     }
     steps++;
-    leaf.replace(place.record(), value.array());
+    leaf.overwrite(place.record(), value.array());
     return true;
+  }
+
+  /** See {@link Tables#patch}. It splits no leaf: a later {@link #put} of the record does. */
+  void patch(Bytes key, int offset, ByteBuffer part) {
+    steps++;
+    Node node = ownRoot();
+    while (node instanceof InnerNode inner) {
+      node = ownChild(inner, inner.childOf(key.array()));
+    }
+    LeafNode leaf = (LeafNode) node;
+    int record = leaf.find(key.array());
+    bytes -= leaf.bytes();
+    discount(leaf);
+    footprint -= leaf.footprint(record, record + 1);
+    leaf.patch(record, offset, part);
+    bytes += leaf.bytes();
+    count(leaf);
+    footprint += leaf.footprint(record, record + 1);
   }
 
   private void grow(@Nullable Split split) {
@@ -361,24 +382,25 @@ final class BPlusTree {
     return new Split(Bytes.of(more.key(0)), more);
   }
 
-  private @Nullable Split put(Node node, byte[] key, byte[] value) {
+  private @Nullable Split put(Node node, byte[] key, byte[] value, Removal gone) {
     if (node instanceof LeafNode leaf) {
-      return put(leaf, key, value);
+      return put(leaf, key, value, gone);
     }
     InnerNode inner = (InnerNode) node;
     int child = inner.childOf(key);
     long before = size;
-    Split split = put(ownChild(inner, child), key, value);
+    Split split = put(ownChild(inner, child), key, value, gone);
     inner.addToSize(child, size - before);
     return inner.insertAfter(child, split);
   }
 
-  private @Nullable Split put(LeafNode leaf, byte[] key, byte[] value) {
+  private @Nullable Split put(LeafNode leaf, byte[] key, byte[] value, Removal gone) {
     int before = leaf.bytes();
     discount(leaf);
     int record = leaf.find(key);
     footprint += Footprint.of(key.length, value.length);
     if (record >= 0) {
+      gone.accept(leaf, record, record + 1);
       footprint -= leaf.footprint(record, record + 1);
       leaf.replace(record, value);
       bytes += leaf.bytes() - before;
@@ -398,11 +420,10 @@ final class BPlusTree {
   }
 
   /** Removes the records from one key to another, with both. It changes each leaf once. */
-  void remove(Bytes first, Bytes last) {
-    if (remove(ownRoot(), first.array(), last.array())) {
-      LeafNode empty = LeafNode.empty();
-      memory = empty.memory();
-      root = empty;
+  void remove(Bytes first, Bytes last, Removal gone) {
+    if (remove(ownRoot(), first.array(), last.array(), gone)) {
+      root = root instanceof LeafNode ? root : LeafNode.empty();
+      memory = ((LeafNode) root).memory();
     }
     while (root instanceof InnerNode inner && inner.count() == 1) {
       root = inner.child(0);
@@ -410,16 +431,16 @@ final class BPlusTree {
   }
 
   /** Returns whether the node has become empty. */
-  private boolean remove(Node node, byte[] first, byte[] last) {
+  private boolean remove(Node node, byte[] first, byte[] last, Removal gone) {
     if (node instanceof LeafNode leaf) {
-      return remove(leaf, first, last);
+      return remove(leaf, first, last, gone);
     }
     InnerNode inner = (InnerNode) node;
     int lowest = inner.childOf(first);
     int highest = first == last ? lowest : inner.childOf(last);
     for (int child = highest; child >= lowest; child--) {
       long before = size;
-      boolean isEmpty = remove(ownChild(inner, child), first, last);
+      boolean isEmpty = remove(ownChild(inner, child), first, last, gone);
       inner.addToSize(child, size - before);
       if (isEmpty) {
         if (inner.child(child) instanceof LeafNode leaf) {
@@ -431,12 +452,13 @@ final class BPlusTree {
     return inner.count() == 0;
   }
 
-  private boolean remove(LeafNode leaf, byte[] first, byte[] last) {
+  private boolean remove(LeafNode leaf, byte[] first, byte[] last, Removal gone) {
     steps++;
     int found = leaf.find(last);
     int end = found < 0 ? -1 - found : found + 1;
     int from = first == last ? (found < 0 ? end : found) : leaf.rank(first);
     if (from < end) {
+      gone.accept(leaf, from, end);
       int before = leaf.bytes();
       discount(leaf);
       footprint -= leaf.footprint(from, end);
@@ -471,15 +493,12 @@ final class BPlusTree {
     return true;
   }
 
-  /** The same for the records before a key and down to another, the last one first. */
-  boolean scanDown(Bytes before, Bytes lowest, Tables.Visitor visitor) {
+  /** The same for the records before a key, the last one first. */
+  boolean scanDown(Bytes before, Tables.Visitor visitor) {
     steps++;
     byte[] key = before.array();
     for (LeafNode leaf = leafBefore(root, key); leaf != null; leaf = leafBefore(root, key)) {
       for (int i = leaf.rank(key) - 1; i >= 0; i--) {
-        if (leaf.compare(i, lowest.array()) < 0) {
-          return true;
-        }
         if (!visit(leaf, i, visitor)) {
           return false;
         }
@@ -491,7 +510,14 @@ final class BPlusTree {
 
   private boolean visit(LeafNode leaf, int record, Tables.Visitor visitor) {
     steps++;
-    return visitor.visit(Bytes.of(leaf.key(record)), Bytes.of(leaf.value(record)));
+    int before = edits;
+    Bytes key = Bytes.of(leaf.key(record));
+    Bytes other = visitor.instead(key);
+    boolean goesOn = visitor.visit(key, other == null ? Bytes.of(leaf.value(record)) : other);
+    if (goesOn && edits != before) {
+      throw new ConcurrentModificationException("a visitor has changed the tree");
+    }
+    return goesOn;
   }
 
   /** Returns the last leaf that contains a lower key than this one. */
@@ -510,12 +536,7 @@ final class BPlusTree {
 
   /** The lowest key that may follow the last key of the leaf. */
   private static byte[] after(LeafNode leaf) {
-    return after(Bytes.of(leaf.key(leaf.count() - 1))).array();
-  }
-
-  /** The lowest key that is higher than this one. */
-  static Bytes after(Bytes key) {
-    return Bytes.of(Arrays.copyOf(key.array(), key.size() + 1));
+    return Tables.after(Bytes.of(leaf.key(leaf.count() - 1))).array();
   }
 
   /** Returns the first leaf that contains this key or a higher one. */

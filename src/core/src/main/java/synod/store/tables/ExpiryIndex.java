@@ -1,5 +1,6 @@
 package synod.store.tables;
 
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import synod.base.Bytes;
 import synod.commands.Lifetime;
@@ -19,6 +20,8 @@ import synod.commands.Lifetime;
  * after {@link #rewind}.
  */
 public final class ExpiryIndex {
+  private static final Optional<Bytes> NO_VALUE = Optional.of(Bytes.EMPTY);
+
   private final Tables tables;
   private final Part first = new Part(Table.EXPIRY);
   private final Part others = new Part(Table.OTHER_EXPIRY);
@@ -126,26 +129,26 @@ public final class ExpiryIndex {
    *
    * @param key as its space stores it
    */
-  public void stage(Space space, Bytes key, long before, long after, Changes changes) {
+  public void move(Space space, Bytes key, long before, long after) {
     if (before != after) {
-      move(space.isFirst() ? first : others, key, before, after, changes);
+      move(space.isFirst() ? first : others, key, before, after);
     }
   }
 
   /** The same for the first expiry of a field of the key with this name. */
-  public void stageFields(Space space, Bytes name, long before, long after, Changes changes) {
+  public void moveFields(Space space, Bytes name, long before, long after) {
     if (before != after) {
       ByteWriter key = new ByteWriter(ByteWriter.varintSize(space.id()) + name.size());
-      move(fields, key.varint(space.id()).raw(name).done(), before, after, changes);
+      move(fields, key.varint(space.id()).raw(name).done(), before, after);
     }
   }
 
-  private static void move(Part part, Bytes key, long before, long after, Changes changes) {
+  private void move(Part part, Bytes key, long before, long after) {
     if (before != Lifetime.NEVER) {
-      changes.delete(part.table, entry(before, key));
+      tables.set(part.table, entry(before, key), Optional.empty(), null);
     }
     if (after != Lifetime.NEVER) {
-      changes.put(part.table, entry(after, key), Bytes.EMPTY);
+      tables.set(part.table, entry(after, key), NO_VALUE, null);
       part.earliest = Math.min(part.earliest, after);
     }
   }

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
  * audit. It drops each leaf from its trees when it has copied the records.
  *
  * <p>A leaf that is about to change is copied and dropped first. The tables can then change it in
- * place, and only the copies that the reader has not taken yet need memory. The lock of the tables
- * guards this class.
+ * place, and only the copies that the reader has not taken yet need memory. The reader does not
+ * need the lock of the tables, and so waits for no slot.
  */
 public final class FrozenLeaves implements AutoCloseable {
   private final Tables tables;
@@ -32,7 +32,7 @@ public final class FrozenLeaves implements AutoCloseable {
     }
   }
 
-  /** The caller holds the lock. */
+  /** The caller holds the lock of the tables. */
   FrozenLeaves(Tables tables, long maxBacklog) {
     this.tables = tables;
     this.maxBacklog = maxBacklog;
@@ -54,23 +54,21 @@ public final class FrozenLeaves implements AutoCloseable {
    *
    * @throws Overtaken if the reader was too slow
    */
-  public Optional<Records> next() {
-    synchronized (tables) {
-      if (isOvertaken) {
-        throw new Overtaken();
-      }
-      if (copied.isEmpty() && !unread.isEmpty()) {
-        Map.Entry<Table, BPlusTree> first = unread.entrySet().iterator().next();
-        copy(first.getKey(), first.getValue().firstLeaf());
-      }
-      Optional<Records> next = Optional.ofNullable(copied.poll());
-      next.ifPresent(records -> count(-records.packed().size()));
-      return next;
+  public synchronized Optional<Records> next() {
+    if (isOvertaken) {
+      throw new Overtaken();
     }
+    if (copied.isEmpty() && !unread.isEmpty()) {
+      Map.Entry<Table, BPlusTree> first = unread.entrySet().iterator().next();
+      copy(first.getKey(), first.getValue().firstLeaf());
+    }
+    Optional<Records> next = Optional.ofNullable(copied.poll());
+    next.ifPresent(records -> count(-records.packed().size()));
+    return next;
   }
 
   /** Does nothing if the leaf was copied before, or is newer than the frozen trees. */
-  void copy(Table table, LeafNode leaf) {
+  synchronized void copy(Table table, LeafNode leaf) {
     BPlusTree tree = unread.get(table);
     if (tree == null || !tree.drop(leaf)) {
       return;

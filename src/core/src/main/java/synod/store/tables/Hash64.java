@@ -3,6 +3,7 @@ package synod.store.tables;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Optional;
 import synod.base.Bytes;
 
 /**
@@ -25,7 +26,23 @@ public final class Hash64 {
 
   /** Mixes in the length and the bytes. With the length, "ab", "c" differs from "a", "bc". */
   public static long mix(long hash, Bytes bytes) {
-    return mixFrom(0, mix(hash, bytes.size()), bytes.array());
+    return mix(hash, bytes.array(), 0, bytes.size());
+  }
+
+  /** The same for the bytes from one index to before another. */
+  static long mix(long hash, byte[] array, int from, int to) {
+    return mixRest(mix(hash, to - from), array, from, to);
+  }
+
+  /** What a sum of the hashes of records gains if a key gets another value, or none. */
+  static long change(long seed, Bytes key, Optional<Bytes> before, Optional<Bytes> after) {
+    long hash = mix(seed, key);
+    if (before.isPresent()) {
+      return after.isPresent()
+          ? difference(hash, after.get(), before.get())
+          : -mix(hash, before.get());
+    }
+    return after.isPresent() ? mix(hash, after.get()) : 0;
   }
 
   /**
@@ -42,19 +59,20 @@ public final class Hash64 {
       ofFirst = mix(ofFirst, (long) LONGS.get(first, i));
       ofSecond = mix(ofSecond, (long) LONGS.get(second, i));
     }
-    return mixFrom(common, ofFirst, first) - mixFrom(common, ofSecond, second);
+    return mixRest(ofFirst, first, common, first.length)
+        - mixRest(ofSecond, second, common, second.length);
   }
 
-  private static long mixFrom(int start, long hash, byte[] array) {
-    int words = array.length & -Long.BYTES;
+  private static long mixRest(long hash, byte[] array, int from, int to) {
+    int words = from + ((to - from) & -Long.BYTES);
     long mixed = hash;
-    for (int i = start; i < words; i += Long.BYTES) {
+    for (int i = from; i < words; i += Long.BYTES) {
       mixed = mix(mixed, (long) LONGS.get(array, i));
     }
     long rest = 0;
-    for (int i = words; i < array.length; i++) {
+    for (int i = words; i < to; i++) {
       rest = rest << 8 | (array[i] & 0xff);
     }
-    return words == array.length ? mixed : mix(mixed, rest);
+    return words == to ? mixed : mix(mixed, rest);
   }
 }

@@ -228,7 +228,12 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Copies all records, in the layout of {@link Records}. */
   Bytes records() {
-    return Bytes.of(Arrays.copyOf(page, bytes()));
+    return records(0, count);
+  }
+
+  /** The same for those from one position to before another. */
+  Bytes records(int first, int end) {
+    return Bytes.of(Arrays.copyOfRange(page, start(first), start(end)));
   }
 
   /** Returns the position of the key, or {@code -1 - n} if it is missing and belongs at n. */
@@ -308,6 +313,25 @@ final class LeafNode implements BPlusTree.Node {
     System.arraycopy(value, 0, page, at, value.length);
   }
 
+  /** The same for a value of the same length. The page stays. */
+  void overwrite(int record, byte[] value) {
+    System.arraycopy(value, 0, page, valueAt(record), value.length);
+  }
+
+  /** See {@link Tables#patch}. A page that grows gets an eighth more, until its next change. */
+  void patch(int record, int offset, ByteBuffer part) {
+    int at = valueAt(record);
+    int end = start(record + 1);
+    int by = at + offset + part.remaining() - end;
+    if (by > 0) {
+      int needed = bytes() + by;
+      move(record + 1, by, needed <= page.length ? page : new byte[needed + needed / 8]);
+      Arrays.fill(page, end, end + by, (byte) 0);
+      INT.set(page, start(record) + Integer.BYTES, end + by - at);
+    }
+    part.get(page, at + offset, part.remaining());
+  }
+
   void insert(int record, byte[] key, byte[] value) {
     boolean isAtAnEnd = record == 0 || record == count;
     boolean keepsPrefix = !isAtAnEnd || (count > 0 && compareToPrefix(key) == 0);
@@ -341,12 +365,15 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Moves this record and all later ones by the given number of bytes. */
   private void move(int record, int by) {
-    if (by == 0) {
-      return;
+    byte[] to = pageFor(bytes() + by);
+    if (by != 0 || to != page) {
+      move(record, by, to);
     }
+  }
+
+  private void move(int record, int by, byte[] to) {
     int from = start(record);
     int end = start(count);
-    byte[] to = pageFor(end + by);
     if (to != page) {
       System.arraycopy(page, 0, to, 0, Math.min(from, from + by));
     }

@@ -1,8 +1,8 @@
 package synod.store.tables;
 
 /**
- * Where a search has found a record, so that the commit need not seek it again. A place saves work
- * and decides nothing: the record may have moved meanwhile, and the commit checks that.
+ * Where a search has found a record, so that a change need not seek it again. A place saves work
+ * and decides nothing: the record may have moved meanwhile, and the change checks that.
  */
 public final class Place {
   private final BPlusTree tree;

@@ -23,6 +23,39 @@ public record Records(Table table, Bytes packed) {
     }
   }
 
+  /** The sum of the {@linkplain Changes#digest digests} of records that a tree has packed. */
+  long digest() {
+    long sum = 0;
+    for (int at = 0; table.isInDigest() && at < packed.size(); at = end(at)) {
+      int key = at + LeafNode.HEADER;
+      int value = key + keyBytes(at);
+      long hash = Hash64.mix(table.seed(), packed.array(), key, value);
+      sum += Hash64.mix(hash, packed.array(), value, end(at));
+    }
+    return sum;
+  }
+
+  /** The same for their {@link Footprint}s. */
+  long footprint() {
+    long sum = 0;
+    for (int at = 0; at < packed.size(); at = end(at)) {
+      sum += Footprint.of(keyBytes(at), valueBytes(at));
+    }
+    return sum;
+  }
+
+  private int keyBytes(int at) {
+    return (int) ((long) ByteReader.LONG.get(packed.array(), at) >>> Integer.SIZE);
+  }
+
+  private int valueBytes(int at) {
+    return (int) (long) ByteReader.LONG.get(packed.array(), at);
+  }
+
+  private int end(int at) {
+    return at + LeafNode.HEADER + keyBytes(at) + valueBytes(at);
+  }
+
   private static long length(long length) {
     if (length > Integer.MAX_VALUE) {
       throw new MalformedException("invalid record length " + length);

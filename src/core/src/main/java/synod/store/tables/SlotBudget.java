@@ -6,11 +6,11 @@ import synod.base.Prices;
 import synod.commands.Database;
 
 /**
- * Counts the heap memory that one slot holds until its commit, and by how much the commit makes the
- * state grow. It counts lengths only, so all replicas refuse the same command.
+ * Counts the heap memory that one slot holds until it ends, and by how much it makes the state
+ * grow. It counts lengths only, so all replicas refuse the same command.
  *
- * <p>A slot holds the records that it has read or changed, its replies and messages, and what
- * {@link Undo} keeps. The commit then copies the new records into the tables.
+ * <p>A slot holds the keys that it has read or changed, its replies and messages, and what {@link
+ * Undo} keeps.
  */
 public final class SlotBudget {
   /** {@link #watcher} hears of each further step of this size. */
@@ -32,7 +32,6 @@ public final class SlotBudget {
   private long growth;
   private long beforeCommand;
   private long mostNeeded;
-  private long records;
 
   /** The steps so far, paid or not. Some count twice, and they may differ between replicas. */
   private long steps;
@@ -75,14 +74,9 @@ public final class SlotBudget {
     return loaded + held + Math.max(0, growth);
   }
 
-  /** The bytes that the slot holds until its commit. */
+  /** The bytes that the slot holds until it ends. */
   public long staged() {
     return loaded + held;
-  }
-
-  /** The slot has at most so many keys and changes of elements. This decides nothing. */
-  public long records() {
-    return records;
   }
 
   /** Tells the watcher that the slot takes long. */
@@ -117,9 +111,8 @@ public final class SlotBudget {
 
   /** The slot has copied a record from the tables. Returns the bytes that it counts for. */
   public long load(Bytes key, Optional<Bytes> record) {
-    long bytes = (long) prices.heap().record() + key.size() + StagedTable.sizeOf(record);
+    long bytes = (long) prices.heap().record() + key.size() + LoggedTable.sizeOf(record);
     loaded += bytes;
-    records++;
     return bytes;
   }
 
@@ -130,16 +123,6 @@ public final class SlotBudget {
   /** The slot keeps so many bytes more, or fewer, until it ends. */
   public void hold(long bytes) {
     held += bytes;
-  }
-
-  /** A table has one more written element or range of changes, which begins with this key. */
-  void stage(Bytes key) {
-    records++;
-    held += prices.heap().record() + key.size();
-  }
-
-  void unstage(Bytes key) {
-    held -= prices.heap().record() + key.size();
   }
 
   /** A record of a key with this length changes from one value to another. */

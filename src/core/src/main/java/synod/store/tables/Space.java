@@ -45,14 +45,7 @@ public record Space(int id) {
 
   /** What the digest of the state gains if a key gets another record. */
   public long digestChange(Bytes stored, Optional<Bytes> before, Optional<Bytes> after) {
-    long hash = Hash64.mix(isFirst() ? 0 : Table.OTHER_DATA.seed(), stored);
-    return before.isPresent() && after.isPresent()
-        ? Hash64.difference(hash, after.get(), before.get())
-        : digest(hash, after) - digest(hash, before);
-  }
-
-  private static long digest(long hashOfName, Optional<Bytes> record) {
-    return record.isPresent() ? Hash64.mix(hashOfName, record.get()) : 0;
+    return Hash64.change(isFirst() ? 0 : Table.OTHER_DATA.seed(), stored, before, after);
   }
 
   /** The number of keys in the tables, with those that have expired. */

@@ -21,14 +21,14 @@ import synod.commands.Database.Cursors;
 public final class StoredCursors implements Cursors {
   private static final Bytes BY_AGE = Bytes.utf8("o");
 
-  private final StagedTable table;
+  private final LoggedTable table;
   private final Undo undo;
   private final LongSupplier version;
   private final LongConsumer pay;
 
   /** {@code version}: of the present command. {@code pay} receives the steps of each use. */
   public StoredCursors(Tables tables, Undo undo, LongSupplier version, LongConsumer pay) {
-    this.table = new StagedTable(tables, Table.CURSORS, undo, false);
+    this.table = new LoggedTable(tables, Table.CURSORS, undo);
     this.undo = undo;
     this.version = version;
     this.pay = pay;
@@ -103,8 +103,8 @@ public final class StoredCursors implements Cursors {
     return new ByteWriter(1 + 2 * Long.BYTES).raw(BY_AGE).putLong(age).putLong(cursor).done();
   }
 
-  /** Returns the change of the digest. */
-  public long stage(Changes changes) {
-    return table.stage(changes);
+  /** What the changes so far add to the digest. */
+  public long digestChange() {
+    return table.digestChange();
   }
 }

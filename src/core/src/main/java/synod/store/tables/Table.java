@@ -82,6 +82,11 @@ public enum Table {
     return this == DATA || this == EXPIRY || this == ELEMENTS || this == ORDER || this == GARBAGE;
   }
 
+  /** Whether a digest of the state sums up the records of the table. Indexes follow from others. */
+  boolean isInDigest() {
+    return this != ORDER && this != GARBAGE;
+  }
+
   /** Whether {@link StateSummary#sessions} covers the table. */
   public boolean isBesideKeys() {
     return !isOfKeys() && this != STATE;

@@ -3,18 +3,25 @@ package synod.store.tables;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Prices;
 import synod.base.Rules;
+import synod.base.StoreException;
+import synod.store.tables.BPlusTree.Removal;
 
 /**
- * The state in memory: tables of binary records, ordered by key. Safe for use by several threads.
- * Every read sees whole slots only.
+ * The state in memory: tables of binary records, ordered by key. Safe for use by several threads. A
+ * slot holds the lock while it {@linkplain #change changes} them, so other threads see whole slots
+ * only.
  */
 public final class Tables {
   /** For the allowance of a read, which is no part of a slot. */
@@ -42,8 +49,10 @@ public final class Tables {
   private volatile long footprint;
   private volatile long unshared;
 
-  /** The part of {@link #unshared} in trees that were replaced. */
-  private long cleared;
+  private long edits;
+
+  /** A slot has failed after some of its changes. */
+  private boolean isTorn;
 
   /** What the present {@linkplain #readWithin read} may still do, in steps of a script. */
   private long allowance = UNLIMITED;
@@ -54,6 +63,11 @@ public final class Tables {
   public interface Visitor {
     /** Returns whether to continue. */
     boolean visit(Bytes key, Bytes value);
+
+    /** Returns a value that it visits in place of the stored one, which is then not copied. */
+    default @Nullable Bytes instead(Bytes key) {
+      return null;
+    }
   }
 
   public Tables() {
@@ -99,7 +113,7 @@ public final class Tables {
     return paid(tree(table).get(key));
   }
 
-  /** The value of a record, and its place for the {@link Changes}. */
+  /** The value of a record, and its place for a {@linkplain #set change}. */
   public record Found(Bytes value, Place place) {}
 
   /** Like {@link #get}, for a record that may change. */
@@ -140,26 +154,28 @@ public final class Tables {
    * @param end null for the end of the table
    * @return false if the visitor has ended the scan
    */
-  synchronized boolean scan(Table table, Bytes from, @Nullable Bytes end, Visitor visitor) {
+  public synchronized boolean scan(Table table, Bytes from, @Nullable Bytes end, Visitor visitor) {
     return tree(table).scan(from, end, paying(visitor));
   }
 
-  /** The same for the records before a key and down to another, the last one first. */
-  synchronized boolean scanDown(Table table, Bytes before, Bytes lowest, Visitor visitor) {
-    return tree(table).scanDown(before, lowest, paying(visitor));
+  /** The same for the records before a key, the last one first. */
+  synchronized boolean scanDown(Table table, Bytes before, Visitor visitor) {
+    return tree(table).scanDown(before, paying(visitor));
   }
 
-  /** Runs several reads between two commits. */
+  /** Runs several reads between two slots. */
   public synchronized <T> T readAtomically(Function<Tables, T> reads) {
+    requireWhole();
     return reads.apply(this);
   }
 
   /**
-   * The same for reads that hold up the next commit for so many steps of a script at most.
+   * The same for reads that hold up the next slot for so many steps of a script at most.
    *
    * @throws TooLongForLock if they go on after that
    */
   public synchronized <T> T readWithin(long steps, Function<Tables, T> reads) {
+    requireWhole();
     allowance = steps;
     try {
       return reads.apply(this);
@@ -176,14 +192,14 @@ public final class Tables {
   }
 
   private Optional<Bytes> paid(Optional<Bytes> value) {
-    spend(StagedTable.sizeOf(value) / STEPS.copiedBytesPerStep());
+    spend(LoggedTable.sizeOf(value) / STEPS.copiedBytesPerStep());
     return value;
   }
 
   private Visitor paying(Visitor visitor) {
     return allowance == UNLIMITED
         ? visitor
-        : (key, value) -> {
+        : (key, value) -> { // a read has no other values than the stored ones
           spend(STEPS.visit() + (key.size() + value.size()) / STEPS.copiedBytesPerStep());
           return visitor.visit(key, value);
         };
@@ -191,11 +207,17 @@ public final class Tables {
 
   /**
    * Returns the present state as tables that nobody may change. It costs the same for any size, and
-   * their reader holds up no commit. They keep the leaves that change later: see {@link #unshared}.
+   * their reader holds up no slot. They keep the leaves that change later: see {@link #unshared}.
    */
   public synchronized Tables freeze() {
+    requireWhole();
+    return freeze(table -> true);
+  }
+
+  /** The same for some of the tables. The others are empty in the result. */
+  public synchronized Tables freeze(Predicate<Table> isWanted) {
     Tables frozen = new Tables();
-    ALL.forEach(table -> frozen.setTree(table, tree(table).freeze()));
+    ALL.stream().filter(isWanted).forEach(table -> frozen.setTree(table, tree(table).freeze()));
     frozen.changed();
     return frozen;
   }
@@ -206,7 +228,7 @@ public final class Tables {
    */
   public Tables withoutKeys() {
     Tables rest = freeze();
-    ALL.stream().filter(Table::isOfKeys).forEach(rest::clear);
+    rest.clearKeys();
     rest.lacksKeys = true;
     return rest;
   }
@@ -233,16 +255,18 @@ public final class Tables {
   }
 
   /** The number of records before a key. */
-  synchronized long rank(Table table, Bytes key) {
-    return tree(table).locate(key, false).rank();
+  public synchronized long rank(Table table, Bytes key) {
+    return tree(table).rank(key);
   }
 
-  /** The same with the value of the key. */
-  synchronized BPlusTree.Location locate(Table table, Bytes key) {
-    spend(STEPS.search());
-    BPlusTree.Location found = tree(table).locate(key, true);
-    paid(found.value());
-    return found;
+  /** The lowest key that is higher than this one. */
+  public static Bytes after(Bytes key) {
+    return Bytes.of(Arrays.copyOf(key.array(), key.size() + 1));
+  }
+
+  /** A count that grows with each changed record. */
+  public synchronized long edits() {
+    return edits;
   }
 
   /** How many searches, visits of records and changes of leaves the present trees have seen. */
@@ -286,7 +310,7 @@ public final class Tables {
     summary = null;
     long all = 0;
     long waste = 0;
-    long left = cleared;
+    long left = 0;
     long counted = tree(Table.SESSIONS).footprint() + tree(Table.ANSWERS).footprint();
     for (BPlusTree tree : trees) {
       all += tree.memory();
@@ -303,48 +327,114 @@ public final class Tables {
   // ---------------------------------------------------------------- changes
 
   /**
-   * Returns a copy that takes commits, at the same cost for any size. These tables must not change
-   * before the fork is dropped, or {@linkplain Changes#follow replaces them}.
+   * Runs a slot, which ends with a {@link #commit}. If it fails after a change, the tables hold a
+   * state that no log leads to. They then refuse reads of keys, and snapshots.
    */
-  public synchronized Tables fork() {
-    Tables fork = new Tables();
-    fork.takeTrees(this);
-    return fork;
+  public synchronized <T> T change(Supplier<T> slot) {
+    long before = edits;
+    boolean isDone = false;
+    try {
+      T result = slot.get();
+      isDone = true;
+      return result;
+    } finally {
+      isTorn |= !isDone && edits != before;
+    }
   }
 
-  private void takeTrees(Tables other) {
-    ALL.forEach(table -> setTree(table, other.tree(table).fork(toReaders(table))));
-    cleared = other.cleared;
-    changed();
+  private void requireWhole() {
+    if (isTorn) {
+      throw new StoreException("the state holds a part of a slot that has failed");
+    }
   }
 
+  /** Writes these records too, and renews the summary and the sizes of the state. */
   public synchronized void commit(Changes changes) {
-    changes.fork().ifPresent(this::takeTrees);
-    if (changes.clearsKeys()) {
-      ALL.stream().filter(Table::isOfKeys).forEach(this::clear);
+    for (Changes.Change change : changes.all()) {
+      set(change.table(), change.key(), change.value(), null);
     }
-    for (Changes.Cut cut : changes.cuts()) {
-      tree(cut.table()).remove(cut.first(), cut.last());
-    }
-    changes.all().forEach(this::commit);
     changed();
   }
 
-  private void commit(Changes.Change change) {
-    BPlusTree tree = tree(change.table());
-    Place place = change.place();
-    if (change.value().isEmpty()) {
-      tree.remove(change.key(), change.key());
-    } else if (place == null || !tree.overwrite(place, change.key(), change.value().get())) {
-      tree.put(change.key(), change.value().get());
+  /**
+   * Sets a record, or deletes it if there is no value.
+   *
+   * @param place where the record was {@linkplain #find found}, if it was
+   */
+  public synchronized void set(
+      Table table, Bytes key, Optional<Bytes> value, @Nullable Place place) {
+    edits++;
+    BPlusTree tree = tree(table);
+    if (value.isEmpty()) {
+      tree.remove(key, key, Removal.UNSEEN);
+    } else if (place == null || !tree.overwrite(place, key, value.get())) {
+      tree.put(key, value.get(), Removal.UNSEEN);
     }
   }
 
-  /** Replaces a tree by an empty one. */
-  private void clear(Table table) {
+  /** Like {@link #set}, and returns the old value. It needs one search for both. */
+  synchronized Optional<Bytes> exchange(Table table, Bytes key, Optional<Bytes> value) {
+    edits++;
+    Bytes[] old = new Bytes[1];
+    Removal keep = (leaf, record, end) -> old[0] = Bytes.of(leaf.value(record));
+    if (value.isPresent()) {
+      tree(table).put(key, value.get(), keep);
+    } else {
+      tree(table).remove(key, key, keep);
+    }
+    return Optional.ofNullable(old[0]);
+  }
+
+  /** Overwrites a part of a value that exists. A value that is too short grows by zeros. */
+  public synchronized void patch(Table table, Bytes key, int offset, ByteBuffer part) {
+    edits++;
+    tree(table).patch(key, offset, part);
+  }
+
+  /** Deletes the records from one key to another, with both, and hands them over leaf by leaf. */
+  synchronized void cut(Table table, Bytes first, Bytes last, Consumer<Records> gone) {
     BPlusTree tree = tree(table);
-    cleared += tree.unshared() + tree.memory();
-    setTree(table, new BPlusTree(toReaders(table)));
+    long before = tree.size();
+    edits++;
+    tree.remove(
+        first, last, (leaf, from, end) -> gone.accept(new Records(table, leaf.records(from, end))));
+    edits += before - tree.size();
+  }
+
+  /** Takes back a {@link #cut}. A few records do not get a leaf of their own. */
+  synchronized void putBack(Records records) {
+    if (records.packed().size() > LeafNode.MAX_BYTES / 2) {
+      adopt(records);
+    } else {
+      putEach(records);
+    }
+  }
+
+  /** Deletes all keys with their elements, at the same cost for any number. */
+  public synchronized void clearKeys() {
+    edits++;
+    ALL.stream().filter(Table::isOfKeys).forEach(table -> tree(table).clear());
+  }
+
+  /** Freezes some tables, and returns how to take back all of their later changes. */
+  public synchronized Runnable mark(Predicate<Table> isWanted) {
+    Map<Table, BPlusTree> frozen = new EnumMap<>(Table.class);
+    for (Table table : ALL) {
+      if (isWanted.test(table) && tree(table).size() > 0) {
+        frozen.put(table, tree(table).freeze());
+      }
+    }
+    return () -> restore(isWanted, frozen);
+  }
+
+  private synchronized void restore(Predicate<Table> isWanted, Map<Table, BPlusTree> frozen) {
+    for (Table table : ALL) {
+      if (frozen.containsKey(table)) {
+        tree(table).restore(frozen.get(table));
+      } else if (isWanted.test(table)) {
+        tree(table).clear();
+      }
+    }
   }
 
   /**
@@ -352,15 +442,22 @@ public final class Tables {
    * order, since no other key lies between theirs.
    */
   public synchronized void put(Records records) {
-    BPlusTree tree = tree(records.table());
-    if (LeafNode.of(records.packed().array()).filter(tree::adopt).isEmpty()) {
-      records.forEach(
-          (key, value) -> {
-            tree.put(key, value);
-            return true;
-          });
-    }
+    adopt(records);
     changed();
+  }
+
+  private void adopt(Records records) {
+    if (LeafNode.of(records.packed().array()).filter(tree(records.table())::adopt).isEmpty()) {
+      putEach(records);
+    }
+  }
+
+  private void putEach(Records records) {
+    records.forEach(
+        (key, value) -> {
+          tree(records.table()).put(key, value, Removal.UNSEEN);
+          return true;
+        });
   }
 
   /** Returns an independent copy. */
@@ -379,6 +476,7 @@ public final class Tables {
 
   /** The same with a bound for their {@link FrozenLeaves#backlog}. */
   public synchronized FrozenLeaves leaves(long maxBacklog) {
+    requireWhole();
     FrozenLeaves leaves = new FrozenLeaves(this, maxBacklog);
     readers.add(leaves);
     return leaves;

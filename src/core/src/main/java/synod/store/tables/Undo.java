@@ -2,17 +2,21 @@ package synod.store.tables;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import synod.base.Bytes;
 import synod.base.Prices;
 import synod.base.Rules;
 import synod.commands.CommandLimits;
 
 /**
- * Takes back the changes of an effect that fails, such as a script beyond its limits. Only commands
- * that come as arguments need it; all others check everything before they change anything.
+ * The undo log: it takes back the changes of an effect that fails, such as a script beyond its
+ * limits. An entry is an action that restores an old record, a frozen tree, or a count of the slot.
+ * The log is empty between two commands.
  */
 public final class Undo {
   private final Rules rules;
+  private final Tariff tariff;
   private final SlotBudget budget;
   private final List<Runnable> actions = new ArrayList<>();
   private int depth;
@@ -21,21 +25,76 @@ public final class Undo {
   /** The price of the changes so far, beside their old values. */
   private long charged;
 
+  /** The bytes of the values that the command has put into tables, less those that it took out. */
+  private long balance;
+
   /** For old values, which stay in memory until the end of the command. */
   private long maxBytes = CommandLimits.INITIAL.maxMemory();
 
-  public Undo(Rules rules) {
+  /** Charges the changes of one table, after the tree has them, and adds them to the log. */
+  public interface Charges {
+    void replaced(Bytes key, Optional<Bytes> last, Optional<Bytes> next, Runnable putBack);
+
+    /** {@code gone}: the records from one key to the other, if the log is active. */
+    void cut(Bytes first, Bytes last, List<Records> gone, Runnable putBack);
+  }
+
+  /** Chooses the charges of a table, before its first change. */
+  public interface Tariff {
+    /** A command pays for what the log keeps. */
+    Tariff OF_LOG = (tables, table, undo) -> undo.new LogCharges();
+
+    /** For a read, which shares the tables with the slots. */
+    Tariff READ_ONLY =
+        (tables, table, undo) -> {
+          throw new ChangeInRead(table);
+        };
+
+    Charges of(Tables tables, Table table, Undo undo);
+  }
+
+  private final class LogCharges implements Charges {
+    @Override
+    public void replaced(Bytes key, Optional<Bytes> last, Optional<Bytes> next, Runnable putBack) {
+      log(key.size(), LoggedTable.sizeOf(last), LoggedTable.sizeOf(next), putBack);
+    }
+
+    @Override
+    public void cut(Bytes first, Bytes last, List<Records> gone, Runnable putBack) {
+      long removed = 0;
+      for (Records leaf : gone) {
+        removed += leaf.packed().size();
+      }
+      log(first.size(), removed, 0, putBack);
+    }
+
+    /**
+     * An old value only moves from the tree to the log. It costs memory as far as new values take
+     * its place, so a command can remove more than it could hold.
+     */
+    private void log(int keyBytes, long removed, long put, Runnable putBack) {
+      if (isActive()) {
+        long surplus = Math.max(0, balance);
+        balance += put - removed;
+        long kept = put - (Math.max(0, balance) - surplus);
+        addCharged(prices().heap().oldRecord() + keyBytes, kept, putBack);
+      }
+    }
+  }
+
+  public Undo(Rules rules, Tariff tariff) {
     this.rules = rules;
+    this.tariff = tariff;
     this.budget = new SlotBudget(rules.prices());
   }
 
   /** For a table whose costs decide nothing. */
   public Undo() {
-    this(Rules.NEWEST);
+    this(Rules.NEWEST, Tariff.OF_LOG);
   }
 
-  Rules rules() {
-    return rules;
+  Charges chargesFor(Tables tables, Table table) {
+    return tariff.of(tables, table, this);
   }
 
   public Prices prices() {
@@ -59,6 +118,11 @@ public final class Undo {
   /** The memory of the slot. A command that exceeds it is taken back. */
   public SlotBudget budget() {
     return budget;
+  }
+
+  /** The bytes that the log is charged for, without the price of its actions below level 9. */
+  public long kept() {
+    return bytes + charged;
   }
 
   /** Whether changes have to be registered. Most commands need no undo. */
@@ -94,6 +158,7 @@ public final class Undo {
     int count = actions.size();
     long lastBytes = bytes;
     long lastCharged = charged;
+    long lastBalance = balance;
     long loaded = budget.loaded();
     long held = budget.held();
     return () -> {
@@ -102,6 +167,7 @@ public final class Undo {
       }
       bytes = lastBytes;
       charged = lastCharged;
+      balance = lastBalance;
       budget.release(loaded, held);
     };
   }
@@ -133,6 +199,7 @@ public final class Undo {
         actions.clear();
         bytes = 0;
         charged = 0;
+        balance = 0;
       }
     }
   }

@@ -238,7 +238,7 @@ class ComplexityTest {
       slot.discard();
       Work before = work();
       call(arguments);
-      slot.staged().stage(new Changes());
+      slot.staged().finish(new Changes());
       return work().minus(before);
     }
 

@@ -8,14 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
-import synod.commands.Reply;
+import synod.paxos.Batch;
 import synod.store.StateMachineFixture;
+import synod.store.log.Answer;
+import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.tables.ExpiryIndex;
+import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 
 /**
@@ -80,13 +82,13 @@ final class HostileLoops {
   private Run run(Loop loop, long rounds) {
     Keyspace.Helpers helpers =
         new Keyspace.Helpers(new ExpiryIndex(tables), new CompiledScripts(), Database.Cursors.NONE);
-    Keyspace.Reading reading = new Keyspace.Reading(1, 0, () -> 0, false);
-    Keyspace keys = Keyspace.readOnly(tables, helpers, LIMITS, reading);
-    Reply reply = Calls.read(new Arguments(arguments("eval", loop.script(rounds), "0")), keys);
-    return new Run(keys.work(), reply);
+    StateSummary before = StateSummary.read(tables);
+    StagedSlot slot = new StagedSlot(tables, helpers, before, Batch.noOp(before.time()));
+    Bytes answer = slot.tryOut(call("eval", loop.script(rounds), "0"));
+    return new Run(slot.keys().work(), AnswerCodec.decode(answer));
   }
 
-  private record Run(long steps, Reply reply) {}
+  private record Run(long steps, Answer reply) {}
 
   /** What a round costs, in steps. */
   long costOf(Loop loop) {

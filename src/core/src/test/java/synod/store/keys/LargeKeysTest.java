@@ -45,7 +45,7 @@ class LargeKeysTest {
         assertTrue(slot.tables.memory() < 2.5 * one, slot.tables.memory() + " for " + one);
       }
     }
-    assertTrue(Audit.of(slot.tables).isConsistent());
+    assertTrue(Audit.of(slot.committed()).isConsistent());
   }
 
   @Test

@@ -160,7 +160,7 @@ class RanksLevelTest {
       if (random.nextInt(20) == 0) {
         scans.commit();
         searches.commit();
-        assertTrue(Audit.of(searches.tables).isConsistent());
+        assertTrue(Audit.of(searches.committed()).isConsistent());
       }
     }
   }

@@ -23,6 +23,8 @@ final class SlotFixture {
       new Keyspace.Helpers(new ExpiryIndex(tables), new CompiledScripts(), Cursors.NONE);
   private final int level;
   private StagedSlot slot;
+  private Runnable restore;
+  private Tables committed = new Tables();
 
   SlotFixture(int level) {
     this.level = level;
@@ -30,6 +32,7 @@ final class SlotFixture {
   }
 
   private StagedSlot nextSlot() {
+    restore = tables.mark(table -> true);
     StateSummary before = StateSummary.read(tables);
     long time = StateMachineFixture.NOW + before.applied();
     StagedSlot next =
@@ -62,14 +65,21 @@ final class SlotFixture {
   /** Ends the slot, and begins the next. */
   StateSummary commit() {
     Changes changes = new Changes();
-    StateSummary after = slot.stage(changes);
+    StateSummary after = slot.finish(changes);
     tables.commit(changes);
+    committed = tables.freeze();
     slot = nextSlot();
     return after;
   }
 
+  /** The state after the last slot. The open one has changed the {@link #tables} already. */
+  Tables committed() {
+    return committed;
+  }
+
   /** Begins the slot anew. */
   void discard() {
+    restore.run();
     slot = nextSlot();
   }
 }

@@ -22,9 +22,10 @@ class PlaceTest {
     place = tables.find(Table.DATA, KEY).orElseThrow().place();
   }
 
-  private void commitAfter(Changes changes, Tables to, String value) {
-    changes.set(Table.DATA, KEY, Optional.of(Bytes.utf8(value)), place);
-    to.commit(changes);
+  private void commitAfter(Changes changes, String value) {
+    tables.commit(changes);
+    tables.set(Table.DATA, KEY, Optional.of(Bytes.utf8(value)), place);
+    tables.commit(new Changes());
   }
 
   private static Map<String, String> records(Tables tables) {
@@ -38,14 +39,14 @@ class PlaceTest {
     Changes changes = new Changes();
     changes.put(Table.DATA, Bytes.utf8("a"), Bytes.utf8("one"));
 
-    commitAfter(changes, tables, "new");
+    commitAfter(changes, "new");
 
     assertEquals(Map.of("a", "one", "b", "new"), records(tables));
   }
 
   @Test
   void aLongerValueIsCounted() {
-    commitAfter(new Changes(), tables, "longer");
+    commitAfter(new Changes(), "longer");
 
     assertEquals(Map.of("b", "longer"), records(tables));
     assertEquals(tables.copy().footprint(), tables.footprint());
@@ -56,17 +57,16 @@ class PlaceTest {
     Changes changes = new Changes();
     changes.delete(Table.DATA, KEY);
 
-    commitAfter(changes, tables, "new");
+    commitAfter(changes, "new");
 
     assertEquals(Map.of("b", "new"), records(tables));
   }
 
   @Test
   void aRecordOfClearedTablesComesBack() {
-    Changes changes = new Changes();
-    changes.clearKeys();
+    tables.clearKeys();
 
-    commitAfter(changes, tables, "new");
+    commitAfter(new Changes(), "new");
 
     assertEquals(Map.of("b", "new"), records(tables));
   }
@@ -75,27 +75,29 @@ class PlaceTest {
   void frozenTablesKeepTheOldValue() {
     Tables frozen = tables.freeze();
 
-    commitAfter(new Changes(), tables, "new");
+    commitAfter(new Changes(), "new");
 
     assertEquals(Map.of("b", "old"), records(frozen));
     assertEquals(Map.of("b", "new"), records(tables));
   }
 
   @Test
-  void aForkLeavesItsOriginAlone() {
-    Tables fork = tables.fork();
+  void aMarkKeepsTheOldValueEachTime() {
+    Runnable restore = tables.mark(Table::isOfKeys);
 
-    commitAfter(new Changes(), fork, "new");
-
-    assertEquals(Map.of("b", "old"), records(tables));
-    assertEquals(Map.of("b", "new"), records(fork));
+    for (int i = 0; i < 2; i++) {
+      commitAfter(new Changes(), "new");
+      assertEquals(Map.of("b", "new"), records(tables));
+      restore.run();
+      assertEquals(Map.of("b", "old"), records(tables));
+    }
   }
 
   @Test
   void frozenLeavesKeepTheOldValue() {
     Tables seen = new Tables();
     try (FrozenLeaves frozen = tables.leaves()) {
-      commitAfter(new Changes(), tables, "new");
+      commitAfter(new Changes(), "new");
       frozen.forEach(seen::put);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,15 +21,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Rules;
 
-/** A staged table behaves like a sorted map with ranks, and deleted records cost it nothing. */
-class StagedTableTest {
+/** A logged table behaves like a sorted map with ranks, and deleted records cost it nothing. */
+class LoggedTableTest {
   private static final Table TABLE = Table.ELEMENTS;
   private static final int KEYS = 3_000;
 
   private final Tables tables = new Tables();
   private final Undo undo = new Undo();
   private TreeMap<Bytes, Bytes> map = new TreeMap<>();
-  private StagedTable staged = new StagedTable(tables, TABLE, undo, false);
+  private LoggedTable logged = new LoggedTable(tables, TABLE, undo);
   private SplittableRandom random = new SplittableRandom(1);
   private long digest;
 
@@ -37,16 +39,15 @@ class StagedTableTest {
 
   private void put(int number, int valueBytes) {
     Bytes value = Bytes.of(new byte[valueBytes]);
-    staged.put(key(number), value);
+    logged.put(key(number), value);
     map.put(key(number), value);
   }
 
   private void commit() {
-    Changes changes = new Changes();
-    digest += staged.stage(changes);
-    tables.commit(changes);
+    digest += logged.digestChange();
+    tables.commit(new Changes());
     assertEquals(tables.footprint(), undo.budget().growth());
-    staged = new StagedTable(tables, TABLE, undo, false);
+    logged = new LoggedTable(tables, TABLE, undo);
   }
 
   private static List<Map.Entry<Bytes, Bytes>> first(int count, Consumer<Tables.Visitor> scan) {
@@ -65,11 +66,11 @@ class StagedTableTest {
     if (kind < 60) {
       put(at, random.nextInt(3) * 600);
     } else if (kind < 96) {
-      staged.delete(key(at));
+      logged.delete(key(at));
       map.remove(key(at));
     } else {
       Bytes last = key(at + random.nextInt(kind == 99 ? 200 : 10));
-      staged.cut(key(at), last);
+      logged.cut(key(at), last);
       map.subMap(key(at), true, last, true).clear();
     }
   }
@@ -89,16 +90,16 @@ class StagedTableTest {
 
   private void compareAtAnyKey() {
     Bytes key = key(random.nextInt(KEYS));
-    assertEquals(map.size(), staged.size());
-    assertEquals(Optional.ofNullable(map.get(key)), staged.get(key));
-    assertEquals(map.headMap(key).size(), staged.rank(key));
+    assertEquals(map.size(), logged.size());
+    assertEquals(Optional.ofNullable(map.get(key)), logged.get(key));
+    assertEquals(map.headMap(key).size(), logged.rank(key));
     if (map.ceilingKey(key) != null) {
-      assertEquals(map.ceilingKey(key), staged.keyAt(staged.rank(key)));
+      assertEquals(map.ceilingKey(key), logged.keyAt(logged.rank(key)));
     }
-    assertEquals(first(9, map.tailMap(key)), first(9, visitor -> staged.scan(key, visitor)));
+    assertEquals(first(9, map.tailMap(key)), first(9, visitor -> logged.scan(key, visitor)));
     assertEquals(
         first(9, map.headMap(key, false).descendingMap()),
-        first(9, visitor -> staged.scanDown(key, visitor)));
+        first(9, visitor -> logged.scanDown(key, visitor)));
   }
 
   private void compareStored() {
@@ -140,12 +141,12 @@ class StagedTableTest {
     }
     commit();
     for (int i = 1; i < KEYS - 1; i++) {
-      staged.delete(key(i));
+      logged.delete(key(i));
     }
 
     long before = tables.steps();
-    assertEquals(2, first(9, visitor -> staged.scan(Bytes.EMPTY, visitor)).size());
-    assertEquals(2, first(9, visitor -> staged.scanDown(key(KEYS), visitor)).size());
+    assertEquals(2, first(9, visitor -> logged.scan(Bytes.EMPTY, visitor)).size());
+    assertEquals(2, first(9, visitor -> logged.scanDown(key(KEYS), visitor)).size());
 
     assertTrue(tables.steps() - before < 10, "steps: " + (tables.steps() - before));
   }
@@ -157,14 +158,12 @@ class StagedTableTest {
     }
     commit();
     long memory = tables.memory();
-    staged.cut(key(5), key(29_994));
-    Changes changes = new Changes();
-    staged.stage(changes);
 
     List<Bytes> seen = new ArrayList<>();
     try (FrozenLeaves frozen = tables.leaves()) {
       long before = tables.steps();
-      tables.commit(changes);
+      logged.cut(key(5), key(29_994));
+      commit();
       assertTrue(tables.steps() - before < 200, "steps: " + (tables.steps() - before));
       frozen.forEach(leaf -> leaf.forEach((key, value) -> seen.add(key)));
     }
@@ -176,29 +175,55 @@ class StagedTableTest {
   }
 
   @Test
-  void aRangeOfDeletionsHasOnePriceHoweverItIsMade() {
-    for (int i = 0; i < 100; i++) {
-      put(i, 0);
-    }
+  void aCommandPaysForOldValuesAsFarAsNewOnesTakeTheirPlace() {
+    IntStream.range(0, 100).forEach(i -> put(i, 1000));
     commit();
-    long range = Rules.NEWEST.prices().heap().record() + key(10).size();
+    Bytes value = Bytes.of(new byte[1000]);
+    long entry = Rules.NEWEST.prices().heap().oldRecord() + key(0).size();
 
-    assertEquals(range, priceOf(table -> table.cut(key(10), key(12))));
-    assertEquals(range, priceOf(table -> List.of(10, 11, 12).forEach(i -> table.delete(key(i)))));
-    assertEquals(range, priceOf(table -> List.of(12, 11, 10).forEach(i -> table.delete(key(i)))));
-    assertEquals(2 * range, priceOf(table -> List.of(10, 12).forEach(i -> table.delete(key(i)))));
+    assertEquals(entry, keptFor(table -> table.cut(key(10), key(49))));
+    assertEquals(entry, keptFor(table -> table.put(key(100), value)));
+    assertEquals(entry + 1000, keptFor(table -> table.put(key(5), value)));
+    assertEquals(
+        2 * entry + 1000,
+        keptFor(
+            table -> {
+              table.cut(key(50), key(89));
+              table.put(key(200), value);
+            }));
   }
 
-  private long priceOf(Consumer<StagedTable> change) {
+  private long keptFor(Consumer<LoggedTable> change) {
     Undo own = new Undo();
-    change.accept(new StagedTable(tables, TABLE, own, false));
-    return own.budget().needed();
+    long kept =
+        own.atomically(
+            () -> {
+              change.accept(new LoggedTable(tables, TABLE, own));
+              return own.kept();
+            });
+    assertEquals(0, own.budget().staged() + own.kept());
+    return kept;
+  }
+
+  @Test
+  void aVisitorThatChangesTheTableEndsItsScan() {
+    IntStream.range(0, 3).forEach(i -> put(i, 0));
+
+    assertThrows(
+        ConcurrentModificationException.class,
+        () ->
+            logged.scan(
+                Bytes.EMPTY,
+                (key, value) -> {
+                  logged.delete(key);
+                  return true;
+                }));
   }
 
   @ParameterizedTest
   @CsvSource({"8, 120", "9, 40"})
   void fromLevel9OnAChangeIsChargedOnceHoweverManyActionsUndoIt(int level, long bytes) {
-    Undo own = new Undo(Rules.of(level));
+    Undo own = new Undo(Rules.of(level), Undo.Tariff.OF_LOG);
 
     own.atomically(
         () -> {

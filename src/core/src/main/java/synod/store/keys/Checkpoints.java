@@ -1,0 +1,74 @@
+package synod.store.keys;
+
+import synod.commands.Database;
+import synod.store.tables.SlotBudget;
+import synod.store.tables.Undo;
+
+/**
+ * Runs one command {@linkplain Database#inParts in parts}. Each change leaves an entry in the undo
+ * log and perhaps a key in the slot, and the garbage collector copies these again and again. So the
+ * first checkpoint logs the keys as frozen trees, and each later one drops the entries since then.
+ *
+ * <ol>
+ *   <li>The command stays atomic: if it fails, the slot goes on with the frozen trees.
+ *   <li>The log of commands alone decides where the checkpoints are.
+ *   <li>The frozen trees keep the leaves that change. Without room for that there is no checkpoint,
+ *       and the command runs as any other.
+ * </ol>
+ */
+final class Checkpoints {
+  private final Keyspace slot;
+  private final SlotBudget budget;
+  private final Undo undo;
+
+  private Checkpoints(Keyspace slot) {
+    this.slot = slot;
+    this.budget = slot.budget();
+    this.undo = slot.undo();
+  }
+
+  static long run(Keyspace slot, int count, int step, Database.Part part) {
+    boolean mayFreeze =
+        count > step
+            && slot.rules().takesLargeCommands()
+            && slot.limit().hasRoomForCopies(count * slot.prices().heap().copiedPerItem());
+    return mayFreeze ? new Checkpoints(slot).run(count, step, part) : part.run(0, count);
+  }
+
+  private long run(int count, int step, Database.Part part) {
+    long sum = 0;
+    long before = held();
+    Runnable checkpoint = null;
+    for (int from = 0; from < count; from += step) {
+      if (held() - before > slot.prices().heap().part()) {
+        if (checkpoint == null) {
+          checkpoint = first();
+        } else {
+          checkpoint.run();
+        }
+        before = held();
+      }
+      sum += part.run(from, Math.min(count, from + step));
+    }
+    return sum;
+  }
+
+  private long held() {
+    return budget.staged() + (slot.rules().chargesForUndoLog() ? undo.kept() : 0);
+  }
+
+  /** Makes the first checkpoint, and returns how to make the next ones. */
+  private Runnable first() {
+    budget.report();
+    slot.checkpoint(true);
+    undo.add(0, slot.events().mark());
+    undo.add(0, slot.memory().mark());
+    Runnable forget = undo.forgetLater();
+    long used = slot.memory().used();
+    return () -> {
+      slot.checkpoint(false);
+      forget.run();
+      budget.hold(slot.memory().used() - used);
+    };
+  }
+}

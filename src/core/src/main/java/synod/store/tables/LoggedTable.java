@@ -1,0 +1,279 @@
+package synod.store.tables;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import synod.base.Bytes;
+import synod.base.Prices;
+import synod.store.tables.Tables.Found;
+import synod.store.tables.Tables.Visitor;
+
+/**
+ * One of the {@link Tables}, as the commands of a slot use it. A change goes into the tree at once,
+ * and the {@link Undo} log keeps the old records until the command ends. This class also counts the
+ * work, and what the changes add to the digest of the state.
+ *
+ * <p>Nothing else may change the table while this object is in use.
+ */
+public final class LoggedTable {
+  private final Tables tables;
+  private final Table table;
+  private final Undo undo;
+
+  /** Null until the first change. */
+  private Undo.@Nullable Charges charges;
+
+  /** The key of the last search. A command mostly reads a record and then changes it. */
+  private @Nullable Bytes sought;
+
+  private Optional<Found> found = Optional.empty();
+
+  private long digestChange;
+  private long visited;
+  private long searches;
+  private long bytes;
+  private long cut;
+  private long written;
+
+  public LoggedTable(Tables tables, Table table, Undo undo) {
+    this.tables = tables;
+    this.table = table;
+    this.undo = undo;
+  }
+
+  /** The size of a record in bytes; 0 if there is none. */
+  public static int sizeOf(Optional<Bytes> record) {
+    return record.isPresent() ? record.get().size() : 0;
+  }
+
+  // ---------------------------------------------------------------- counts
+
+  /** What the changes so far add to the digest of the state. */
+  public long digestChange() {
+    return digestChange;
+  }
+
+  /** How many records all scans have visited. */
+  public long visited() {
+    return visited;
+  }
+
+  /** What all searches, scans and changes have cost, in steps of a script. */
+  public long work() {
+    Prices.Steps steps = undo.prices().steps();
+    return steps.visit() * visited
+        + steps.search() * searches
+        + bytes / steps.copiedBytesPerStep()
+        + cut;
+  }
+
+  /** The memory of all records that were put, in bytes. */
+  public long written() {
+    return written;
+  }
+
+  /** Adds a search that copies so many bytes to the {@link #work}. */
+  public void countSearch(int copied) {
+    searches++;
+    worked(undo.prices().steps().search(), copied);
+  }
+
+  /** The same for a record that a scan visits. */
+  public void countVisit(Bytes key, Bytes value) {
+    visited++;
+    worked(undo.prices().steps().visit(), key.size() + value.size());
+  }
+
+  private void worked(int steps, int copied) {
+    bytes += copied;
+    undo.budget().worked(steps + (long) copied / undo.prices().steps().copiedBytesPerStep());
+  }
+
+  // ---------------------------------------------------------------- searches
+
+  /** The number of records. */
+  public long size() {
+    return tables.size(table);
+  }
+
+  public Optional<Bytes> get(Bytes key) {
+    if (!key.equals(sought)) {
+      found = tables.find(table, key);
+      sought = key;
+    }
+    Optional<Bytes> value = found.map(Found::value);
+    countSearch(sizeOf(value));
+    return value;
+  }
+
+  /** The number of records before a key. */
+  public long rank(Bytes key) {
+    countSearch(0);
+    return tables.rank(table, key);
+  }
+
+  /** The key that has so many records before it. There must be one. */
+  public Bytes keyAt(long rank) {
+    if (rank < 0 || rank >= size()) {
+      throw new IndexOutOfBoundsException(rank);
+    }
+    Bytes key = tables.keyAt(table, rank);
+    countSearch(key.size());
+    return key;
+  }
+
+  /** The sum of the {@link Footprint}s of so many records from a rank on. It copies no value. */
+  public long footprint(long rank, long count) {
+    return count == 0 ? 0 : tables.footprint(table, keyAt(rank), count);
+  }
+
+  // ---------------------------------------------------------------- scans
+
+  /** Visits the records from this key on. The visitor must not change the table. */
+  public void scan(Bytes from, Visitor visitor) {
+    tables.scan(table, from, counted(visitor));
+  }
+
+  /** Visits the records before this key, the last one first. */
+  public void scanDown(Bytes before, Visitor visitor) {
+    tables.scanDown(table, before, counted(visitor));
+  }
+
+  /** Visits the record with this rank, and then those after or before it. */
+  public void scanFrom(long rank, boolean descending, Visitor visitor) {
+    if (descending) {
+      scanDown(Tables.after(keyAt(rank)), visitor);
+    } else {
+      scan(keyAt(rank), visitor);
+    }
+  }
+
+  private Visitor counted(Visitor visitor) {
+    return (key, value) -> {
+      countVisit(key, value);
+      return visitor.visit(key, value);
+    };
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  public void put(Bytes key, Bytes value) {
+    countSearch(value.size());
+    written += key.size() + value.size() + Tables.RECORD_OVERHEAD;
+    replace(key, Optional.of(value));
+  }
+
+  public void delete(Bytes key) {
+    holdCopiesOf(key);
+    replace(key, Optional.empty());
+  }
+
+  /** Deletes the records from one key to another, with both. */
+  public void cut(Bytes first, Bytes last) {
+    long before = size();
+    if (first.equals(last)) {
+      delete(first);
+    } else {
+      holdCopiesOf(first);
+      holdCopiesOf(last);
+      cutRange(first, last);
+    }
+    countSearch(0);
+    cut += before - size();
+  }
+
+  /** Deletes {@code count} records from a rank on. They must exist, and be at least one. */
+  public void cut(long rank, long count) {
+    Bytes first = keyAt(rank);
+    cut(first, count == 1 ? first : keyAt(rank + count - 1));
+  }
+
+  /** Deletes records that exist. Those that follow each other are cut out together. */
+  public void delete(List<Bytes> keys) {
+    List<Bytes> sorted = new ArrayList<>(keys);
+    Collections.sort(sorted);
+    long[] ranks =
+        sorted.size() == 1 ? new long[1] : sorted.stream().mapToLong(this::rank).toArray();
+    int first = 0;
+    for (int next = 1; next <= ranks.length; next++) {
+      if (next == ranks.length || ranks[next] != ranks[next - 1] + 1) {
+        cut(sorted.get(first), sorted.get(next - 1));
+        first = next;
+      }
+    }
+  }
+
+  /** Deletes one record after the other. */
+  public void deleteAll() {
+    List<Bytes> keys = new ArrayList<>();
+    scan(Bytes.EMPTY, (key, value) -> keys.add(key));
+    keys.forEach(this::delete);
+  }
+
+  /** A command without room for the copies is refused. They would end every replica. */
+  private void holdCopiesOf(Bytes removed) {
+    if (removed.size() > undo.prices().heap().longName() && undo.isActive()) {
+      undo.budget().hold((long) undo.prices().heap().copiesOfName() * removed.size());
+      undo.add(0, () -> {}); // checks the budget before the first copy is made
+    }
+  }
+
+  private Undo.Charges charges() {
+    if (charges == null) {
+      charges = undo.chargesFor(tables, table);
+    }
+    return charges;
+  }
+
+  private void replace(Bytes key, Optional<Bytes> next) {
+    Undo.Charges log = charges();
+    Optional<Bytes> last = write(key, next);
+    undo.budget().grow(key.size(), last, next);
+    log.replaced(key, last, next, () -> write(key, last));
+  }
+
+  /** Returns the old value. */
+  private Optional<Bytes> write(Bytes key, Optional<Bytes> next) {
+    Optional<Bytes> last;
+    if (key.equals(sought)) {
+      last = found.map(Found::value);
+      tables.set(table, key, next, found.isPresent() ? found.get().place() : null);
+    } else {
+      last = tables.exchange(table, key, next);
+    }
+    forgetSearch();
+    digestChange += table.isInDigest() ? Hash64.change(table.seed(), key, last, next) : 0;
+    return last;
+  }
+
+  private void forgetSearch() {
+    sought = null;
+    found = Optional.empty();
+  }
+
+  private void cutRange(Bytes first, Bytes last) {
+    Undo.Charges log = charges();
+    List<Records> gone = new ArrayList<>();
+    forgetSearch();
+    tables.cut(
+        table,
+        first,
+        last,
+        leaf -> {
+          digestChange -= leaf.digest();
+          undo.budget().shrink(leaf.footprint());
+          if (undo.isActive()) {
+            gone.add(leaf);
+          }
+        });
+    log.cut(first, last, gone, () -> gone.forEach(this::putBack));
+  }
+
+  private void putBack(Records leaf) {
+    forgetSearch();
+    digestChange += leaf.digest();
+    tables.putBack(leaf);
+  }
+}
