@@ -114,6 +114,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param part a command that runs in parts makes a checkpoint when its changes take so much
    * @param copiedPerItem the room that each item of such a command needs
    * @param longString a record of this size is changed in place from its second change in a slot
+   * @param largeString a script or a transaction keeps as few copies of such a record as it can
    * @param smallHeap only a larger heap has a {@link #scale} below its size; none below level 9
    */
   public record Heap(
@@ -135,6 +136,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       long part,
       long copiedPerItem,
       int longString,
+      int largeString,
       long smallHeap) {
     private static Heap of(int level) {
       return new Heap(
@@ -156,6 +158,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* part= */ 512 << 10,
           /* copiedPerItem= */ 8 << 10,
           /* longString= */ since(level, 9, 256, 0),
+          /* largeString= */ since(level, 9, 1 << 20, 0),
           /* smallHeap= */ level >= 9 ? 1L << 30 : 1L << 60);
     }
 

@@ -189,6 +189,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.DRAFTS;
   }
 
+  /** {@code BITOP} reads long strings block by block, and pays only for the copies. */
+  public boolean combinesBitsInBlocks() {
+    return level >= Level.DRAFTS;
+  }
+
   /** A cursor tells where its scan continues. */
   public boolean cursorsHaveBlocks() {
     return level >= Level.RANKS;

@@ -55,6 +55,24 @@ final class DraftsTest {
           "copy s t replace",
           "rename t s");
 
+  private static final List<String> OF_LARGE =
+      List.of(
+          "setbit s # 1",
+          "setrange t # text#",
+          "append s #",
+          "pexpire t 1#",
+          "rename s t",
+          "rename t s",
+          "copy s t",
+          "copy t s",
+          "bitop xor s s t",
+          "bitop not t s",
+          "bitop and t t s",
+          "scan 0");
+
+  private static final List<String> PARTS =
+      List.of("getrange s 0 3100", "getrange t 0 3100", "strlen s", "getrange t -9 -1", "pttl t");
+
   private final StateMachineFixture state = new StateMachineFixture();
 
   @AfterEach
@@ -83,7 +101,7 @@ final class DraftsTest {
   @ValueSource(
       strings = {
         "setbit s #000 1",
-        "setbit s #000 1,pexpire s 1#,strlen s,type s,scan 0",
+        "setbit s #000 1,pexpire s 1#,strlen s,type s,scan 0,object encoding s",
         "setrange s #00 x",
         "append s #",
         "bitfield s incrby u8 #0 1 incrby u8 99999000 1",
@@ -103,6 +121,100 @@ final class DraftsTest {
     assertTrue(answer instanceof Answer.Replied, answer::toString);
     List<Reply> replies = ((Reply.Array) ((Answer.Replied) answer).reply()).items();
     assertTrue(replies.stream().noneMatch(Reply.Failure.class::isInstance));
+  }
+
+  /** The limits are the defaults for strings of 12.5 MB and a heap of 640 MiB, divided by ten. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "setbit s% #000 1",
+        "rename s0 t,rename t s0",
+        "setbit s0 #000 1,move s0 1,select 1,move s0 0,select 0",
+        "bitop xor t s0 s1",
+        "bitop or s0 s0 s1"
+      })
+  void thirtyChangesOfLargeStringsFitIntoOneTransaction(String requests) {
+    var limits = new CommandLimits(2_500_000, 1 << 20, 16 << 20);
+    state.apply(
+        new Command.Announce(
+            new ReplicaId(1), new Command.Capacity(25 << 20, 64 << 20, 1 << 20, limits)));
+    IntStream.range(0, 8).forEach(i -> state.apply(call("setbit s" + i + " 9999999 1")));
+
+    Answer answer =
+        state.applyOne(
+            transaction(
+                IntStream.rangeClosed(1, 30)
+                    .mapToObj(i -> requests.replace("#", "" + i).replace("%", "" + i % 8))
+                    .flatMap(some -> Stream.of(some.split(",")))));
+
+    assertTrue(answer instanceof Answer.Replied, answer::toString);
+    List<Reply> replies = ((Reply.Array) ((Answer.Replied) answer).reply()).items();
+    assertTrue(replies.stream().noneMatch(Reply.Failure.class::isInstance), answer::toString);
+  }
+
+  /** Alone in their slots, the calls neither change a stored record nor drop an undo action. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void transactionsOnLargeStringsDoWhatTheirCallsDoAlone(int seed) {
+    Random random = new Random(seed);
+    StateMachineFixture alone = new StateMachineFixture();
+    List<Reply> between = new ArrayList<>();
+    List<Reply> expected = new ArrayList<>();
+    var limits = new CommandLimits(25_000_000, 150_000, 64 << 20);
+    var capacity = new Command.Capacity(100 << 20, 1L << 30, 25 << 20, limits);
+    for (StateMachineFixture of : List.of(state, alone)) {
+      of.apply(new Command.Announce(new ReplicaId(1), capacity));
+      of.apply(call("setrange s 1100000 s"), call("setrange t 1050000 t"));
+    }
+    state.machine().observeWith(partsBetween(between));
+
+    for (int slot = 0; slot < 10; slot++) {
+      List<Command> commands = new ArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        List<String> calls = Stream.generate(() -> request(OF_LARGE, random)).limit(6).toList();
+        PARTS.forEach(read -> expected.add(alone.call(read)));
+        if (random.nextInt(3) == 0) {
+          commands.add(undone(calls.stream()));
+        } else {
+          commands.add(transaction(calls.stream()));
+          calls.forEach(request -> alone.apply(call(request)));
+        }
+      }
+      state.apply(commands.toArray(Command[]::new));
+      for (String key : List.of("s", "t")) {
+        assertEquals(alone.call("digest " + key), state.call("digest " + key), "slot " + slot);
+      }
+    }
+
+    assertTrue(expected.equals(between));
+  }
+
+  /** Level 8 reads each string whole. */
+  @ParameterizedTest
+  @ValueSource(strings = {"and t a b", "or t b a none", "xor t a b a b a", "not t a"})
+  void bitsThatAreCombinedInBlocksHaveTheSameResult(String operation) {
+    StateMachineFixture whole = new StateMachineFixture();
+    Command[] commands =
+        Stream.of(
+                "setrange a 65530 across-a-border",
+                "setrange a 200000 end",
+                "setrange b 65533 within-the-other",
+                "setrange b 131071 x",
+                "bitop " + operation)
+            .map(DraftsTest::call)
+            .toArray(Command[]::new);
+
+    assertEquals(whole.applyAt(8, commands), state.apply(commands));
+    assertTrue(whole.call("get t").equals(state.call("get t")));
+  }
+
+  private static InterimState.Observer partsBetween(List<Reply> values) {
+    return new InterimState.Observer() {
+      @Override
+      public void before(CommandId command, InterimState interim) {
+        PARTS.forEach(read -> values.add(interim.read(argumentsOf(read), LIMITS).orElseThrow()));
+      }
+    };
   }
 
   @Test
@@ -139,7 +251,11 @@ final class DraftsTest {
   }
 
   private static String request(Random random) {
-    String request = REQUESTS.get(random.nextInt(REQUESTS.size()));
+    return request(REQUESTS, random);
+  }
+
+  private static String request(List<String> requests, Random random) {
+    String request = requests.get(random.nextInt(requests.size()));
     while (request.contains("#")) {
       request = request.replaceFirst("#", "" + (1 + random.nextInt(3000)));
     }
@@ -147,8 +263,7 @@ final class DraftsTest {
   }
 
   /** Fails after its changes, since its replies are too large. */
-  private static Command undone(Random random) {
-    Stream<String> changes = Stream.generate(() -> request(random)).limit(8);
+  private static Command undone(Stream<String> changes) {
     return transaction(Stream.concat(changes, Stream.of("setrange u 200000 x", "get u")));
   }
 
@@ -171,7 +286,10 @@ final class DraftsTest {
       List<Command> commands = new ArrayList<>();
       List<Answer> answers = new ArrayList<>();
       for (int i = 0; i < 40; i++) {
-        Command command = random.nextInt(5) == 0 ? undone(random) : call(request(random));
+        Command command =
+            random.nextInt(5) == 0
+                ? undone(Stream.generate(() -> request(random)).limit(8))
+                : call(request(random));
         commands.add(command);
         expected.add(alone.call("get s"));
         answers.add(alone.applyOne(command));

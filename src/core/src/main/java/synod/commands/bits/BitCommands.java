@@ -14,7 +14,6 @@ import synod.commands.Database;
 import synod.commands.Decimal;
 import synod.commands.Reply;
 import synod.commands.StringParts;
-import synod.commands.WorkLimit;
 import synod.commands.usage.Access;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -103,7 +102,7 @@ public final class BitCommands {
 
   private static Reply combine(Arguments arguments, Database database) {
     BitOperation operation = BitOperation.read(arguments, database.rules());
-    byte[] result = operation.of(arguments.map(3, database::string), new WorkLimit(database));
+    byte[] result = operation.of(arguments.map(3, database::string), database);
     Database.Key target = database.key(arguments.get(2));
     if (result.length == 0) {
       target.delete();

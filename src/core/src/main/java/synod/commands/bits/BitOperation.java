@@ -2,9 +2,11 @@ package synod.commands.bits;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.Database;
 import synod.commands.StringParts;
 import synod.commands.WorkLimit;
 
@@ -26,6 +28,9 @@ enum BitOperation {
   ANDOR,
   /** The bits that exactly one string has. */
   ONE;
+
+  /** So many bytes of each string stay in the cache of the processor while they are combined. */
+  private static final int BLOCK = 64 << 10;
 
   /** Reads the operation of a request, and checks the number of its strings. */
   static BitOperation read(Arguments arguments, Rules rules) {
@@ -49,7 +54,45 @@ enum BitOperation {
   }
 
   /** The result is as long as the longest string. */
-  byte[] of(List<StringParts> sources, WorkLimit work) {
+  byte[] of(List<StringParts> sources, Database database) {
+    WorkLimit work = new WorkLimit(database);
+    int longest = sources.stream().mapToInt(StringParts::length).max().orElseThrow();
+    if (longest <= BLOCK || !database.rules().combinesBitsInBlocks()) {
+      int bytesPerStep = work.prices().steps().bitmapBytesPerStep();
+      return combine(sources, length -> work.spend(length / bytesPerStep));
+    }
+    byte[] result = new byte[longest];
+    for (int from = 0; from < longest; from += BLOCK) {
+      int start = from;
+      List<StringParts> blocks =
+          sources.stream().<StringParts>map(source -> new Block(source, start)).toList();
+      byte[] block =
+          combine(blocks, length -> work.spend(1)); // the copy is charged, and covers the rest
+      System.arraycopy(block, 0, result, from, block.length);
+    }
+    return result;
+  }
+
+  /** The part of a string from an offset on, up to the size of a block. */
+  private record Block(StringParts whole, int start) implements StringParts {
+    @Override
+    public boolean exists() {
+      return whole.exists();
+    }
+
+    @Override
+    public int length() {
+      return Math.max(0, Math.min(BLOCK, whole.length() - start));
+    }
+
+    @Override
+    public byte[] read(int from, int to) {
+      return whole.read(start + from, start + to);
+    }
+  }
+
+  /** {@code work} gets the length of each string before it is read. */
+  private byte[] combine(List<StringParts> sources, IntConsumer work) {
     int longest = sources.stream().mapToInt(StringParts::length).max().orElseThrow();
     int shortest = sources.stream().mapToInt(StringParts::length).min().orElseThrow();
     byte[] result = new byte[longest];
@@ -68,12 +111,12 @@ enum BitOperation {
     return result;
   }
 
-  private static byte[] read(StringParts source, WorkLimit work) {
+  private static byte[] read(StringParts source, IntConsumer work) {
     return read(source, source.length(), work);
   }
 
-  private static byte[] read(StringParts source, int length, WorkLimit work) {
-    work.spend(length / work.prices().steps().bitmapBytesPerStep());
+  private static byte[] read(StringParts source, int length, IntConsumer work) {
+    work.accept(length);
     return source.read(0, length);
   }
 

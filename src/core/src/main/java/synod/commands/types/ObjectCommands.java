@@ -42,7 +42,8 @@ public final class ObjectCommands {
                   Keys.SECOND,
                   O_1,
                   "key: the encoding that Redis would choose for a large value of its type",
-                  ofKey(key -> Reply.text(encoding(key))))
+                  (arguments, database) ->
+                      ofKey(key -> Reply.text(encoding(key, database))).run(arguments, database))
               .in(Category.KEYSPACE)
               .tellsNoValue()
               .leavesIdle(),
@@ -109,12 +110,17 @@ public final class ObjectCommands {
     };
   }
 
-  private static String encoding(Database.Key key) {
+  private static boolean isInteger(Database.Key key, Database database) {
+    boolean isTooLong =
+        database.rules().changesStringsInPlace()
+            && database.string(key.name()).length() > Long.toString(Long.MIN_VALUE).length();
+    return !isTooLong
+        && key.string().map(Decimal::parse).filter(OptionalLong::isPresent).isPresent();
+  }
+
+  private static String encoding(Database.Key key, Database database) {
     return switch (key.type().orElseThrow()) {
-      case STRING ->
-          key.string().map(Decimal::parse).filter(OptionalLong::isPresent).isPresent()
-              ? "int"
-              : "raw";
+      case STRING -> isInteger(key, database) ? "int" : "raw";
       case SORTED_SET -> "skiplist";
       case HASH, SET -> "hashtable";
       case LIST -> "quicklist";

@@ -254,7 +254,7 @@ public record SlotEvents(
       for (StagedKey key : touched) {
         String what = key.header().isPresent() || isOfStore(event) ? event : "del";
         KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
-        if (key.draftBytes() == 0) {
+        if (key.draftBytes() == 0 && (key.bulkyBytes() == 0 || !undo.isNested())) {
           add(change, key);
         } else {
           add(change.superseded(), key);
@@ -269,7 +269,7 @@ public record SlotEvents(
     }
 
     /**
-     * Gives the last change of each {@link Draft} its record. No command may be running.
+     * Gives the last change of each draft or large string its record. No command may be running.
      *
      * @param isLast whether the slot ends. Until then, records are copied only while there is room
      */
@@ -280,7 +280,7 @@ public record SlotEvents(
       List<Drafted> due = drafted.subList(isLast ? 0 : passedDrafts, drafted.size());
       due.removeIf(each -> !isOpen(each));
       for (Drafted each : due) {
-        if (isLast || recordBytes + each.key().draftBytes() <= MAX_RECORD_BYTES) {
+        if (isLast || recordBytes + each.key().bulkyBytes() <= MAX_RECORD_BYTES) {
           KeyChange change = each.change().with(each.key().record());
           changes.set(each.place(), change);
           recordBytes += change.size();

@@ -3,8 +3,10 @@ package synod.store.keys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
@@ -22,6 +24,7 @@ import synod.store.tables.SlotBudget;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
 import synod.store.tables.Tables;
+import synod.store.tables.Undo;
 
 /**
  * One key as the commands of a slot see and change it. An expired record counts as missing, unless
@@ -63,6 +66,12 @@ final class StagedKey implements Database.Key {
   /** Whether its space has it on the list of keys to write. */
   private boolean isListed;
 
+  /** The share of {@link #recordBefore} in the digest, once a draft has overwritten its value. */
+  private OptionalLong digestBefore = OptionalLong.empty();
+
+  /** The number of an action in the undo log that restores this key, or -1. */
+  private long logged = -1;
+
   /** The index of the last change in {@link SlotEvents}, or -1. */
   private int lastChange = -1;
 
@@ -92,6 +101,16 @@ final class StagedKey implements Database.Key {
   /** The bytes that the {@link #header} lacks. */
   int draftBytes() {
     return draft == null ? 0 : draft.length();
+  }
+
+  /** The bytes that an event should not keep before its command has ended; mostly 0. */
+  int bulkyBytes() {
+    return draft == null && isLarge(record) ? LoggedTable.sizeOf(record) : draftBytes();
+  }
+
+  private boolean isLarge(Optional<Bytes> some) {
+    return keys.rules().changesStringsInPlace()
+        && LoggedTable.sizeOf(some) >= keys.prices().heap().largeString();
   }
 
   StoredString.Source parts() {
@@ -172,6 +191,11 @@ final class StagedKey implements Database.Key {
   }
 
   private void replace(Optional<Bytes> next, @Nullable Draft nextDraft) {
+    replace(next, nextDraft, keptForUndo(nextDraft));
+  }
+
+  /** {@code keptOfDraft}: the bytes of the present draft that only the undo log has afterwards. */
+  private void replace(Optional<Bytes> next, @Nullable Draft nextDraft, int keptOfDraft) {
     if (!space.isDropped()) {
       keys.events().notifications().willChange(this);
       if (keys.side().watchesMissingKeys() && exists() != next.isPresent()) {
@@ -179,31 +203,45 @@ final class StagedKey implements Database.Key {
       }
     }
     Optional<Bytes> last = record;
-    int difference = count(next) - count(last);
-    space.changed(this, difference);
+    space.changed(this, count(next) - count(last));
     countMemory(last, next);
     Draft lastDraft = draft;
     if (lastDraft != null || nextDraft != null) {
       countMemory(last, lastDraft, -1);
       countMemory(next, nextDraft, 1);
     }
-    if (keys.undo().isActive()) {
-      keys.undo()
-          .addCharged(
-              keys.prices().heap().change(),
-              (long) keptForUndo(last, next) + keptForUndo(nextDraft),
-              () -> {
-                setRecord(last, lastDraft);
-                space.changed(this, -difference);
-                keys.events().forgetTouched();
-              });
-    }
+    long kept = (long) keptForUndo(last, next) + keptOfDraft;
     setRecord(next, nextDraft);
+    if (keys.undo().isActive()) {
+      log(last, lastDraft, kept);
+    }
     if (next.isPresent()) {
       keys.copied(next.get());
     }
     if (!space.isDropped()) {
       keys.events().touched(this);
+    }
+  }
+
+  /** A transaction that replaces a large value again and again keeps only the first one. */
+  private void log(Optional<Bytes> last, @Nullable Draft lastDraft, long kept) {
+    Runnable restore =
+        () -> {
+          space.changed(this, count(last) - count(record));
+          setRecord(last, lastDraft);
+          logged = -1;
+          keys.events().forgetTouched();
+        };
+    Undo undo = keys.undo();
+    Prices.Heap prices = keys.prices().heap();
+    if (keys.rules().changesStringsInPlace()
+        && kept >= prices.largeString()
+        && lastDraft == null // the undo of its writes would keep it anyway
+        && undo.isOfOuterEffect(logged)) {
+      undo.addPassing(prices.change(), kept, restore);
+    } else {
+      logged = undo.nextNumber();
+      undo.addCharged(prices.change(), kept, restore);
     }
   }
 
@@ -214,7 +252,7 @@ final class StagedKey implements Database.Key {
   }
 
   private int keptForUndo(@Nullable Draft next) {
-    return draft == null || (next != null && next.sharesArrayWith(draft)) ? 0 : draft.capacity();
+    return draft == null || (next != null && next.sharesArrayWith(draft)) ? 0 : draft.ownBytes();
   }
 
   /** Counts a draft that comes (1) or goes (-1), and the record that it will become. */
@@ -223,14 +261,15 @@ final class StagedKey implements Database.Key {
       int start = LoggedTable.sizeOf(header);
       int end = start + some.length();
       int nameBytes = space.space().prefix() + name.size();
-      keys.budget().hold(sign * ((long) some.capacity() + some.length()));
+      keys.budget().hold(sign * ((long) some.ownBytes() + some.length()));
       keys.budget().resize(nameBytes, sign > 0 ? start : end, sign > 0 ? end : start);
     }
   }
 
-  /** A deletion keeps the stored record, which the slot has counted when it read it. */
+  /** The slot has counted the stored record when it read it. Older levels count it again. */
   private int keptForUndo(Optional<Bytes> last, Optional<Bytes> next) {
-    return next.isEmpty() && keys.rules().takesLargeCommands()
+    return keys.rules().changesStringsInPlace()
+            || (next.isEmpty() && keys.rules().takesLargeCommands())
         ? sizeIfNew(last)
         : LoggedTable.sizeOf(last);
   }
@@ -320,7 +359,23 @@ final class StagedKey implements Database.Key {
   private boolean changesInPlace() {
     return keys.rules().changesStringsInPlace()
         && (draft != null || sizeIfNew(record) >= keys.prices().heap().longString())
-        && exists()
+        && isPlainString();
+  }
+
+  /**
+   * The same for a change that ends at this offset. A script or a transaction may go on with other
+   * large strings, so its first change is made in the copy that the slot has read.
+   */
+  private boolean changesInPlace(int end) {
+    return changesInPlace()
+        || (keys.undo().isNested()
+            && isLarge(record)
+            && isPlainString()
+            && end <= inPlace().limit());
+  }
+
+  private boolean isPlainString() {
+    return exists()
         && StoredValue.isString(record.orElseThrow())
         && !StoredValue.isLock(record.orElseThrow());
   }
@@ -345,22 +400,34 @@ final class StagedKey implements Database.Key {
 
   /** Gives the key another header, and overwrites a part of its value. */
   private void changeInPlace(Bytes header, int offset, byte[] part) {
-    int end = offset + part.length;
+    Draft next = draftUpTo(offset + part.length);
+    keys.addWork(part.length / keys.prices().steps().copiedBytesPerStep());
+    replace(Optional.of(header), next);
+    next.write(offset, part, keys.undo());
+  }
+
+  /** The value as a draft of at least this length. */
+  private Draft draftUpTo(int end) {
+    if (draft == null && sizeIfNew(record) == 0) {
+      if (digestBefore.isEmpty()) {
+        digestBefore = OptionalLong.of(digestChange(Optional.empty(), recordBefore));
+      }
+      return Draft.within(record.orElseThrow());
+    }
     Draft next =
         draft == null
             ? Draft.of(inPlace(), end, keys.maxValueBytes())
             : draft.grownTo(end, keys.maxValueBytes());
-    boolean isCopy = draft == null || !next.sharesArrayWith(draft);
-    keys.addWork(
-        (isCopy ? 2L * next.length() : part.length) / keys.prices().steps().copiedBytesPerStep());
-    replace(Optional.of(header), next);
-    next.write(offset, part, keys.undo());
+    if (draft == null || !next.sharesArrayWith(draft)) {
+      keys.addWork(2L * next.length() / keys.prices().steps().copiedBytesPerStep());
+    }
+    return next;
   }
 
   @Override
   public void overwrite(int offset, byte[] part) {
     long version = keys.nextVersion();
-    if (changesInPlace()) {
+    if (changesInPlace(offset + part.length)) {
       changeInPlace(StoredValue.header(version, expiry(), version), offset, part);
       return;
     }
@@ -375,7 +442,7 @@ final class StagedKey implements Database.Key {
     Expiry next = expiry.withinLog();
     if (!outlives(expiry)) {
       delete();
-    } else if (changesInPlace()) {
+    } else if (changesInPlace(0)) {
       long token = StoredValue.token(record.orElseThrow());
       changeInPlace(StoredValue.header(keys.nextVersion(), next, token), 0, new byte[0]);
     } else {
@@ -403,8 +470,14 @@ final class StagedKey implements Database.Key {
   public void renameTo(Database.Key target) {
     StagedKey to = (StagedKey) target;
     to.discardElements();
-    to.replace(live().map(bytes -> StoredValue.renamed(bytes, keys.nextVersion())));
-    replace(Optional.empty());
+    long version = keys.nextVersion();
+    if (changesInPlace(0) && bulkyBytes() > 0) {
+      to.replace(Optional.of(StoredValue.header(version, expiry(), version)), draftUpTo(0));
+      replace(Optional.empty(), null, 0);
+    } else {
+      to.replace(live().map(bytes -> StoredValue.renamed(bytes, version)));
+      replace(Optional.empty());
+    }
   }
 
   @Override
@@ -605,7 +678,14 @@ final class StagedKey implements Database.Key {
     }
     Bytes stored = space.space().stored(name);
     writeWhole(stored);
+    if (digestBefore.isPresent()) {
+      return digestChange(Optional.empty(), whole) - digestBefore.getAsLong();
+    }
     return isUnchanged ? 0 : space.space().digestChange(stored, recordBefore, whole);
+  }
+
+  private long digestChange(Optional<Bytes> from, Optional<Bytes> to) {
+    return space.space().digestChange(space.space().stored(name), from, to);
   }
 
   /**

@@ -19,7 +19,18 @@ public final class Undo {
   private final Tariff tariff;
   private final SlotBudget budget;
   private final List<Runnable> actions = new ArrayList<>();
+
+  /** Those of the actions that go when their effect has succeeded, the innermost last. */
+  private final List<Passing> passing = new ArrayList<>(0);
+
   private int depth;
+
+  /** How many actions there ever were, and how many when the innermost two effects began. */
+  private long added;
+
+  private long startOfInner;
+  private long startOfOuter;
+
   private long bytes;
 
   /** The price of the changes so far, beside their old values. */
@@ -82,6 +93,29 @@ public final class Undo {
     }
   }
 
+  private final class Passing implements Runnable {
+    private final int ofDepth = depth;
+    private final long size;
+    private Runnable action;
+    private boolean isDropped;
+
+    Passing(long size, Runnable action) {
+      this.size = size;
+      this.action = action;
+    }
+
+    @Override
+    public void run() {
+      action.run();
+    }
+
+    void drop() {
+      action = () -> {};
+      isDropped = true;
+      bytes -= size;
+    }
+  }
+
   public Undo(Rules rules, Tariff tariff) {
     this.rules = rules;
     this.tariff = tariff;
@@ -137,6 +171,7 @@ public final class Undo {
    */
   public void add(long size, Runnable action) {
     actions.add(action);
+    added++;
     bytes += size;
     if (bytes > maxBytes) {
       throw tooLarge();
@@ -148,6 +183,38 @@ public final class Undo {
   public void addCharged(int price, long size, Runnable action) {
     charged += price;
     add(size, action);
+  }
+
+  /** Whether the present effect is a part of another one, as a call in a script or transaction. */
+  public boolean isNested() {
+    return depth > 1;
+  }
+
+  /** The number of the next action, for {@link #isOfOuterEffect}. */
+  public long nextNumber() {
+    return added;
+  }
+
+  /** Whether an action that has not run was added since the effect around the present one began. */
+  public boolean isOfOuterEffect(long number) {
+    return isNested() && number >= startOfOuter;
+  }
+
+  /**
+   * Like {@link #addCharged}, for an action that only the present effect needs: an earlier one
+   * {@link #isOfOuterEffect of the outer effect} takes back the same. So its old value can go
+   * sooner.
+   */
+  public void addPassing(int price, long size, Runnable action) {
+    Passing entry = new Passing(size, action);
+    passing.add(entry);
+    addCharged(price, size, entry);
+  }
+
+  private void dropPassing() {
+    while (!passing.isEmpty() && passing.get(passing.size() - 1).ofDepth == depth) {
+      passing.remove(passing.size() - 1).drop();
+    }
   }
 
   /**
@@ -173,7 +240,11 @@ public final class Undo {
   }
 
   private Runnable takeLast() {
-    return actions.remove(actions.size() - 1);
+    Runnable last = actions.remove(actions.size() - 1);
+    if (last instanceof Passing entry && !entry.isDropped) {
+      passing.remove(passing.size() - 1);
+    }
+    return last;
   }
 
   public <T> T atomically(Supplier<T> effect) {
@@ -181,11 +252,16 @@ public final class Undo {
     long lastCharged = charged;
     long held = budget.held();
     long growth = budget.growth();
+    long lastOuter = startOfOuter;
+    startOfOuter = startOfInner;
+    startOfInner = added;
     if (depth++ == 0) {
       budget.beginCommand();
     }
     try {
-      return effect.get();
+      T result = effect.get();
+      dropPassing();
+      return result;
     } catch (RuntimeException failure) {
       while (actions.size() > before) {
         takeLast().run();
@@ -194,6 +270,8 @@ public final class Undo {
       budget.restore(held, growth);
       throw failure;
     } finally {
+      startOfInner = startOfOuter;
+      startOfOuter = lastOuter;
       depth--;
       if (depth == 0) {
         actions.clear();
