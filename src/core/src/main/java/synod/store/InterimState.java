@@ -114,8 +114,8 @@ public final class InterimState {
               (limits, inPages) -> reader.readerOf(frozen, limits), reader.frozenBytes());
       this.slot = reader.begun();
       this.unshared = frozen.tables().unshared();
-      boolean isOfSameSlot = earlier != null && earlier.slot == slot;
-      this.bytes = BYTES_TO_FREEZE + (isOfSameSlot ? unshared - earlier.unshared : 0);
+      long since = earlier != null && earlier.slot == slot ? earlier.unshared : unshared;
+      this.bytes = BYTES_TO_FREEZE + unshared - since;
     }
 
     public FrozenState state() {

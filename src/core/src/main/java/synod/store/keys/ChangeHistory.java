@@ -96,11 +96,16 @@ public final class ChangeHistory {
 
   /** Adds the changes of a slot. */
   public synchronized void add(List<KeyChange> changes, long nextVersion) {
+    String name = "";
+    Bytes event = Bytes.EMPTY;
     for (KeyChange change : changes) {
       if (change.isSuperseded()) {
         continue;
       }
-      Bytes event = Bytes.utf8(change.event());
+      if (!change.event().equals(name)) {
+        name = change.event();
+        event = Bytes.utf8(name);
+      }
       int size = sizeOf(change, event);
       Segment segment = withRoom(size);
       encode(change, event, new ByteWriter(segment.array, segment.end));

@@ -36,7 +36,7 @@ final class Draft {
     private int changedFrom = Integer.MAX_VALUE;
 
     private int changedTo;
-    private @Nullable StagedKey writer;
+    private @Nullable CachedRecord writer;
 
     Buffer(byte[] array, int start) {
       this.array = array;
@@ -117,12 +117,12 @@ final class Draft {
     tables.patch(table, key, header.size() + length, ByteBuffer.allocate(0));
   }
 
-  boolean wasWrittenBy(StagedKey key) {
+  boolean wasWrittenBy(CachedRecord key) {
     return buffer.writer == key;
   }
 
   /** The tables have the present value under this key. */
-  void markWrittenBy(StagedKey key) {
+  void markWrittenBy(CachedRecord key) {
     buffer.writer = key;
     buffer.changedFrom = Integer.MAX_VALUE;
     buffer.changedTo = 0;

@@ -99,7 +99,7 @@ public final class LoggedTable {
   }
 
   public Optional<Bytes> get(Bytes key) {
-    if (!key.equals(sought)) {
+    if (!wasSought(key)) {
       found = tables.find(table, key);
       sought = key;
     }
@@ -237,7 +237,7 @@ public final class LoggedTable {
   /** Returns the old value. */
   private Optional<Bytes> write(Bytes key, Optional<Bytes> next) {
     Optional<Bytes> last;
-    if (key.equals(sought)) {
+    if (wasSought(key)) {
       last = found.map(Found::value);
       tables.set(table, key, next, found.isPresent() ? found.get().place() : null);
     } else {
@@ -246,6 +246,10 @@ public final class LoggedTable {
     forgetSearch();
     digestChange += table.isInDigest() ? Hash64.change(table.seed(), key, last, next) : 0;
     return last;
+  }
+
+  private boolean wasSought(Bytes key) {
+    return sought != null && sought.equals(key);
   }
 
   private void forgetSearch() {
