@@ -13,12 +13,15 @@ import synod.store.tables.Tables.Found;
  * packs its records into one array. The garbage collector therefore sees one object for dozens of
  * keys, and a changed value leaves no garbage in the old generation.
  *
- * <p>An empty leaf is removed. Leaves are never merged (Johnson and Shasha, B-trees with inserts
- * and deletes: why free-at-empty is better than merge-at-half, 1993).
+ * <p>An empty node is removed, and two thin neighbours become one. Otherwise the few keys that
+ * eviction leaves of each leaf would take far more memory than their {@link Footprint}.
  *
  * <p>Not safe for use by several threads.
  */
 final class BPlusTree {
+  /** Two neighbours become one if that has at most this {@link Node#fill}. It splits not soon. */
+  private static final int MERGED_FILL = Node.FULL * 3 / 4;
+
   private final Consumer<LeafNode> beforeChange;
   private Node root = LeafNode.empty();
   private long size;
@@ -51,8 +54,13 @@ final class BPlusTree {
 
   /** A leaf or an inner node. */
   sealed interface Node permits LeafNode, InnerNode {
+    int FULL = 64;
+
     /** The number of records in this node, or below it. */
     long size();
+
+    /** How full it is, from 0 to {@link #FULL}. A leaf with one large record has more. */
+    int fill();
   }
 
   /** Sees the records from one position to before another, before they leave their leaf. */
@@ -449,7 +457,32 @@ final class BPlusTree {
         inner.remove(child);
       }
     }
+    if (lowest < inner.count() && inner.child(lowest).fill() <= MERGED_FILL / 2) {
+      mergeWithNeighbour(inner, lowest);
+    }
     return inner.count() == 0;
+  }
+
+  private void mergeWithNeighbour(InnerNode inner, int child) {
+    int room = MERGED_FILL - inner.child(child).fill();
+    if (child > 0 && inner.child(child - 1).fill() <= room) {
+      merge(inner, child - 1);
+    } else if (child + 1 < inner.count() && inner.child(child + 1).fill() <= room) {
+      merge(inner, child);
+    }
+  }
+
+  /** A child takes all that the next one has. */
+  private void merge(InnerNode inner, int child) {
+    Node lower = ownChild(inner, child);
+    Node upper = ownChild(inner, child + 1);
+    if (lower instanceof LeafNode leaf && upper instanceof LeafNode next) {
+      discount(leaf);
+      discount(next);
+      leaf.append(next);
+      count(leaf);
+    }
+    inner.mergeWithNext(child);
   }
 
   private boolean remove(LeafNode leaf, byte[] first, byte[] last, Removal gone) {

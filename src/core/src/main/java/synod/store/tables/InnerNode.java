@@ -78,6 +78,11 @@ final class InnerNode implements Node {
     return size;
   }
 
+  @Override
+  public int fill() {
+    return count * FULL / MAX_CHILDREN;
+  }
+
   /** A child has got more records, or fewer. */
   void addToSize(int child, long records) {
     if (records != 0) {
@@ -182,6 +187,26 @@ final class InnerNode implements Node {
     move(at + 1, at);
     count--;
     children[count] = this;
+  }
+
+  /**
+   * A child takes the place and the children of the next one. A leaf must have taken its records.
+   */
+  void mergeWithNext(int at) {
+    if (children[at] instanceof InnerNode lower && children[at + 1] instanceof InnerNode upper) {
+      lower.append(upper, lowest[at + 1]);
+    }
+    sizes[at] += sizes[at + 1];
+    remove(at + 1);
+  }
+
+  private void append(InnerNode upper, byte[] itsLowest) {
+    System.arraycopy(upper.children, 0, children, count, upper.count);
+    System.arraycopy(upper.lowest, 0, lowest, count, upper.count);
+    lowest[count] = itsLowest;
+    count += upper.count;
+    countRecords();
+    makeHeads();
   }
 
   /** Moves this child and all later ones. */

@@ -134,16 +134,21 @@ final class LeafNode implements BPlusTree.Node {
       swap(other);
     }
     if (other.count > 0 && bytes() + other.bytes() <= MAX_BYTES / 2) {
-      int end = bytes();
-      page = Arrays.copyOf(page, end + other.bytes());
-      System.arraycopy(other.page, 0, page, end, other.bytes());
-      for (int i = 0; i < other.count; i++) {
-        add(other.start(i + 1) - other.start(i));
-      }
-      other.count = 0;
-      entries = Arrays.copyOf(entries, lengthFor(count));
-      makeHeads();
+      append(other);
     }
+  }
+
+  /** Takes the records of a leaf with higher keys. That is empty then, so no {@link Place} fits. */
+  void append(LeafNode other) {
+    int end = bytes();
+    page = Arrays.copyOf(page, end + other.bytes());
+    System.arraycopy(other.page, 0, page, end, other.bytes());
+    for (int i = 0; i < other.count; i++) {
+      add(other.start(i + 1) - other.start(i));
+    }
+    other.count = 0;
+    entries = Arrays.copyOf(entries, lengthFor(count));
+    makeHeads();
   }
 
   private void swap(LeafNode other) {
@@ -200,6 +205,11 @@ final class LeafNode implements BPlusTree.Node {
   @Override
   public long size() {
     return count;
+  }
+
+  @Override
+  public int fill() {
+    return bytes() / (MAX_BYTES / FULL);
   }
 
   int bytes() {
@@ -355,10 +365,16 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Removes the records from one position to before another. */
   void remove(int first, int end) {
+    boolean isInside = first > 0 && end < count;
     move(end, start(first) - start(end));
     System.arraycopy(entries, end, entries, first, count + 1 - end);
     count -= end - first;
-    if (entries.length > 2 * lengthFor(count)) {
+    // A queue empties its leaf from one end. A leaf that loses other records may stay for long.
+    boolean shrinks = isInside && page.length > bytes() + bytes() / 4 + SLACK;
+    if (shrinks) {
+      page = Arrays.copyOf(page, bytes() + Math.min(bytes(), MAX_BYTES) / 16);
+    }
+    if (shrinks || entries.length > 2 * lengthFor(count)) {
       entries = Arrays.copyOf(entries, lengthFor(count));
     }
   }

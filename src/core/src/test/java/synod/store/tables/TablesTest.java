@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -210,6 +211,29 @@ class TablesTest {
       assertEquals(map, records(before));
     }
     assertEquals(1_001, tables.size(Table.DATA));
+  }
+
+  /** As eviction leaves a cache whose names are numbers. A reader keeps the state before. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 20, 1000})
+  void theFewRecordsThatStayOfManyTakeAboutTheirFootprint(int oneIn) {
+    List<Bytes> keys = new ArrayList<>();
+    for (int i = 100_000; i < 130_000; i++) {
+      keys.add(bytes("page:" + i));
+      put(bytes("page:" + i), Bytes.of(new byte[100]));
+    }
+    Map<Bytes, Bytes> before = new TreeMap<>(map);
+    Tables frozen = tables.freeze();
+    long empty = new Tables().memory();
+
+    Collections.shuffle(keys, random);
+    keys.subList(keys.size() / oneIn, keys.size()).forEach(this::remove);
+
+    assertTrue(tables.memory() - empty < 1.1 * tables.footprint(), tables.memory() + " bytes");
+    assertEquals(map, records(tables, Bytes.EMPTY));
+    assertEquals(map.lastKey(), tables.keyAt(Table.DATA, map.size() - 1));
+    map.keySet().forEach(key -> assertTrue(tables.get(Table.DATA, key).isPresent()));
+    assertEquals(before, records(frozen, Bytes.EMPTY));
   }
 
   @Test
