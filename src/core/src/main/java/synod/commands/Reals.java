@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.regex.Pattern;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.lua.Lua;
@@ -27,10 +28,17 @@ public final class Reals {
   /** Before {@link Rules#sharesEdgeCases}, decimal digits have stood for {@link LongDouble}. */
   private static final MathContext LONG_DOUBLE = new MathContext(19, RoundingMode.HALF_EVEN);
 
+  private static final Pattern DECIMAL =
+      Pattern.compile("[+-]?([0-9]+[.]?[0-9]*|[.][0-9]+)(e[+-]?[0-9]{1,3})?");
+
   private Reals() {}
 
   /** Returns empty for NaN and for what is no number. */
   public static OptionalDouble parse(Bytes text) {
+    long whole = wholeNumber(text);
+    if (whole >= 0) {
+      return OptionalDouble.of((double) whole);
+    }
     String number = lowerCase(text);
     return switch (number) {
       case "inf", "+inf", "infinity", "+infinity" -> OptionalDouble.of(Double.POSITIVE_INFINITY);
@@ -44,6 +52,21 @@ public final class Reals {
     };
   }
 
+  /** Most scores are times or counts, and need no decimal. Returns -1 for any other text. */
+  private static long wholeNumber(Bytes text) {
+    if (text.size() == 0 || text.size() > DIGITS) {
+      return -1;
+    }
+    long number = 0;
+    for (byte digit : text.array()) {
+      if (digit < '0' || digit > '9') {
+        return -1;
+      }
+      number = 10 * number + (digit - '0');
+    }
+    return number;
+  }
+
   private static String lowerCase(Bytes text) {
     return text.size() > LONGEST ? "" : text.utf8().toLowerCase(Locale.ROOT);
   }
@@ -54,7 +77,7 @@ public final class Reals {
   }
 
   private static Optional<BigDecimal> decimal(String number) {
-    if (!number.matches("[+-]?([0-9]+[.]?[0-9]*|[.][0-9]+)(e[+-]?[0-9]{1,3})?")) {
+    if (!DECIMAL.matcher(number).matches()) {
       return Optional.empty();
     }
     return Optional.of(new BigDecimal(number.endsWith(".") ? number + "0" : number));

@@ -74,4 +74,15 @@ class RealsTest {
       }
     }
   }
+
+  /** A sign takes the way through a decimal. Beyond 2^53 both ways have to round alike. */
+  @Test
+  void aWholeNumberIsTheSameWithAPlusSign() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < 20_000; i++) {
+      String digits = "0".repeat(i % 3) + (random.nextLong() >>> random.nextInt(1, 64));
+
+      assertEquals(Reals.parse(Bytes.utf8("+" + digits)), Reals.parse(Bytes.utf8(digits)), digits);
+    }
+  }
 }

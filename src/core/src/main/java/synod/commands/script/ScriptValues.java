@@ -255,7 +255,7 @@ final class ScriptValues {
     }
     if (table.get("ok") instanceof Bytes status) {
       countLine(status.size());
-      return new Reply.Simple(status.utf8().replaceAll("[\r\n]", " "));
+      return new Reply.Simple(status.utf8().replace('\r', ' ').replace('\n', ' '));
     }
     if (table.get("double") instanceof Double number) {
       return new Reply.Real(number);
