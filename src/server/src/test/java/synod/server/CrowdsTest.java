@@ -125,6 +125,30 @@ final class CrowdsTest extends ServerFixture {
     }
   }
 
+  /** The writes of all other clients would wait behind them in the gateway. */
+  @Test
+  void aPipelineHasFewWritesWithLargeAnswersUnderWay() throws Exception {
+    connect(2);
+    crowd.get(0).call("SET", "k", "x".repeat(MIB)).reply();
+    replica.hold();
+
+    crowd.get(0).send("GETEX k\r\n".repeat(20));
+    replica.awaitHeld(16);
+    crowd.get(1).call("PING").reply();
+    assertEquals(16, replica.held());
+
+    replica.releaseAll();
+    for (int i = 0; i < 20; i++) {
+      assertEquals(MIB, crowd.get(0).reply().length());
+    }
+    replica.hold();
+    crowd.get(0).send("GETEX k\r\n".repeat(20));
+    replica.awaitHeld(1);
+    crowd.get(1).call("PING").reply();
+    assertTrue(replica.held() < 10, "more than 10 MB");
+    replica.releaseAll();
+  }
+
   /** Together they send twice the memory, and a refusal would come at once. */
   @Test
   void largeWritesWaitUntilTheyCanBeRead() throws Exception {

@@ -43,6 +43,7 @@ public final class FieldValueCommands {
                   O_M,
                   "[EX s|PX ms|EXAT s|PXAT ms|PERSIST] FIELDS count field...: their values",
                   FieldValueCommands::get)
+              .returningData()
               .fast()
               .notifies("hexpire"),
           removes(
@@ -52,6 +53,7 @@ public final class FieldValueCommands {
                   O_M,
                   "FIELDS count field...: removes them, and answers their values",
                   FieldValueCommands::take)
+              .returningData()
               .fast()
               .notifies("hdel"));
 

@@ -51,6 +51,7 @@ public final class PendingEntryCommands {
                   O_M,
                   "group consumer idle-ms id ... [options]: takes over pending entries",
                   PendingEntryCommands::claim)
+              .returningData()
               .notifiesNothing()
               .fast()
               .onlyWrites()
@@ -62,6 +63,7 @@ public final class PendingEntryCommands {
                   O_M,
                   "group consumer idle-ms start [COUNT n] [JUSTID]: takes over idle entries",
                   PendingEntryCommands::claimIdle)
+              .returningData()
               .notifiesNothing()
               .fast()
               .onlyWrites()

@@ -50,6 +50,7 @@ public final class StreamReadCommands {
                   O_M,
                   "GROUP group consumer [COUNT n] [BLOCK ms] [NOACK] STREAMS key ... >|id ...",
                   StreamReadCommands::read)
+              .returningData()
               .waits(Blocking.Timeout.BLOCK_OPTION)
               .accesses(Access.READS)
               .notifiesNothing()

@@ -53,16 +53,19 @@ public final class ListCommands {
               .fast()
               .onlyWrites(),
           removes("lpop", -2, Keys.FIRST, O_M, "[count]: removes the first items", pop(End.FIRST))
+              .returningData()
               .fast(),
           removes("rpop", -2, Keys.FIRST, O_M, "[count]: removes the last items", pop(End.LAST))
+              .returningData()
               .fast(),
           removes(
-              "lmpop",
-              -4,
-              Keys.COUNTED_FIRST,
-              O_M,
-              "numkeys key ... LEFT|RIGHT [COUNT n]: removes items of the first list that has any",
-              (arguments, database) -> popOfSeveral(arguments, 1, database)),
+                  "lmpop",
+                  -4,
+                  Keys.COUNTED_FIRST,
+                  O_M,
+                  "numkeys key ... LEFT|RIGHT [COUNT n]: removes items of the first list that has any",
+                  (arguments, database) -> popOfSeveral(arguments, 1, database))
+              .returningData(),
           adds("lset", 4, Keys.FIRST, O_LOG_N, "Replaces the item with an index", ListCommands::set)
               .onlyWrites(),
           removes("ltrim", 4, Keys.FIRST, O_M, "Keeps a range of items", ListCommands::trim)
@@ -75,6 +78,7 @@ public final class ListCommands {
                   "from to LEFT|RIGHT LEFT|RIGHT: moves an item",
                   (arguments, database) ->
                       move(arguments, end(arguments, 3), end(arguments, 4), database))
+              .returningData()
               .accesses(Access.MOVES),
           removes(
                   "rpoplpush",
@@ -83,6 +87,7 @@ public final class ListCommands {
                   O_1,
                   "Moves the last item to the front of another list",
                   (arguments, database) -> move(arguments, End.LAST, End.FIRST, database))
+              .returningData()
               .accesses(Access.MOVES));
 
   /** Before {@link Level#RANKS}, more would have held up all other commands. */

@@ -56,6 +56,7 @@ public final class PutCommands {
                   O_1,
                   "Sets a key, answers its old value",
                   PutCommands::getAndSet)
+              .returningData()
               .fast()
               .notifies("set"),
           setFor("setex", "Sets a key for seconds", Lifetime.Option.EX),

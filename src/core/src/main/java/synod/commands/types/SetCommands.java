@@ -93,6 +93,7 @@ public final class SetCommands {
               .fast()
               .onlyWrites(),
           removes("spop", -2, Keys.FIRST, O_M, "[count]: removes some members", SetCommands::pop)
+              .returningData()
               .fast());
 
   private SetCommands() {}

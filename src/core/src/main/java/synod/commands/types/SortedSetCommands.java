@@ -79,6 +79,7 @@ public final class SortedSetCommands {
                   O_M,
                   "[count]: removes the members with the lowest scores",
                   (arguments, database) -> pop(arguments, database, false))
+              .returningData()
               .fast(),
           removes(
                   "zpopmax",
@@ -87,6 +88,7 @@ public final class SortedSetCommands {
                   O_M,
                   "[count]: removes the members with the highest scores",
                   (arguments, database) -> pop(arguments, database, true))
+              .returningData()
               .fast(),
           removes(
                   "zmpop",
@@ -95,6 +97,7 @@ public final class SortedSetCommands {
                   O_M,
                   "numkeys key ... MIN|MAX [COUNT n]: removes members of the first set that has any",
                   (arguments, database) -> popOfSeveral(arguments, 1, database))
+              .returningData()
               .since(Level.LISTS));
 
   private SortedSetCommands() {}

@@ -51,6 +51,7 @@ public final class StringCommands {
                   O_1,
                   "Removes a key, answers its value",
                   StringCommands::take)
+              .returningData()
               .fast(),
           adds("append", 3, Keys.FIRST, O_1, "Appends to a value", StringCommands::append)
               .fast()
@@ -80,6 +81,7 @@ public final class StringCommands {
                   O_1,
                   "[EX s|PX ms|EXAT s|PXAT ms|PERSIST]: a value, with another time to live",
                   StringCommands::getAndExpire)
+              .returningData()
               .notifiesNothing()
               .fast(),
           removes(

@@ -90,6 +90,10 @@ public record RedisCommand(
     return with(usage.with(Trait.MAY_TAKE_LONG));
   }
 
+  public RedisCommand returningData() {
+    return with(usage.with(Trait.RETURNS_DATA));
+  }
+
   /** {@link Trait#AUDITED}. */
   public RedisCommand audited() {
     return with(usage.with(Trait.AUDITED));

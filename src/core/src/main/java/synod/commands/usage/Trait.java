@@ -7,7 +7,8 @@ package synod.commands.usage;
 public enum Trait {
   /** A write that can do much with a few arguments. */
   MAY_TAKE_LONG,
-
+  /** A write that answers with stored values, which may be large. */
+  RETURNS_DATA,
   /** An argument holds many values, and the command checks the length of each. */
   TAKES_PAYLOAD,
   /** Its changes send no keyspace notification, unless its function emits one. */

@@ -266,8 +266,8 @@ public final class Call {
     whole.answerBytes += bytes;
   }
 
-  public boolean isAnswerCounted() {
-    return answerBytes > 0;
+  public long answerBytes() {
+    return answerBytes;
   }
 
   /** Adds an action that runs once the reply has been written. */

@@ -36,6 +36,8 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
   enum Effort {
     /** As much as its arguments suggest. */
     PLAIN,
+    /** See {@link Trait#RETURNS_DATA}. */
+    DATA,
     /** Its commands are plain, but their replies may be large. */
     TRANSACTION,
     /** See {@link Trait#MAY_TAKE_LONG}. */
@@ -54,10 +56,16 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     }
     boolean isQueued = open.isOpen() && !call.has(Trait.NOT_QUEUED);
     Order order = isQueued || call.has(Trait.PREPARES_TRANSACTION) ? Order.LOCAL : orderOf(call);
-    boolean mayTakeLong = order == Order.WRITE && call.has(Trait.MAY_TAKE_LONG);
-    Effort effort = mayTakeLong ? Effort.LONG : Effort.PLAIN;
-    int kind = mayTakeLong ? kindOfLong(call.arguments()) : 0;
+    Effort effort = order == Order.WRITE ? effortOf(call) : Effort.PLAIN;
+    int kind = effort == Effort.PLAIN ? 0 : kindOfLong(call.arguments());
     return new Demand(order, call.request().bytes(), call.size(), effort, kind);
+  }
+
+  private static Effort effortOf(Call call) {
+    if (call.has(Trait.MAY_TAKE_LONG)) {
+      return Effort.LONG;
+    }
+    return call.has(Trait.RETURNS_DATA) ? Effort.DATA : Effort.PLAIN;
   }
 
   private static Order orderOf(Call call) {

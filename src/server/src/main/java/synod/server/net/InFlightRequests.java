@@ -79,9 +79,12 @@ final class InFlightRequests {
   }
 
   private long expectedCost(Demand demand) {
-    return demand.effort() == Effort.PLAIN
-        ? 0
-        : longCommands.expected(demand.kind(), demand.effort() != Effort.TRANSACTION);
+    return switch (demand.effort()) {
+      case PLAIN -> 0;
+      case DATA -> longCommands.expectedOfData(demand.kind());
+      case TRANSACTION, LONG ->
+          longCommands.expected(demand.kind(), demand.effort() == Effort.LONG);
+    };
   }
 
   /**
@@ -131,7 +134,7 @@ final class InFlightRequests {
     Demand demand = ended.demand();
     count(demand, -1);
     if (demand.effort() != Effort.PLAIN) {
-      longCommands.end(demand.kind(), ended.expected(), call.cost(), call.failure().isPresent());
+      longCommands.end(demand.kind(), ended.expected(), call);
     }
   }
 

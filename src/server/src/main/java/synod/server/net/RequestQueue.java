@@ -79,7 +79,7 @@ final class RequestQueue {
   private static void countReply(Call call) {
     boolean isOther =
         call.kind() == Kind.LOCAL || (call.kind() == Kind.EXCLUSIVE && !call.has(Trait.SUBSCRIBES));
-    if (isOther && call.answered() && !call.isAnswerCounted()) {
+    if (isOther && call.answered() && call.answerBytes() == 0) {
       call.countAnswer(ReplyPieces.memoryOf(call.reply().orElseThrow()));
     }
   }
