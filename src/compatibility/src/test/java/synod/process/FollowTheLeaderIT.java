@@ -292,7 +292,7 @@ final class FollowTheLeaderIT {
             threads));
   }
 
-  private static String run(Path directory, String... command) {
+  private String run(Path directory, String... command) {
     try {
       Path errors = Files.createTempFile(directory, "errors", ".log");
       Process process =
@@ -300,6 +300,7 @@ final class FollowTheLeaderIT {
               .directory(directory.toFile())
               .redirectError(errors.toFile())
               .start();
+      open.add(process::destroy);
       process.getOutputStream().close();
       String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       assertEquals(0, process.waitFor(), said + Files.readString(errors));

@@ -1,5 +1,6 @@
 package synod.server.discovery;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -98,8 +99,15 @@ public final class SentinelCommands {
 
   // ---------------------------------------------------------------- answers
 
-  /** A replica that is cut off knows no master, so that the client asks another one. */
+  /**
+   * A replica that is cut off knows no master, so that the client asks another one. The answer
+   * waits until a doubt has ended, since Lettuce asks no other one while its program starts.
+   */
   private void address(Call call) {
+    if (replica.contact() == Contact.IN_DOUBT) {
+      call.after(Duration.ofMillis(50), () -> address(call));
+      return;
+    }
     Topology topology = Topology.of(replica);
     Node master = topology.master();
     call.answer(

@@ -62,11 +62,27 @@ final class CutOffTest extends WaitingFixture {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"IN_TOUCH", "CUT_OFF"})
+  void theAddressOfTheMasterWaitsUntilADoubtHasEnded(Contact then) throws Exception {
+    String master = ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "synod");
+    replica.setContact(Contact.IN_DOUBT);
+    try (RawClient client = connect()) {
+      client.call("CLIENT", "SETNAME", "asking").reply();
+      client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "synod");
+      await(
+          "it has asked", () -> ask("CLIENT", "LIST").matches("(?s).*asking[^\n]*cmd=sentinel.*"));
+
+      replica.setContact(then);
+
+      assertEquals(then == Contact.IN_TOUCH ? master : "nil array", client.reply());
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"IN_DOUBT", "CUT_OFF"})
   void itNamesNoMasterAndCallsNoOtherSentinelDown(Contact contact) throws IOException {
     replica.setContact(contact);
 
-    assertEquals("nil array", ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "synod"));
     assertTrue(ask("SENTINEL", "MASTERS").contains("o_down"));
     assertFalse(ask("SENTINEL", "SENTINELS", "synod").contains("s_down"));
     assertTrue(ask("CLUSTER", "SLOTS").matches("-MASTERDOWN .*MASTERDOWN.*"));
