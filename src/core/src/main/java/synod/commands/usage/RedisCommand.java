@@ -95,6 +95,10 @@ public record RedisCommand(
     return with(usage.with(Trait.LEAVES_IDLE));
   }
 
+  public RedisCommand returningData() {
+    return with(usage.with(Trait.RETURNS_DATA));
+  }
+
   /** {@link Trait#AUDITED}. */
   public RedisCommand audited() {
     return with(usage.with(Trait.AUDITED));
