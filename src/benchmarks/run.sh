@@ -17,6 +17,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   shapes               typical pipelines beside five Valkeys; needs valkey-server
   zones                the same with a delay between the servers; also needs root and ip
   queues               BullMQ and Sidekiq; needs redis-server, npm and Sidekiq 6
+  hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
   locks                beside Curator and Redisson; needs redis-server
   jmh [ARGUMENT...]    single parts of a replica; the arguments are those of JMH
   scripts              how long costly Lua scripts run until their limits end them
@@ -27,7 +28,7 @@ which needs the program etcd. The last store is compared with the best of the ot
 A PART is valkey or three (the default is both, with nine million keys), one (a single replica with
 40 million) or full (three replicas that may take 4 GiB each).
 
-Options of all benchmarks but jmh and scripts:
+Options of all benchmarks but hits, jmh and scripts:
   --seconds N   length of a turn
   --warm-up N   seconds of load before the first turn (not for start and queues)
   --rounds N    turns of each store (not for disk and queues)
@@ -72,7 +73,7 @@ case $benchmark in
   redis) need redis-server redis-cli redis-benchmark ;;
   disk) need redis-cli ;;
   scale) need valkey-server valkey-benchmark ;;
-  shapes) need valkey-server ;;
+  shapes | hits) need valkey-server ;;
   zones) need valkey-server ip ;;
   queues) need redis-server npm sidekiq ;;
   locks) need redis-server ;;
@@ -84,7 +85,7 @@ case $benchmark in
     build redis zookeeper etcd jraft ratis
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
-  redis | disk | scale | shapes | zones | queues)
+  redis | disk | hits | scale | shapes | zones | queues)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

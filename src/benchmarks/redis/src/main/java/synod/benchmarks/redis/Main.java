@@ -14,6 +14,7 @@ final class Main {
           case "disk" -> new Disk();
           case "scale" -> new Scale();
           case "queues" -> new Queues();
+          case "hits" -> new HitRate();
           case "shapes" -> BesideValkey::onOneHost;
           case "zones" -> BesideValkey::inZones;
           default -> throw new IllegalArgumentException(arguments[0]);

@@ -46,6 +46,10 @@ public final class RedisServers implements Servers {
     return new RedisServers(workspace, List.of("redis-server"), 1, Network.LOOPBACK);
   }
 
+  static RedisServers valkeyInMemory(Workspace workspace) throws IOException {
+    return new RedisServers(workspace, List.of("valkey-server"), 1, Network.LOOPBACK);
+  }
+
   static RedisServers durableRedis(Workspace workspace) throws IOException {
     return new RedisServers(workspace, durable("redis-server"), 1, Network.LOOPBACK);
   }
