@@ -21,6 +21,13 @@ public record Change(
     return !before.maxMemory().equals(after.maxMemory());
   }
 
+  /** The same with one more line at its end. */
+  Change with(String line) {
+    List<String> more = new ArrayList<>(warnings);
+    more.add(line);
+    return new Change(before, after, isInFile, needRestart, more);
+  }
+
   /** For the log and the console. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();

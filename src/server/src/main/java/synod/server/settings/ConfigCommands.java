@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.Arguments;
@@ -142,7 +142,7 @@ public final class ConfigCommands {
   private void set(Call call) {
     Map<String, Pair> pairs = pairs(call);
     if (access.mayRun(call.client(), realChange, call.arguments())) {
-      set(call, pairs, (change, more) -> Reply.OK);
+      set(call, pairs, change -> Reply.OK);
     } else if (pairs.values().stream().allMatch(Pair::isSo) && !changesPolicy(call)) {
       switchNotifications(call);
       call.answer(Reply.OK);
@@ -155,8 +155,7 @@ public final class ConfigCommands {
     set(call, pairs(call), this::fields);
   }
 
-  private void set(
-      Call call, Map<String, Pair> pairs, BiFunction<Change, List<String>, Reply> reply) {
+  private void set(Call call, Map<String, Pair> pairs, Function<Change, Reply> reply) {
     Optional<EvictionPolicy> policy = policyToWrite(call);
     Map<String, String> values = new LinkedHashMap<>();
     pairs.forEach((key, pair) -> values.put(key, pair.value()));
@@ -170,17 +169,14 @@ public final class ConfigCommands {
   }
 
   private void finish(
-      Call call,
-      Change change,
-      Optional<EvictionPolicy> policy,
-      BiFunction<Change, List<String>, Reply> reply) {
+      Call call, Change change, Optional<EvictionPolicy> policy, Function<Change, Reply> reply) {
     if (policy.isEmpty()) {
-      answer(call, change, reply.apply(change, List.of()));
+      answer(call, change, reply.apply(change));
       return;
     }
-    call.setNote(settings.describe(change));
-    List<String> line = List.of(POLICY + " is " + policy.get().text() + ", for the whole store");
-    caches.setPolicy(call, policy.get(), done -> reply.apply(change, line));
+    Change whole = change.with(POLICY + " is " + policy.get().text() + ", for the whole store");
+    call.setNote(settings.describe(whole));
+    caches.setPolicy(call, policy.get(), done -> reply.apply(whole));
   }
 
   /** The policy that a request names. */
@@ -269,7 +265,7 @@ public final class ConfigCommands {
   private void reload(Call call) {
     settings.reload(
         call.connection().loop(),
-        change -> answer(call, change, fields(change, List.of())),
+        change -> answer(call, change, fields(change)),
         problems -> call.answer(Reply.error(notReloaded(problems))));
   }
 
@@ -283,10 +279,9 @@ public final class ConfigCommands {
     call.answer(reply);
   }
 
-  private Reply fields(Change change, List<String> moreLines) {
+  private Reply fields(Change change) {
     Map<String, String> fields = new LinkedHashMap<>();
     change.lines().forEach(line -> fields.put("line." + fields.size(), line));
-    moreLines.forEach(line -> fields.put("line." + fields.size(), line));
     if (change.changesMemory()) {
       fields.put("maxmemory", Long.toString(settings.memoryOfCluster()));
     }

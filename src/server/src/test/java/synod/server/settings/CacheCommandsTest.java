@@ -99,7 +99,8 @@ class CacheCommandsTest extends ServerFixture {
     assertEquals(
         "[maxmemory-policy, volatile-ttl, slowlog-max-len, 5, timeout, 0]",
         say("CONFIG GET maxmemory-policy slowlog-max-len timeout"));
-    assertSays("is noeviction", "SYNOD CONFIGURE maxmemory-policy noeviction");
+    assertSays(
+        "line.0, maxmemory-policy is noeviction", "SYNOD CONFIGURE maxmemory-policy noeviction");
     assertSays("noeviction", "CONFIG GET maxmemory-policy");
   }
 

@@ -1,6 +1,7 @@
 package synod.tools.console.cluster;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -76,12 +77,24 @@ public final class CacheCommand {
       return;
     }
     Table table = new Table("database", "prefix", "policy", "size", "memory", "keys", "evicted");
-    caches.forEach(cache -> table.add(row(cache.fields())));
+    caches.forEach(cache -> table.add(row(fields(cache))));
     screen.print(table);
   }
 
-  private static List<String> row(Map<String, String> fields) {
-    ReplicaFields cache = new ReplicaFields(0, fields);
+  /** The values are integers and binary strings. */
+  private static ReplicaFields fields(RespReply cache) {
+    List<RespReply> items = cache instanceof RespReply.Items all ? all.items() : List.of();
+    Map<String, String> fields = new LinkedHashMap<>();
+    for (int at = 0; at + 1 < items.size(); at += 2) {
+      RespReply value = items.get(at + 1);
+      fields.put(
+          items.get(at).text(),
+          value instanceof RespReply.Text text ? text.raw() : value.display());
+    }
+    return new ReplicaFields(0, fields);
+  }
+
+  private static List<String> row(ReplicaFields cache) {
     String more = cache.number("counting") == 1 ? "+" : "";
     return List.of(
         cache.text("database"),

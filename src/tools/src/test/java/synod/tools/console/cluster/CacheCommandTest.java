@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import synod.server.RawClient;
 import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
 
@@ -23,7 +24,11 @@ final class CacheCommandTest extends ConsoleFixture {
     String fields =
         "database 1 prefix page: named 1 policy allkeys-lfu size 2097152 memory 1000 keys 7"
             + " evicted 3 counting 1";
-    try (FakeReplica replica = replying("*1\r\n" + RawClient.frame(fields.split(" ", -1)))) {
+    String items =
+        Stream.of(fields.split(" ", -1))
+            .map(word -> (word.matches("\\d+") ? ":" : "+") + word + "\r\n")
+            .collect(Collectors.joining());
+    try (FakeReplica replica = replying("*1\r\n*18\r\n" + items)) {
       assertTrue(commands(replica.address(1)).run("cache"));
 
       assertEquals(
