@@ -261,7 +261,9 @@ class ExtremeCommandsIT {
         assertTrue(round < 200, unseen::toString);
         if (round % 6 == 0) {
           hoard(hoarders, round == 0);
-          jedis.sendCommand(() -> "BGSAVE".getBytes(US_ASCII), "SCHEDULE");
+          if (field(jedis.info("persistence"), "rdb_bgsave_in_progress:") == 0) {
+            jedis.sendCommand(() -> "BGSAVE".getBytes(US_ASCII), "SCHEDULE");
+          }
         }
         assertEquals(30_001, jedis.get("medium").length());
         assertEquals(1, jedis.expire("medium", 1000 + round));
