@@ -30,7 +30,7 @@ final class SlotCommands {
     this.work = new SlotWork(keys.rules());
   }
 
-  /** Passes the sessions, so that none of them saves an answer. */
+  /** Ends a command that is deferred. It is an exception, so that no session saves an answer. */
   private static final class CrowdedOut extends RuntimeException {
     private static final long serialVersionUID = 1;
 

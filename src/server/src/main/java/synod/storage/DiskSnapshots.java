@@ -43,7 +43,7 @@ import synod.store.tables.Tables;
  *   <li>An older snapshot stays while a peer reads it.
  *   <li>A snapshot that turns out to be damaged while a peer reads it is no longer offered, and a
  *       new one is made.
- *   <li>A snapshot for which nobody waits is made at a {@link SnapshotPace}.
+ *   <li>A routine snapshot is written at a {@link SnapshotPace}.
  * </ol>
  */
 final class DiskSnapshots implements Snapshots {

@@ -7,8 +7,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Slows down a snapshot for which nobody waits. After each few MiB its thread rests for as long as
- * they took, so the log has the disk, and the replica a core, for at least half of the time.
+ * Slows down a routine snapshot. Its thread writes a few MiB, and then rests for as long as that
+ * took. So the log has the disk, and the replica a core, for at least half of the time.
  */
 final class SnapshotPace implements Job {
   static final int BYTES_PER_REST = 4 << 20;

@@ -88,7 +88,7 @@ final class Draft {
     return length;
   }
 
-  /** The size of the array, unless it is that of a record. */
+  /** The size of the array, or 0 if a record owns the array. */
   int ownBytes() {
     return buffer.start == 0 ? buffer.array.length : 0;
   }
