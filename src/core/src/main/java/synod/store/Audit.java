@@ -1,12 +1,11 @@
 package synod.store;
 
 import java.util.Optional;
+import synod.base.Bytes;
 import synod.store.keys.SpaceDirectory;
-import synod.store.tables.Changes;
 import synod.store.tables.FrozenLeaves;
 import synod.store.tables.Records;
 import synod.store.tables.StateSummary;
-import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
@@ -58,26 +57,30 @@ public record Audit(StateSummary recorded, StateSummary counted) {
 
     void add(Records records) {
       Table table = records.table();
-      records.forEach(
-          (key, value) -> {
-            if (table == Table.DATA) {
-              keys++;
-              digest += StoredValue.digest(key, value);
-            } else if (table == Table.OTHER_DATA) {
-              keys++;
-              digest += Changes.digest(table, key, value);
-            } else if (table == Table.SPACES) {
-              keys -= SpaceDirectory.droppedKeys(key, value);
-              digest += Changes.digest(table, key, value);
-            } else if (table == Table.ELEMENTS) {
-              digest += Changes.digest(table, key, value);
-            } else if (table.isBesideKeys()) {
-              sessionDigest += Changes.digest(table, key, value);
-            } else if (table == Table.STATE) {
-              recorded = Optional.of(StateSummary.decode(value));
-            }
-            return true;
-          });
+      int count = records.count();
+      switch (table) {
+        case DATA, OTHER_DATA -> {
+          keys += count;
+          digest += records.digest();
+        }
+        case SPACES -> {
+          records.forEach(this::dropKeys);
+          digest += records.digest();
+        }
+        case ELEMENTS -> digest += records.digest();
+        case STATE -> records.forEach((key, summary) -> setRecorded(summary));
+        default -> sessionDigest += table.isBesideKeys() ? records.digest() : 0;
+      }
+    }
+
+    private boolean dropKeys(Bytes key, Bytes value) {
+      keys -= SpaceDirectory.droppedKeys(key, value);
+      return true;
+    }
+
+    private boolean setRecorded(Bytes summary) {
+      recorded = Optional.of(StateSummary.decode(summary));
+      return true;
     }
   }
 }

@@ -47,19 +47,31 @@ public final class SnapshotReader {
   }
 
   /**
-   * Reads the next piece. The caller must not change its bytes afterwards.
+   * Reads the next piece.
    *
    * @throws MalformedException if the snapshot is damaged
    */
   public void accept(Bytes piece) {
-    read += piece.size();
-    unread.add(piece);
-    missing -= piece.size();
-    if (missing > 0) {
-      return;
-    }
-    byte[] all = takeUnread();
     int from = 0;
+    // Only the block that two pieces share is joined. The others are read where they are.
+    while (!unread.isEmpty() && from < piece.size()) {
+      int part = (int) Math.min(missing, piece.size() - from);
+      unread.add(Bytes.of(Arrays.copyOfRange(piece.array(), from, from + part)));
+      from += part;
+      read += part;
+      missing -= part;
+      if (missing == 0) {
+        readBlocks(takeUnread(), 0);
+      }
+    }
+    if (from < piece.size()) {
+      read += piece.size() - from;
+      readBlocks(piece.array(), from);
+    }
+  }
+
+  private void readBlocks(byte[] all, int first) {
+    int from = first;
     for (int length = readNext(all, from); length > 0; length = readNext(all, from)) {
       from += length;
     }
@@ -69,15 +81,10 @@ public final class SnapshotReader {
   }
 
   private byte[] takeUnread() {
-    Bytes all = unread.get(0);
-    if (unread.size() > 1) {
-      ByteWriter joined = new ByteWriter(unread.stream().mapToInt(Bytes::size).sum());
-      unread.forEach(joined::raw);
-      all = joined.done();
-    }
+    ByteWriter joined = new ByteWriter(unread.stream().mapToInt(Bytes::size).sum());
+    unread.forEach(joined::raw);
     unread.clear();
-    missing = 0;
-    return all.array();
+    return joined.done().array();
   }
 
   /** Reads the title or a block. Returns its length, or 0 if bytes are still missing. */
@@ -86,11 +93,13 @@ public final class SnapshotReader {
     if (ended && available > 0) {
       throw new MalformedException("unexpected bytes after the end of the snapshot");
     }
-    if (!titleRead) {
-      return available < SnapshotWriter.TITLE.size() ? 0 : readTitle(all);
-    }
-    if (available < SnapshotWriter.BLOCK_HEADER) {
+    missing =
+        (long) (titleRead ? SnapshotWriter.BLOCK_HEADER : SnapshotWriter.TITLE.size()) - available;
+    if (missing > 0) {
       return 0;
+    }
+    if (!titleRead) {
+      return readTitle(all);
     }
     ByteReader header = ByteReader.of(all, from, from + SnapshotWriter.BLOCK_HEADER);
     int length = header.readInt();

@@ -17,6 +17,26 @@ class SnapshotReaderTest {
   private static final int PIECE = 64 << 10;
 
   @Test
+  void piecesOfAnySizeGiveTheSameState() {
+    MemoryState state = new MemoryState();
+    KvStateMachine.open(state).apply(1, Transfers.put(1, Bytes.utf8("value"), "key"));
+    byte[] snapshot = snapshotOf(state.tables());
+
+    for (int size = 1; size <= snapshot.length; size++) {
+      Tables read = new Tables();
+      SnapshotReader reader = SnapshotReader.into(read);
+      for (int at = 0; at < snapshot.length; at += size) {
+        int end = Math.min(at + size, snapshot.length);
+        reader.accept(Bytes.of(Arrays.copyOfRange(snapshot, at, end)));
+      }
+
+      assertTrue(reader.isComplete());
+      assertEquals(snapshot.length, reader.name().bytes());
+      assertEquals(Audit.of(state.tables()), Audit.of(read));
+    }
+  }
+
+  @Test
   void aLargeValueIsNotCopiedAgainForEachOfItsPieces() {
     MemoryState state = new MemoryState();
     KvStateMachine machine = KvStateMachine.open(state);

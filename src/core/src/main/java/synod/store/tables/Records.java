@@ -23,13 +23,31 @@ public record Records(Table table, Bytes packed) {
     }
   }
 
-  /** The sum of the {@linkplain Changes#digest digests} of records that a tree has packed. */
-  long digest() {
+  /**
+   * The number of records.
+   *
+   * @throws MalformedException if their lengths are damaged
+   */
+  public int count() {
+    int count = 0;
+    for (int at = 0; at < packed.size(); at = end(at)) {
+      long left = (long) packed.size() - at - LeafNode.HEADER;
+      if (left < 0 || length(keyBytes(at)) + length(valueBytes(at)) > left) {
+        throw new MalformedException("the record at byte " + at + " ends too early");
+      }
+      count++;
+    }
+    return count;
+  }
+
+  /** The sum of the digests of intact records. It copies none of them. */
+  public long digest() {
+    long seed = table == Table.DATA ? 0 : table.seed(); // as in StoredValue.digest
     long sum = 0;
     for (int at = 0; table.isInDigest() && at < packed.size(); at = end(at)) {
       int key = at + LeafNode.HEADER;
       int value = key + keyBytes(at);
-      long hash = Hash64.mix(table.seed(), packed.array(), key, value);
+      long hash = Hash64.mix(seed, packed.array(), key, value);
       sum += Hash64.mix(hash, packed.array(), value, end(at));
     }
     return sum;
@@ -57,7 +75,7 @@ public record Records(Table table, Bytes packed) {
   }
 
   private static long length(long length) {
-    if (length > Integer.MAX_VALUE) {
+    if (length < 0 || length > Integer.MAX_VALUE) {
       throw new MalformedException("invalid record length " + length);
     }
     return length;
