@@ -103,7 +103,10 @@ record HeapOptions(String given, LongSupplier machine) {
         "-D" + HeapPlan.HAS_REGIONS + "=true",
         // With the default of 45 %, G1 would search a full state for garbage without a break.
         "-XX:-G1UseAdaptiveIHOP",
-        "-XX:InitiatingHeapOccupancyPercent=80");
+        "-XX:InitiatingHeapOccupancyPercent=80",
+        // G1 enlarges a heap whose pauses take 8 % of the time. With a fixed young generation that
+        // saves no pause, and the process would take twice the memory of its state.
+        "-XX:GCTimeRatio=1");
   }
 
   private Optional<Long> size(Pattern option) {
