@@ -34,6 +34,7 @@ import synod.replica.actors.TraceRecorder;
 import synod.replica.api.Replica;
 import synod.replica.remote.AkkaCluster;
 import synod.replica.remote.ArteryTls;
+import synod.replica.remote.ElectionWarmUp;
 import synod.replica.remote.WireCodec;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
@@ -74,6 +75,7 @@ public final class RunningReplica implements AutoCloseable {
   private final StatusBoard board;
   private final FlightRecorder recorder;
   private final Optional<Tls> tls;
+  private final WireCodec codec = new WireCodec();
   private final TcpNetwork network;
   private final ActorSystem<Void> system;
   private final Guardian.Lifecycle lifecycle = new Guardian.Lifecycle();
@@ -114,7 +116,7 @@ public final class RunningReplica implements AutoCloseable {
     router.connectState(parts.storage().machine()::applied);
     router.connectTimer(IdleTicker.Timer.of(loop)::after);
     this.tls = tls(parts);
-    this.network = TcpNetwork.open(transportSettings(parts, tls), new WireCodec(), loop, router);
+    this.network = TcpNetwork.open(transportSettings(parts, tls), codec, loop, router);
     router.connectPeers(network);
     parts.storage().machine().changes().limitTo(settings.commands().maxHistory());
     onLongSlot(parts, () -> router.announceLongSlot(parts.membership().epoch().ids()));
@@ -316,6 +318,7 @@ public final class RunningReplica implements AutoCloseable {
     }
     if (now - joinAt >= 0) {
       joinedCluster = true;
+      system.executionContext().execute(() -> ElectionWarmUp.run(system, codec));
       AkkaCluster.join(system, parts.settings());
     }
   }

@@ -65,6 +65,11 @@ class WireTest {
   }
 
   @Test
+  void theWarmUpPassesEachOfItsMessagesThroughItsCodec() {
+    assertEquals(ElectionWarmUp.messages(), ElectionWarmUp.run(system, new WireCodec()));
+  }
+
+  @Test
   void byteStringsAreNotEncodedAsText() {
     byte[] all = new byte[256];
     for (int i = 0; i < all.length; i++) {
