@@ -81,6 +81,7 @@ launch() {
   [ "$version" -lt 22 ] || set -- --enable-native-access=ALL-UNNAMED "$@"
   archive=$here/target
   [ -w "$archive" ] || archive=${SYNOD_RUN:-$here/run}/archives
+  [ ! -d "$here/lib/archives" ] || archive=$here/lib/archives
   archive=$archive/console.jsa
   if [ -s "$archive" ]; then
     if [ "$version" -lt 25 ]; then set -- "-XX:SharedArchiveFile=$archive" "$@"; else set -- "-XX:AOTCache=$archive" "$@"; fi

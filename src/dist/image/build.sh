@@ -3,8 +3,9 @@
 # and `podman load` take. It needs neither a daemon, nor root, nor an image registry.
 #
 # The image holds a few packages of Debian, a Java runtime of the JDK that runs here, and Synod, each in a layer
-# of its own. The same packages, JDK and archive give the same bytes. The file is not compressed, since the
-# podman of Debian 12 refuses gzip.
+# of its own. The same packages, JDK and archive give the same bytes in these layers. From JDK 25 on, a
+# fourth one has the classes and profiles of a short run. The file is not compressed, since the podman of
+# Debian 12 refuses gzip.
 #
 # Exit codes: 3 if this machine lacks what makes an image, so that Maven can go on without one.
 set -eu
@@ -32,7 +33,9 @@ done
 source=$(realpath "$1")
 image=$(realpath "$2")
 jdk=$(dirname "$(dirname "$(realpath "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java")")")")
-[ -d "$jdk/jmods" ] || die "$jdk has no jmods: install a JDK, and not only a JRE (Debian: openjdk-17-jdk-headless)"
+# Since JDK 24, jlink may take the modules from the JDK that it runs in (JEP 493).
+[ -d "$jdk/jmods" ] || "$jdk/bin/jlink" --help 2>/dev/null | grep -q 'run-time image enabled' ||
+  die "$jdk has no jmods: install a JDK, and not only a JRE (Debian: openjdk-17-jdk-headless)"
 
 work=$(mktemp -d)
 trap 'chmod -R u+w "$work"; rm -rf "$work"' EXIT
@@ -91,6 +94,18 @@ ln -s /opt/synod/bin/synod "$synod/usr/bin/synod"
 cp "$here/synod-ready" "$synod/usr/bin/synod-ready"
 chmod 755 "$synod/usr/bin/synod-ready"
 
+# ---------------------------------------------------------------- class-data archives
+
+parts='debian java synod'
+if [ "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$jdk/release")" -ge 25 ]; then
+  # The JVM refuses an archive if a jar has another date, or the heap another size of references.
+  find "$java" "$synod" -type f -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
+  env -i PATH="$PATH" JAVA_HOME="$java/usr/lib/jvm/java" JAVA_TOOL_OPTIONS=-Xmx3g SYNOD_RUN="$work/run" \
+    "$synod/opt/synod/bin/synod" archives >&2
+  install -D -m 644 -t "$work/archives/opt/synod/lib/archives" "$work"/run/archives/*.jsa
+  parts="$parts archives"
+fi
+
 # ---------------------------------------------------------------- the image
 
 archive() { # more arguments of tar
@@ -104,7 +119,9 @@ mkdir "$out"
 ids=
 layers=
 files=
-for layer in debian java synod; do
+history=
+created=$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y-%m-%dT%H:%M:%SZ)
+for layer in $parts; do
   archive --owner=0 --group=0 --exclude=./var/lib/synod --exclude=./var/backups/synod \
     -C "$work/$layer" -cf "$work/$layer.tar" .
   # A new volume gets the owner of its mount point, which has to be the user of the replica.
@@ -115,8 +132,8 @@ for layer in debian java synod; do
   ids="$ids${ids:+, }\"sha256:$id\""
   layers="$layers${layers:+, }\"$id.tar\""
   files="$files $id.tar"
+  history="$history${history:+, }{\"created\": \"$created\", \"created_by\": \"$layer\"}"
 done
-created=$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y-%m-%dT%H:%M:%SZ)
 cat >"$work/config.json" <<END
 {
   "architecture": "$architecture", "os": "linux", "created": "$created",
@@ -128,11 +145,7 @@ cat >"$work/config.json" <<END
     "Labels": {"org.opencontainers.image.title": "Synod", "org.opencontainers.image.version": "$version"}
   },
   "rootfs": {"type": "layers", "diff_ids": [$ids]},
-  "history": [
-    {"created": "$created", "created_by": "packages of Debian"},
-    {"created": "$created", "created_by": "Java"},
-    {"created": "$created", "created_by": "Synod $version"}
-  ]
+  "history": [$history]
 }
 END
 config=$(digest "$work/config.json")

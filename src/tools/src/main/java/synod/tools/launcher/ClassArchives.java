@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,13 +27,15 @@ final class ClassArchives {
   /** Since JDK 25 an archive also holds what a run has called most (JEP 514, JEP 515). */
   private static final boolean HAS_PROFILES = Runtime.version().feature() >= 25;
 
-  private static final String MAKES =
-      HAS_PROFILES ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
+  private static final Duration LOAD_OF_A_ROLE = Duration.ofSeconds(HAS_PROFILES ? 4 : 0);
   private static final String USES = HAS_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
   private static final int POLL_MS = 100;
 
   private final Installation installation;
   private final Path directory;
+
+  /** The container image comes with archives for its own JDK. */
+  private final boolean areShipped;
 
   /** The processes of a training. */
   private final List<Process> trained = new CopyOnWriteArrayList<>();
@@ -41,7 +44,10 @@ final class ClassArchives {
     this.installation = installation;
     Path target = installation.home().resolve("target");
     // Of a checkout that belongs to another user, each user has archives of its own.
-    this.directory = Files.isWritable(target) ? target : installation.run().resolve("archives");
+    Path own = Files.isWritable(target) ? target : installation.run().resolve("archives");
+    Path shipped = installation.home().resolve("lib/archives");
+    this.areShipped = Files.isDirectory(shipped);
+    this.directory = areShipped ? shipped : own;
   }
 
   /** The option that uses the replicas' archive, if there is one that fits. */
@@ -65,8 +71,9 @@ final class ClassArchives {
 
   private boolean doFit() throws IOException {
     Path fits = directory.resolve("fits");
-    return Files.isReadable(fits)
-        && new String(Files.readAllBytes(fits), UTF_8).strip().equals(wanted());
+    return areShipped
+        || (Files.isReadable(fits)
+            && new String(Files.readAllBytes(fits), UTF_8).strip().equals(wanted()));
   }
 
   /** Makes the archives anew if they are missing or do not fit. */
@@ -136,7 +143,7 @@ final class ClassArchives {
                 + "  { id = 1, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port = %d }%n"
                 + "  { id = 2, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port = %d }%n]%n",
             ports.toArray()));
-    Process recorded = replica(training, "1", List.of(MAKES + directory.resolve("replica.jsa")));
+    Process recorded = replica(training, "1", making("replica.jsa"));
     Process peer = replica(training, "2", List.of());
     long began = System.nanoTime();
     while (!Serving.serves("127.0.0.1", ports.get(2))) {
@@ -145,14 +152,31 @@ final class ClassArchives {
       }
       Installation.pause(POLL_MS);
     }
-    console(training, MAKES + directory.resolve("console.jsa"), "train").onExit().join();
-    if (HAS_PROFILES) {
-      console(training, "-Xshare:auto", "exec", "load mix 64 8").onExit().join();
+    console(training).onExit().join();
+    try {
+      // A failover should not have to load the classes of a leader, or those of a follower.
+      for (int leader : List.of(ports.get(5), ports.get(2))) {
+        TrainingLoad.lead(leader);
+        TrainingLoad.run(ports.get(2), LOAD_OF_A_ROLE);
+      }
+    } catch (IOException notServed) {
+      return false;
     }
     peer.destroy();
     recorded.destroy();
     recorded.onExit().join();
     return true;
+  }
+
+  /** An archive may move to another processor, so it gets no machine code. */
+  private List<String> making(String name) {
+    Path archive = directory.resolve(name);
+    return HAS_PROFILES
+        ? List.of(
+            "-XX:AOTCacheOutput=" + archive,
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-AOTAdapterCaching")
+        : List.of("-XX:ArchiveClassesAtExit=" + archive);
   }
 
   private Process replica(Path training, String id, List<String> more) throws IOException {
@@ -164,23 +188,22 @@ final class ClassArchives {
   }
 
   /** With the options that {@code run-cluster.sh} gives the launcher. */
-  private Process console(Path training, String option, String... arguments) throws IOException {
+  private Process console(Path training) throws IOException {
     List<String> options =
         new ArrayList<>(
-            List.of(
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms96m", "-Xlog:disable", option));
+            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms96m", "-Xlog:disable"));
+    options.addAll(making("console.jsa"));
     options.addAll(Jvm.nativeAccess());
     options.add("-Dsynod.script=" + installation.script());
-    List<String> program = new ArrayList<>(List.of("synod.tools.launcher.Main"));
-    program.addAll(List.of(arguments));
-    return start(training, "console", options, program.toArray(String[]::new));
+    return start(training, "console", options, "synod.tools.launcher.Main", "train");
   }
 
   private Process start(Path training, String name, List<String> options, String... program)
       throws IOException {
     List<String> line = new ArrayList<>(List.of(Jvm.program()));
     line.addAll(options);
-    line.addAll(List.of("-cp", installation.classPath()));
+    // The jar names its libraries. The order of lib/* would differ in a copy of the directory.
+    line.addAll(List.of("-cp", installation.jar().toString()));
     line.addAll(List.of(program));
     ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
     builder.environment().putAll(installation.environment());

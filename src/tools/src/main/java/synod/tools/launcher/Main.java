@@ -109,6 +109,8 @@ public final class Main {
       case "clean" -> clean(arguments);
       case "help", "-h", "--help" -> help();
       case "version", "--version" -> System.out.println(installation.version());
+      // For the build of the container image.
+      case "archives" -> new ClassArchives(installation).prepare(serving);
       // For run-cluster.sh, which builds only while nothing runs.
       case "runs" -> {
         return processes.all().isEmpty() ? 1 : 0;
