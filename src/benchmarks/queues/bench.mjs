@@ -1,12 +1,16 @@
-// Queues.java runs this: node bench.mjs SECONDS REDIS-PORT LEADER-PORT FOLLOWER-PORT
+// Queues.java runs this:
+// node bench.mjs SECONDS REDIS-PORT LEADER-PORT FOLLOWER-PORT REDIS-PID REPLICA-PID...
 import { Queue, Worker } from 'bullmq';
 import Redis from 'ioredis';
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const TURNS = 3;
 const CONCURRENCY = 25;
-const [seconds, redis, leader, follower] = process.argv.slice(2).map(Number);
+const MICROS_A_TICK = 10_000; // USER_HZ is 100 on all common architectures
+const [seconds, redis, leader, follower, redisPid, ...replicaPids] =
+  process.argv.slice(2).map(Number);
 const address = port => ({ port, host: '127.0.0.1', maxRetriesPerRequest: null });
 const median = values => values.toSorted((a, b) => a - b)[values.length >> 1];
 const row = (name, ...cells) =>
@@ -33,7 +37,7 @@ async function latency(from, to, seconds) {
   return [median(pops), median(sets)];
 }
 
-// Jobs a second. Each job adds the next one, so the figure includes adding.
+// Jobs a second, and all jobs. Each job adds the next one, so the figures include adding.
 async function bullmq(port, seconds) {
   const connection = address(port);
   const queue = new Queue('bench', { connection, defaultJobOptions: { removeOnComplete: true } });
@@ -43,32 +47,51 @@ async function bullmq(port, seconds) {
   let done = 0;
   worker.on('completed', () => done++);
   while (done < 2 * CONCURRENCY) await sleep(5); // a worker takes its first jobs one by one
-  done = 0;
+  const before = done;
   const start = performance.now();
   await sleep(1000 * seconds);
-  const rate = (1000 * done) / (performance.now() - start);
+  const rate = (1000 * (done - before)) / (performance.now() - start);
   await worker.close();
   await queue.obliterate();
   await queue.close();
-  return rate;
+  return { rate, jobs: done };
 }
 
 const sidekiq = (port, seconds) =>
-  Number(execFileSync('ruby', ['bench.rb', port, seconds, CONCURRENCY]));
+  JSON.parse(execFileSync('ruby', ['bench.rb', port, seconds, CONCURRENCY]));
+
+// User and system time of a process: fields 14 and 15 in proc(5), where the name is field 2.
+function cpuMicros(pid) {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1).split(' ');
+  return MICROS_A_TICK * (Number(fields[11]) + Number(fields[12]));
+}
+
+// Jobs a second, and the processor time of the busiest server for one job.
+async function measure(run, port, pids) {
+  const before = pids.map(cpuMicros);
+  const { rate, jobs } = await run(port, seconds);
+  return { rate, micros: Math.max(...pids.map((pid, i) => cpuMicros(pid) - before[i])) / jobs };
+}
+
+function summary(turns, figure) {
+  const all = turns.map(turn => Math.round(turn[figure]));
+  return `${median(all)} (${Math.min(...all)}-${Math.max(...all)})`;
+}
 
 const control = new Redis(address(leader));
 await control.call('SYNOD', 'LEAD');
 control.disconnect();
 
-row(`jobs a second, ${CONCURRENCY} at once: median (range)`, 'Synod', 'Redis');
+row(`${CONCURRENCY} jobs at once: median (range)`, 'Synod', 'Redis');
 for (const [name, run, warmUp] of [['BullMQ', bullmq, 10], ['Sidekiq', sidekiq, 4]]) {
   await run(leader, warmUp * seconds);
-  const rates = [[], []];
+  const stores = [[], []];
   for (let turn = 0; turn < TURNS; turn++) {
-    rates[0].push(Math.round(await run(leader, seconds)));
-    rates[1].push(Math.round(await run(redis, seconds)));
+    stores[0].push(await measure(run, leader, replicaPids));
+    stores[1].push(await measure(run, redis, [redisPid]));
   }
-  row(name, ...rates.map(all => `${median(all)} (${Math.min(...all)}-${Math.max(...all)})`));
+  row(`${name}, jobs a second`, ...stores.map(turns => summary(turns, 'rate')));
+  row(`${name}, µs a job at the busiest server`, ...stores.map(turns => summary(turns, 'micros')));
 }
 
 console.log();

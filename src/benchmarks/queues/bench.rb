@@ -1,4 +1,6 @@
-# Prints jobs a second of Sidekiq, for bench.mjs: ruby bench.rb PORT SECONDS CONCURRENCY
+# Prints jobs a second of Sidekiq and the number of all its jobs, for bench.mjs:
+# ruby bench.rb PORT SECONDS CONCURRENCY
+require 'json'
 require 'logger'
 require 'sidekiq'
 require 'sidekiq/launcher'
@@ -26,6 +28,6 @@ Sidekiq::Launcher.new(Sidekiq.options.merge(queues: ['default'], concurrency: co
 (2 * concurrency).times { DONE.pop }
 start, before = now, DONE.size
 sleep seconds
-puts((DONE.size - before) / (now - start))
+puts JSON.generate(rate: (DONE.size - before) / (now - start), jobs: 2 * concurrency + DONE.size)
 $stdout.flush
 exit!(0)

@@ -69,7 +69,12 @@ public final class Cluster {
 
   public Usage usage() throws IOException {
     checkAlive();
-    return Usage.of(running.values().stream().map(Process::pid).toList());
+    return Usage.of(pids());
+  }
+
+  /** The process ids of the running servers. */
+  public List<Long> pids() {
+    return running.values().stream().map(Process::pid).toList();
   }
 
   /** The greatest resident size that one of the running servers has had. */

@@ -24,6 +24,11 @@ public record Turn(
     return usage.cpuSeconds() * 1e6 / operations;
   }
 
+  /** The processor time of the busiest server for one operation. */
+  public double busiestCpuMicros() {
+    return usage.busiestCpuSeconds() * 1e6 / operations;
+  }
+
   public double stolenCores() {
     return usage.stolenSeconds() / seconds;
   }

@@ -3,34 +3,41 @@ package synod.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What some processes have used, as Linux reports it; see proc(5).
  *
- * @param cpuSeconds user and system time of all processes together
+ * @param cpuSecondsByPid user and system time of each process
  * @param writtenBytes what a process has sent to the disk, on average
  * @param residentMb the resident size of a process, on average
  * @param stolenSeconds processor time that the host has withheld from this virtual machine
  */
 public record Usage(
-    double cpuSeconds, double writtenBytes, double residentMb, double stolenSeconds) {
+    Map<Long, Double> cpuSecondsByPid,
+    double writtenBytes,
+    double residentMb,
+    double stolenSeconds) {
   /** USER_HZ, which is 100 on all common architectures. */
   private static final double TICKS_A_SECOND = 100;
 
   private static final int STEAL_COLUMN = 8;
 
   static Usage of(List<Long> pids) throws IOException {
-    double cpu = 0;
+    Map<Long, Double> cpu = new TreeMap<>();
     double written = 0;
     double residentKib = 0;
     for (long pid : pids) {
-      cpu +=
+      cpu.put(
+          pid,
           ProcessHandle.of(pid)
                   .flatMap(process -> process.info().totalCpuDuration())
                   .orElseThrow(() -> new IOException("process " + pid + " has ended"))
                   .toNanos()
-              / 1e9;
+              / 1e9);
       written += number("/proc/" + pid + "/io", "write_bytes:", 1);
       residentKib += number("/proc/" + pid + "/status", "VmRSS:", 1);
     }
@@ -40,11 +47,20 @@ public record Usage(
 
   /** The growth of the counters, with the present resident size. */
   public Usage since(Usage before) {
+    Map<Long, Double> cpu = new TreeMap<>(cpuSecondsByPid);
+    cpu.replaceAll((pid, seconds) -> seconds - before.cpuSecondsByPid.getOrDefault(pid, 0.0));
     return new Usage(
-        cpuSeconds - before.cpuSeconds,
-        writtenBytes - before.writtenBytes,
-        residentMb,
-        stolenSeconds - before.stolenSeconds);
+        cpu, writtenBytes - before.writtenBytes, residentMb, stolenSeconds - before.stolenSeconds);
+  }
+
+  /** The processor time of all processes together. */
+  public double cpuSeconds() {
+    return cpuSecondsByPid.values().stream().mapToDouble(Double::doubleValue).sum();
+  }
+
+  /** The greatest processor time of one process. It limits a cluster of separate machines. */
+  public double busiestCpuSeconds() {
+    return Collections.max(cpuSecondsByPid.values());
   }
 
   /** The greatest resident size that a process has had. */

@@ -93,7 +93,14 @@ final class BesideValkey {
     Table table =
         Table.print(
             "operations a second; connections x depth",
-            List.of("five Valkeys", "Synod", "ratio", "µs of CPU: Valkey", "Synod"));
+            List.of(
+                "five Valkeys",
+                "Synod",
+                "ratio",
+                "µs of CPU: Valkey",
+                "Synod",
+                "µs at the busiest: Valkey",
+                "Synod"));
     List<Target> targets = List.of(new Target(valkey, 0), new Target(synod, 0));
     printRows(
         ON_ONE_HOST,
@@ -103,6 +110,7 @@ final class BesideValkey {
           List<Double> cells = new ArrayList<>(rates);
           cells.add(rates.get(1) / rates.get(0));
           cells.addAll(medians(turns, Turn::cpuMicros));
+          cells.addAll(medians(turns, Turn::busiestCpuMicros));
           table.row(title, cells);
         });
   }

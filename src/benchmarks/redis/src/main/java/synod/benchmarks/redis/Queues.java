@@ -40,6 +40,9 @@ final class Queues implements Benchmark {
             Integer.toString(redis.port(0)),
             Integer.toString(synod.port(0)),
             Integer.toString(synod.port(1)));
+    for (Servers servers : List.of(redis, synod)) {
+      servers.cluster().pids().forEach(pid -> node.command().add(pid.toString()));
+    }
     if (node.directory(directory.toFile()).inheritIO().start().waitFor() != 0) {
       throw new IOException("bench.mjs failed");
     }
