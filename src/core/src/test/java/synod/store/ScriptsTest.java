@@ -47,6 +47,42 @@ class ScriptsTest {
         : ((Answer.Refused) answer).reason();
   }
 
+  @Test
+  void aSlotDoesNotFindAScriptThatItHasRunAndFlushed() {
+    String hash = call("script load return~1");
+
+    List<Answer> answers = state.apply(run(hash), run(hash), command("script flush"), run(hash));
+
+    assertEquals(new Answer.Replied(new Reply.Int(1)), answers.get(1));
+    assertNoScript(answers.get(3));
+  }
+
+  @Test
+  void aSlotDoesNotFindAScriptWhoseLoadWasUndone() {
+    String hash = call("script load return~1");
+    call("script flush");
+    List<List<Bytes>> calls =
+        Stream.of("eval return~1 0", "evalsha " + hash + " 0", "set k v")
+            .map(StateMachineFixture::argumentsOf)
+            .toList();
+    Command withoutRoom =
+        new Command.Transaction(List.of(), calls, new Command.CallLimits(1000, 1000, false));
+
+    List<Answer> answers = state.apply(withoutRoom, run(hash));
+
+    assertNoScript(answers.get(1));
+  }
+
+  private static Command run(String hash) {
+    return command("evalsha " + hash + " 0");
+  }
+
+  private static void assertNoScript(Answer answer) {
+    assertTrue(
+        answer instanceof Answer.Refused refused && refused.reason().startsWith("NOSCRIPT"),
+        answer::toString);
+  }
+
   // ---------------------------------------------------------------- limits
 
   @ParameterizedTest

@@ -37,6 +37,7 @@ import synod.store.tables.Tables;
  */
 public final class StoredScripts implements Database.Scripts {
   private static final long FOR_EVER = 0;
+  private static final int MOST_FOUND_BYTES = 256 << 10;
 
   private final Keyspace keys;
   private final LoggedTable table;
@@ -52,6 +53,15 @@ public final class StoredScripts implements Database.Scripts {
   private final Map<Bytes, CompiledScripts.Script> paid = new TreeMap<>();
 
   private long paidBytes;
+
+  /**
+   * The texts that this slot has read, by their hash. A job library calls the same long scripts for
+   * each job, and to copy and compare them would take a tenth of their time.
+   */
+  private final Map<Bytes, Bytes> found = new TreeMap<>();
+
+  /** The bytes that {@link #found} may still take. */
+  private long room;
 
   /** All scripts of one transaction have the same version. */
   private record Age(long since, Bytes hash) implements Comparable<Age> {
@@ -69,11 +79,32 @@ public final class StoredScripts implements Database.Scripts {
     this.table = new LoggedTable(tables, Table.SCRIPTS, keys.undo());
     this.libraries = new StoredLibraries(keys, tables, compiled.libraries());
     this.compiled = compiled;
+    this.room = keys.isReadOnly() ? 0 : MOST_FOUND_BYTES;
   }
 
   @Override
   public Optional<Bytes> find(Bytes hash) {
-    return table.get(hash).map(keys::copied).map(StoredScripts::text);
+    Optional<Bytes> text = Optional.ofNullable(found.get(hash)).or(() -> load(hash));
+    if (text.isPresent() && keys.rules().chargesForCopies()) {
+      keys.addWork((Long.BYTES + text.get().size()) / keys.prices().steps().copiedBytesPerStep());
+    }
+    return text;
+  }
+
+  private Optional<Bytes> load(Bytes hash) {
+    Optional<Bytes> text = table.get(hash).map(StoredScripts::text);
+    long bytes = (long) keys.prices().heap().record() + hash.size() + LoggedTable.sizeOf(text);
+    if (text.isPresent() && bytes <= room) {
+      found.put(hash, text.get());
+      room -= bytes;
+    }
+    return text;
+  }
+
+  /** The change may be undone later, so the rest of the slot reads each text from the table. */
+  private void beforeChange() {
+    found.clear();
+    room = 0;
   }
 
   private static Bytes text(Bytes record) {
@@ -84,6 +115,7 @@ public final class StoredScripts implements Database.Scripts {
 
   @Override
   public void add(Bytes hash, Bytes text, boolean forEver) {
+    beforeChange();
     long since = forEver ? FOR_EVER : keys.nextVersion();
     Bytes record = new ByteWriter(Long.BYTES + text.size()).putLong(since).raw(text).done();
     if (forEver) {
@@ -135,6 +167,7 @@ public final class StoredScripts implements Database.Scripts {
 
   @Override
   public void clear() {
+    beforeChange();
     table.deleteAll();
     forget();
   }
