@@ -1,9 +1,9 @@
 package synod.commands;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import synod.base.Bytes;
 
 /**
@@ -20,7 +20,7 @@ public final class CalledCommands {
   private static final int ITEM_BYTES = 64;
 
   private final List<Call> first = new ArrayList<>();
-  private final Map<String, Count> counts = new TreeMap<>();
+  private final Map<String, Count> counts = new LinkedHashMap<>();
   private long listedBytes;
   private long unlisted;
 
@@ -45,9 +45,10 @@ public final class CalledCommands {
     Count count = counts.computeIfAbsent(name, unseen -> new Count());
     count.calls++;
     count.failed += hasFailed ? 1 : 0;
-    if (unlisted == 0 && first.size() < MOST_LISTED && listedBytes + sizeOf(call) <= MOST_BYTES) {
+    long bytes = sizeOf(call);
+    if (unlisted == 0 && first.size() < MOST_LISTED && listedBytes + bytes <= MOST_BYTES) {
       first.add(call);
-      listedBytes += sizeOf(call);
+      listedBytes += bytes;
     } else {
       unlisted++;
     }

@@ -208,8 +208,11 @@ public interface Database {
 
     Libraries libraries();
 
-    /** A script has called a command, which need not exist. */
-    void called(Arguments arguments, int database, boolean hasFailed);
+    /** The name of the store's command that takes these arguments, at this level or a later one. */
+    Optional<String> nameOf(Arguments arguments);
+
+    /** The commands that the scripts of the present request have called. */
+    CalledCommands called();
 
     /** Whether the store has room for a script that adds data. */
     boolean hasRoom();

@@ -6,6 +6,7 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Prices;
 import synod.commands.Arguments;
+import synod.commands.CalledCommands;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Reals;
@@ -50,7 +51,10 @@ final class ScriptCalls {
     if (!isLikeValkey) {
       return isAboutScripts(arguments) ? NOT_ALLOWED : callStore(arguments);
     }
-    String name = ServerInScripts.nameOf(arguments);
+    Optional<String> ofStore = database.scripts().nameOf(arguments);
+    // The table has most names as strings whose hash is known.
+    boolean isOneWord = ofStore.isPresent() && ofStore.get().length() == arguments.get(0).size();
+    String name = isOneWord ? ofStore.get() : ServerInScripts.nameOf(arguments);
     if (ServerInScripts.isRefused(name)) {
       return NOT_ALLOWED;
     }
@@ -59,7 +63,11 @@ final class ScriptCalls {
     Reply reply =
         ofServer.isPresent() ? callServer(ofServer.get(), arguments) : callStore(arguments);
     boolean hasFailed = reply instanceof Reply.Failure;
-    database.scripts().called(arguments, selected, hasFailed);
+    if (ofStore.isPresent()
+        || (ofServer.isPresent() && ofServer.get().usage().accepts(arguments.size()))) {
+      CalledCommands.Call call = new CalledCommands.Call(selected, arguments.all());
+      database.scripts().called().add(ofStore.orElse(name), call, hasFailed);
+    }
     return hasFailed && ofServer.isEmpty() ? asRedis(reply, arguments) : reply;
   }
 
@@ -71,8 +79,9 @@ final class ScriptCalls {
   private Reply callStore(Arguments arguments) {
     long before = database.work();
     Reply reply = database.call(arguments.all(), isReadOnly);
-    steps += database.work() - before;
-    run.step(database.work() - before);
+    long work = database.work() - before;
+    steps += work;
+    run.step(work);
     return reply;
   }
 

@@ -178,19 +178,16 @@ public final class StoredScripts implements Database.Scripts {
   }
 
   @Override
-  public void called(Arguments arguments, int database, boolean hasFailed) {
-    RedisCommands.find(arguments)
-        .or(() -> ServerInScripts.find(arguments))
-        .map(RedisCommand::usage)
-        .filter(usage -> usage.accepts(arguments.size()))
-        .ifPresent(
-            usage ->
-                keys.side()
-                    .called()
-                    .add(
-                        usage.name(),
-                        new CalledCommands.Call(database, arguments.all()),
-                        hasFailed));
+  public Optional<String> nameOf(Arguments arguments) {
+    Optional<RedisCommand> command = RedisCommands.find(arguments);
+    return command.isPresent() && command.get().usage().accepts(arguments.size())
+        ? Optional.of(command.get().usage().name())
+        : Optional.empty();
+  }
+
+  @Override
+  public CalledCommands called() {
+    return keys.side().called();
   }
 
   @Override
