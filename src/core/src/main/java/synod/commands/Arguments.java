@@ -1,7 +1,6 @@
 package synod.commands;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -74,7 +73,12 @@ public final class Arguments {
 
   /** The constant that an argument names; case does not matter. */
   public <T extends Enum<T>> Optional<T> choice(int index, T[] choices) {
-    return Arrays.stream(choices).filter(choice -> is(index, choice.name())).findFirst();
+    for (T choice : choices) {
+      if (is(index, choice.name())) {
+        return Optional.of(choice);
+      }
+    }
+    return Optional.empty();
   }
 
   /** A keyword in capitals. */

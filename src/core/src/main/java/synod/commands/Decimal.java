@@ -13,15 +13,23 @@ public final class Decimal {
 
   /** Returns empty if the text is not such a number. */
   public static OptionalLong parse(Bytes text) {
-    if (text.size() == 0 || text.size() > 20) {
+    byte[] bytes = text.array();
+    int first = bytes.length > 0 && bytes[0] == '-' ? 1 : 0;
+    int digits = bytes.length - first;
+    if (digits == 0 || digits > 19 || (bytes[first] == '0' && bytes.length > 1)) {
       return OptionalLong.empty();
     }
-    try {
-      long number = Long.parseLong(new String(text.array(), StandardCharsets.ISO_8859_1));
-      return write(number).equals(text) ? OptionalLong.of(number) : OptionalLong.empty();
-    } catch (NumberFormatException e) {
-      return OptionalLong.empty();
+    long size = 0;
+    for (int at = first; at < bytes.length; at++) {
+      if (bytes[at] < '0' || bytes[at] > '9') {
+        return OptionalLong.empty();
+      }
+      size = 10 * size + (bytes[at] - '0');
     }
+    // 19 digits fit into 64 bits, so a number that is too large gets the wrong sign.
+    boolean isNegative = first == 1;
+    long number = isNegative ? -size : size;
+    return (number < 0) == isNegative ? OptionalLong.of(number) : OptionalLong.empty();
   }
 
   /** Reads 64 bits without a sign. This text may begin with {@code +} or with zeros. */

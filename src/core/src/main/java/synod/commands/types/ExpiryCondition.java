@@ -22,6 +22,9 @@ public enum ExpiryCondition {
 
   /** Reads the options NX, XX, GT and LT. */
   public static ExpiryCondition of(List<Bytes> options, Rules rules) {
+    if (options.isEmpty()) {
+      return ALWAYS;
+    }
     Set<String> given = new TreeSet<>();
     options.forEach(option -> given.add(option.utf8().toUpperCase(Locale.ROOT)));
     if (given.contains("") && rules.sharesEdgeCases()) {
