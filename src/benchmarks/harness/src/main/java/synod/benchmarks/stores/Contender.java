@@ -76,6 +76,16 @@ final class Contender {
     return type.getConstructor(Workspace.class).newInstance(workspace);
   }
 
+  /** Starts all servers. Returns the seconds until a put has succeeded. */
+  double start(Store store) throws Exception {
+    long began = System.nanoTime();
+    store.cluster().start();
+    Driver first = connect(store, 1);
+    double seconds = (System.nanoTime() - began) / 1e9;
+    first.close();
+    return seconds;
+  }
+
   /** Returns when a put has succeeded. */
   Driver connect(Store store, int clients) throws IOException, InterruptedException {
     // Libraries find their plug-ins through this loader, and their threads inherit it.

@@ -39,11 +39,7 @@ final class Startup implements Benchmark {
 
   private static Start start(Contender contender, Options options) throws Exception {
     Store store = contender.newStore();
-    long start = System.nanoTime();
-    store.cluster().start();
-    Driver first = contender.connect(store, 1);
-    double seconds = (System.nanoTime() - start) / 1e9;
-    first.close();
+    double seconds = contender.start(store);
     Driver driver = contender.connect(store, Workload.PUT_64.clients);
     Turn turn = Load.turn(store.cluster(), driver, Workload.PUT_64, options.turn(10));
     driver.close();
