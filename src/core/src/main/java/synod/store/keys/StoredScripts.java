@@ -56,7 +56,7 @@ public final class StoredScripts implements Database.Scripts {
 
   /**
    * The texts that this slot has read, by their hash. A job library calls the same long scripts for
-   * each job, and to copy and compare them would take a tenth of their time.
+   * each job, and to copy and compare them would slow each job down.
    */
   private final Map<Bytes, Bytes> found = new TreeMap<>();
 
