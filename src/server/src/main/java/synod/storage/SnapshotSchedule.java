@@ -36,7 +36,7 @@ record SnapshotSchedule(long retainedBytes) {
   /** Fewer operations are applied again within a fraction of a second. */
   private static final long FEW_OPERATIONS = 16_384;
 
-  private static final long LEAST_PAUSE_MS = 3_000;
+  private static final long LEAST_PAUSE_MS = 10_000;
 
   /**
    * The log after the last snapshot.

@@ -55,8 +55,8 @@ class SnapshotScheduleTest {
   @CsvSource({
     // snapshot in MiB, operations of 50 bytes, seconds since it, whether the next is due
     "   0,   16384, 900, false",
-    "   0,   16385,   3, true",
-    "   0,  300000,   2, false",
+    "   0,   16385,  10, true",
+    "   0,  300000,   9, false",
     "1000, 4000000, 900, false",
     "1000, 4200000, 900, true"
   })
