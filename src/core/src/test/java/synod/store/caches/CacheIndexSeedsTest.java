@@ -1,5 +1,7 @@
 package synod.store.caches;
 
+import synod.store.log.CommandId;
+import synod.store.InterimState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,7 +51,14 @@ class CacheIndexSeedsTest {
           "synod unlock K me",
           "hpexpire K 20 fields 1 V",
           "append K V",
-          "sunionstore K K K");
+          "sunionstore K K K",
+          "randomkey",
+          "scan 0",
+          "setrange K 5000 V",
+          "eval redis.call('set','K','V')~error() 0");
+
+  /** No state has room for it, so its transaction is undone. */
+  private static final String TOO_LARGE = "setrange large 90000 x";
 
   private static final List<String> RARE =
       List.of("flushdb", "swapdb D D", "swapdb D D", "flushall");
@@ -74,6 +83,13 @@ class CacheIndexSeedsTest {
     MemoryState other = new MemoryState();
     for (Batch batch : state.log) {
       KvStateMachine restarted = KvStateMachine.open(other);
+      restarted.observeWith(
+          new InterimState.Observer() {
+            @Override
+            public void before(CommandId command, InterimState interim) {
+              interim.freeze(null);
+            }
+          });
       restarted.apply(restarted.applied() + 1, batch);
     }
     assertEquals(state.machine().summary(), KvStateMachine.open(other).summary());
@@ -90,13 +106,24 @@ class CacheIndexSeedsTest {
               List.of(),
               Stream.generate(() -> argumentsOf(request())).limit(4).toList(),
               CallLimits.NONE.in(database));
+      case 9, 10, 11 ->
+          new Command.Transaction(
+              List.of(),
+              Stream.of(request(), filled(any(RARE)), request(), TOO_LARGE)
+                  .map(request -> argumentsOf(request))
+                  .toList(),
+              CallLimits.NONE.in(database));
       default -> CacheFixture.call(database, request());
     };
   }
 
   private String request() {
+    return filled(any(random.nextInt(80) == 0 ? RARE : REQUESTS));
+  }
+
+  private String filled(String template) {
     StringBuilder request = new StringBuilder();
-    for (char each : any(random.nextInt(80) == 0 ? RARE : REQUESTS).toCharArray()) {
+    for (char each : template.toCharArray()) {
       request.append(
           switch (each) {
             case 'K' -> any(PREFIXES) + random.nextInt(8);
