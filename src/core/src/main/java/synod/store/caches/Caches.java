@@ -44,7 +44,7 @@ public final class Caches {
   /** Of the entries in the index whose id no cache has any more. */
   long staleBytes;
 
-  /** Of the elements and flushed keys that caches have lost, and later slots delete. */
+  /** Of the elements without a key, and the keys of flushed caches. Later slots delete them. */
   long garbageBytes;
 
   /** The growth beyond the limit of memory that eviction has not yet made up for. */

@@ -34,7 +34,7 @@ final class Entries {
   Optional<CacheEntry> changed(Cache cache, Bytes name) {
     Optional<SlotKeys.Key> key = keys.find(cache.database(), name);
     if (key.isEmpty() || !mayEvict(cache, key.get())) {
-      forget(cache, name, key.isEmpty());
+      forget(cache, name);
       return Optional.empty();
     }
     Optional<CacheEntry> old = index.get(cache, name);
@@ -44,14 +44,8 @@ final class Entries {
   }
 
   /** The key is deleted, or may not be evicted any more. */
-  void forget(Cache cache, Bytes name, boolean isDeleted) {
-    index
-        .get(cache, name)
-        .ifPresent(
-            old -> {
-              index.remove(cache, name, old);
-              caches.garbageBytes += isDeleted ? old.elementBytes() : 0;
-            });
+  void forget(Cache cache, Bytes name) {
+    index.get(cache, name).ifPresent(old -> index.remove(cache, name, old));
   }
 
   /** A command of the log has read the key. */
@@ -108,7 +102,7 @@ final class Entries {
       return 0;
     }
     if (!mayEvict(cache, key)) {
-      forget(cache, name, false);
+      forget(cache, name);
       return 0;
     }
     Optional<CacheEntry> old = index.get(cache, name);

@@ -118,7 +118,7 @@ public final class StagedCaches {
     } else if (changedKeys++ >= MOST_KEYS_OF_COMMAND) {
       leaveToLaterSlots(cache, name, isDeleted);
     } else if (isDeleted) {
-      entries.forget(cache, name, true);
+      entries.forget(cache, name);
     } else {
       victims.written(cache, name);
       if (isOversized(cache, name, entries.changed(cache, name))) {
@@ -155,6 +155,11 @@ public final class StagedCaches {
     caches.all().stream().filter(cache -> cache.database() == database).forEach(caches::restart);
     changes.cover(database);
     hasRestarted = true;
+  }
+
+  /** So many bytes of elements have lost their key, in a cache or not. */
+  public void addedGarbage(long bytes) {
+    caches.garbageBytes += bytes;
   }
 
   /** The slot has deleted so many bytes of elements without a key, or of flushed keys. */

@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import java.util.Set;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,9 @@ import synod.store.tables.Table;
 final class CachedKeys implements SlotKeys {
   private static final Bytes UNFINISHED_IMPORT = Bytes.utf8(Imports.UNFINISHED);
 
+  /** So many of the values that one command discards are measured, and stand for all. */
+  private static final int MOST_MEASURED = 4096;
+
   private final Keyspace keys;
   private final StagedCaches caches;
 
@@ -38,6 +42,11 @@ final class CachedKeys implements SlotKeys {
   private int changesAtCall;
 
   private boolean hasEvicted;
+
+  /** The first ids whose elements the present command has discarded, and how many followed. */
+  private final Set<Long> discarded = new TreeSet<>();
+
+  private long unmeasured;
 
   CachedKeys(Keyspace keys, Caches before, long seed) {
     this.keys = keys;
@@ -64,6 +73,27 @@ final class CachedKeys implements SlotKeys {
     changesAtCall = changes;
   }
 
+  void discarded(long id) {
+    if (discarded.size() < MOST_MEASURED) {
+      discarded.add(id);
+    } else {
+      unmeasured++;
+    }
+  }
+
+  /** Counts the discarded elements as free. It precedes the deletion of any of them. */
+  void countGarbage() {
+    if (discarded.isEmpty()) {
+      return;
+    }
+    ElementTables elements = keys.elements();
+    long bytes = 0;
+    for (long id : discarded) {
+      bytes += elements.isDiscarded(id) ? elements.footprint(id) : 0;
+    }
+    caches.addedGarbage(bytes + bytes / discarded.size() * unmeasured);
+  }
+
   /**
    * Tells the caches what has changed, and lets them evict.
    *
@@ -85,6 +115,9 @@ final class CachedKeys implements SlotKeys {
     }
     told = changes.size();
     changesAtCall = told;
+    // The caches have counted the elements of evicted and flushed keys themselves.
+    discarded.clear();
+    unmeasured = 0;
     keys.limit().countAsFree(caches.caches().spareBytes());
     return hasEvicted;
   }

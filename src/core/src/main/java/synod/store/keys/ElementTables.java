@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import java.util.function.LongConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,7 @@ final class ElementTables {
   private final LoggedTable elements;
   private final LoggedTable order;
   private final LoggedTable garbage;
+  private LongConsumer onDiscard = id -> {};
 
   /** What the slot had written before the present command, in bytes. */
   private long writtenBefore;
@@ -121,11 +123,21 @@ final class ElementTables {
   /** No key refers to this id any more. */
   void discard(long id) {
     discard(id, Bytes.EMPTY);
+    onDiscard.accept(id);
   }
 
   /** The same for the elements whose names have this prefix. */
   void discard(long id, Bytes prefix) {
     garbage.put(key(id, prefix), Bytes.EMPTY);
+  }
+
+  /** The listener hears of each id that loses all its elements, even if that is undone later. */
+  void reportDiscardsTo(LongConsumer listener) {
+    onDiscard = listener;
+  }
+
+  boolean isDiscarded(long id) {
+    return garbage.get(key(id, Bytes.EMPTY)).isPresent();
   }
 
   /** The prefixes of those records with this id that are only waiting for their deletion. */

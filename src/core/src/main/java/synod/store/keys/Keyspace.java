@@ -479,6 +479,13 @@ public final class Keyspace implements Database {
     return cached;
   }
 
+  /** The elements with this id have lost their key. */
+  void discarded(long id) {
+    if (cached != null) {
+      cached.discarded(id);
+    }
+  }
+
   /** For a command that may add the first cache. */
   StagedCaches openCaches() {
     if (!rules.evicts()) {

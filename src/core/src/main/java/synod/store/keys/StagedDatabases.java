@@ -143,6 +143,7 @@ final class StagedDatabases implements Databases {
   ElementTables elements() {
     if (content.elements == null) {
       content.elements = new ElementTables(tables(), slot.undo(), slot.rules());
+      content.elements.reportDiscardsTo(slot::discarded);
     }
     return content.elements;
   }

@@ -66,6 +66,7 @@ public final class StagedSlot {
     expiry.removeExpiredFields(keys.now(), new ExpiredFields(keys, commandsInSlot));
     events.end(version, HashFields.EXPIRED);
     events.notifications().forgetCommand();
+    countGarbage();
     long used = keys.limit().used();
     DroppedKeys.deleteSome(keys.databases(), keys.prices());
     if (garbage > 0) {
@@ -81,11 +82,19 @@ public final class StagedSlot {
   public Bytes apply(Command command) {
     keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
     Bytes answer = answer(command);
+    countGarbage();
     long used = keys.limit().used();
     keys.databases().deleteGarbageForWrites();
     deletedGarbage = used - keys.limit().used();
     keys.events().copyDrafts(false);
     return answer;
+  }
+
+  private void countGarbage() {
+    CachedKeys cached = keys.cached();
+    if (cached != null) {
+      cached.countGarbage();
+    }
   }
 
   /** Evicts for the last command. A client must not take that for a change of its own. */

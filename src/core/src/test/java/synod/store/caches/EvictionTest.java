@@ -1,5 +1,6 @@
 package synod.store.caches;
 
+import synod.store.tables.Tables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -225,6 +226,42 @@ class EvictionTest {
 
     assertEquals("0", state.read(1, "exists large"));
     assertEquals(50, state.count(1, "page:", 50));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"del large", "set large 1", "rename small large", "ltrim large 0 0"})
+  void theElementsThatACachedKeyHasLostRefuseNoWrite(String request) {
+    state.addCache(1, "", 0);
+    state.writeAll(1, "rpush large 1", 20_000);
+    state.write(1, "set small 1");
+
+    state.write(1, request);
+
+    assertEquals("800001", state.write(0, "setrange job 800000 x"));
+  }
+
+  @Test
+  void theElementsOfADeletedQueueCostTheCacheNoKey() {
+    state.addCache(1, "", 0);
+    state.writeAll(0, "rpush jobs 1", 20_000);
+    state.write(0, "del jobs");
+
+    state.writeAll(1, "setrange page:# 15000 x", 50);
+
+    assertEquals(50, state.count(1, "page:", 50));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"move large 0", "rename large other"})
+  void theElementsOfAKeyThatHasLeftTheCacheAreNotFree(String request) {
+    state.addCache(1, "large", 0);
+    state.writeAll(1, "rpush large 1", 20_000);
+
+    List<String> replies =
+        state.apply(
+            List.of(CacheFixture.call(1, request), CacheFixture.call(0, "setrange job 800000 x")));
+
+    assertTrue(replies.get(1).startsWith("OOM"), replies::toString);
   }
 
   @Test
