@@ -244,6 +244,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.CROWDED_SLOTS;
   }
 
+  /** The memory of a deletion of all keys is free for the next command of the same slot. */
+  public boolean freesFlushedKeysAtOnce() {
+    return level >= Level.CACHES;
+  }
+
   /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
   public boolean codesRefusals() {
     return level >= Level.COUNTED_LIMITS;

@@ -40,6 +40,11 @@ public final class AgreedLimit {
   private boolean hasChanged;
   private long spare;
 
+  /** What deletions of all keys have freed. The budget does not see them. */
+  private long flushed;
+
+  private boolean hasFlushed;
+
   AgreedLimit(Tables tables, Undo undo, Rules rules) {
     this.tables = tables;
     this.undo = undo;
@@ -75,7 +80,21 @@ public final class AgreedLimit {
 
   /** The bytes that the state takes after the commands so far. */
   long used() {
-    return usedBefore + budget.growth();
+    return usedBefore + budget.growth() - flushed;
+  }
+
+  /** The present command deletes all keys. The undo log keeps them until it ends. */
+  void flushes() {
+    hasFlushed = rules.freesFlushedKeysAtOnce();
+  }
+
+  /** Counts the state anew after such a command. */
+  void endCommand(Keyspace keys) {
+    if (hasFlushed) {
+      hasFlushed = false;
+      keys.writeKeys();
+      flushed += used() - tables.footprintWithinSlot();
+    }
   }
 
   /**

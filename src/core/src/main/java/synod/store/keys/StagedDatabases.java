@@ -205,6 +205,7 @@ final class StagedDatabases implements Databases {
           });
     }
     tables().clearKeys();
+    slot.limit().flushes();
     slot.addWork(slot.workOnElements());
     content = new Content(true, 0);
     current = null;

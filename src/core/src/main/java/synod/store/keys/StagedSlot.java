@@ -85,6 +85,7 @@ public final class StagedSlot {
     countGarbage();
     long used = keys.limit().used();
     keys.databases().deleteGarbageForWrites();
+    keys.limit().endCommand(keys);
     deletedGarbage = used - keys.limit().used();
     keys.events().copyDrafts(false);
     return answer;

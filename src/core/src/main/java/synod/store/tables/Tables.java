@@ -300,6 +300,12 @@ public final class Tables {
     return footprint;
   }
 
+  /** The same with the changes since the last commit. */
+  public synchronized long footprintWithinSlot() {
+    long copies = tree(Table.SESSIONS).footprint() + tree(Table.ANSWERS).footprint();
+    return copies + Arrays.stream(trees).mapToLong(BPlusTree::footprint).sum();
+  }
+
   /** The sum for so many records of a table from a key on. */
   synchronized long footprint(Table table, Bytes from, long count) {
     return tree(table).footprint(from, count);

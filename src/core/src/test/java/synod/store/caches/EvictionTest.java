@@ -265,6 +265,17 @@ class EvictionTest {
   }
 
   @Test
+  void aFlushOfAllKeysMakesRoomForTheCacheInItsOwnSlot() {
+    state.addCache(1, "", 0);
+    state.write(0, "setrange job 900000 x");
+
+    state.apply(
+        List.of(CacheFixture.call(0, "flushall"), CacheFixture.call(1, "setrange page 200000 x")));
+
+    assertEquals("1", state.read(1, "exists page"));
+  }
+
+  @Test
   void aFlushedCacheMakesRoomAtOnce() {
     state.limitTo(2 * LIMIT);
     state.write(0, "set job 1");
