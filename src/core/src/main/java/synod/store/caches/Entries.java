@@ -44,7 +44,7 @@ final class Entries {
   }
 
   /** The key is deleted, or may not be evicted any more. */
-  void forget(Cache cache, Bytes name) {
+  private void forget(Cache cache, Bytes name) {
     index.get(cache, name).ifPresent(old -> index.remove(cache, name, old));
   }
 

@@ -1,5 +1,7 @@
 package synod.store.caches;
 
+import java.util.TreeSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +41,8 @@ public final class StagedCaches {
   /** Its keys that are larger than their whole cache. */
   private final List<DatabaseKey> oversized = new ArrayList<>(0);
 
-  private int changedKeys;
+  /** The keys whose entries are up to date, however often it has changed them. */
+  private final Set<DatabaseKey> entered = new TreeSet<>();
 
   /** A cache has begun to count its keys since the last look. */
   private boolean hasRestarted;
@@ -115,14 +118,18 @@ public final class StagedCaches {
     Cache cache = caches.of(database, name);
     if (cache == null) {
       hasRestarted |= changes.cover(database);
-    } else if (changedKeys++ >= MOST_KEYS_OF_COMMAND) {
+      return;
+    }
+    DatabaseKey key = new DatabaseKey(database, name);
+    if (entered.size() == MOST_KEYS_OF_COMMAND && !entered.contains(key)) {
       leaveToLaterSlots(cache, name, isDeleted);
-    } else if (isDeleted) {
-      entries.forget(cache, name);
-    } else {
-      victims.written(cache, name);
-      if (isOversized(cache, name, entries.changed(cache, name))) {
-        oversized.add(new DatabaseKey(database, name));
+    } else if (entered.add(key)) {
+      Optional<CacheEntry> entry = entries.changed(cache, name);
+      if (entry.isPresent()) {
+        victims.written(cache, name);
+      }
+      if (isOversized(cache, name, entry)) {
+        oversized.add(key);
       }
     }
   }
@@ -171,7 +178,7 @@ public final class StagedCaches {
   public void catchUp() {
     index.deleteStale(caches, upkeep);
     enterUnseen();
-    changedKeys = 0;
+    entered.clear();
     eviction.run();
   }
 
@@ -184,7 +191,7 @@ public final class StagedCaches {
       }
     }
     reads.clear();
-    changedKeys = 0;
+    entered.clear();
     if (hasRestarted) {
       enterUnseen();
     }

@@ -276,6 +276,17 @@ class EvictionTest {
   }
 
   @Test
+  void manyChangesOfOneKeyLeaveTheCountersOfTheOthers() {
+    state.addCache(1, "", 0);
+    state.writeAll(1, "set page #", 3);
+    String script = "for~i=1,17000~do~redis.call('incr','n')~end~return~redis.call('del','n')";
+
+    assertEquals("1", state.write(1, "eval " + script + " 0"));
+
+    assertEquals("7", state.read(1, "object freq page"));
+  }
+
+  @Test
   void aFlushedCacheMakesRoomAtOnce() {
     state.limitTo(2 * LIMIT);
     state.write(0, "set job 1");
