@@ -229,6 +229,10 @@ public final class Tables {
   public Tables withoutKeys() {
     Tables rest = freeze();
     rest.clearKeys();
+    // The index of the caches has a record for each of their keys, after the one for all.
+    Optional<Bytes> caches = rest.get(Table.CACHES, Bytes.EMPTY);
+    rest.tree(Table.CACHES).clear();
+    rest.set(Table.CACHES, Bytes.EMPTY, caches, null);
     rest.lacksKeys = true;
     return rest;
   }

@@ -287,6 +287,16 @@ class EvictionTest {
   }
 
   @Test
+  void aReplicaThatLoadsASnapshotGivesUpTheIndexWithTheKeys() {
+    fillCache();
+
+    Tables rest = state.store.tables().withoutKeys();
+
+    assertEquals(1, rest.size(Table.CACHES));
+    assertEquals(EvictionPolicy.ALLKEYS_LFU, Caches.read(rest).policyOf(1));
+  }
+
+  @Test
   void aFlushedCacheMakesRoomAtOnce() {
     state.limitTo(2 * LIMIT);
     state.write(0, "set job 1");
