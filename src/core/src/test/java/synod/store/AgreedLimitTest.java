@@ -340,4 +340,16 @@ class AgreedLimitTest {
 
     assertEquals("0", run("exists k"), () -> answer.substring(0, Math.min(200, answer.length())));
   }
+
+  @Test
+  void aScriptWithoutTheMemoryToBeginIsRefusedByItsLimit() {
+    var limits = new CommandLimits(1_000_000, MIB, 100);
+    state.apply(new Command.Announce(new ReplicaId(1), new Capacity(MIB, 1L << 30, MIB, limits)));
+
+    String inLog = StateMachineFixture.shown(state.call("eval return~1 0"));
+    String asRead = StateMachineFixture.shown(state.read("eval_ro", "return 1", "0"));
+
+    assertTrue(inLog.contains(CommandLimits.MEMORY), inLog);
+    assertTrue(asRead.contains(CommandLimits.MEMORY), asRead);
+  }
 }

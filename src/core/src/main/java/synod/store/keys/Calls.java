@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import synod.lua.BudgetExceeded;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -114,9 +115,22 @@ public final class Calls {
     } catch (CommandError | LimitExceeded | MalformedException | StoreException known) {
       throw known;
     } catch (RuntimeException fault) {
+      if (fault instanceof BudgetExceeded limit && keys.rules().codesRefusals()) {
+        throw refusalOfStart(limit, keys);
+      }
       keys.log("a fault of Synod, please report it: " + describe(fault));
       throw CommandError.of("a fault of Synod, see its log file; nothing has changed");
     }
+  }
+
+  /** A script lacks even the memory or the steps for its global variables. */
+  private static RuntimeException refusalOfStart(BudgetExceeded limit, Keyspace keys) {
+    if (!limit.isOfMemory()) {
+      return RefusalCode.LONG_SCRIPT.error();
+    }
+    return keys.workingMemory() < keys.limits().maxMemory()
+        ? LimitExceeded.ofHeap(keys.budget().room())
+        : keys.undo().tooLarge();
   }
 
   private static String describe(RuntimeException fault) {
@@ -145,7 +159,7 @@ public final class Calls {
    */
   public static Reply read(Arguments arguments, Keyspace keys) {
     try {
-      Reply reply = run(arguments, keys);
+      Reply reply = runRead(arguments, keys);
       keys.endRead();
       return reply;
     } catch (CommandError error) {
@@ -160,6 +174,14 @@ public final class Calls {
       throw again;
     } catch (RuntimeException fault) {
       return fault(fault);
+    }
+  }
+
+  private static Reply runRead(Arguments arguments, Keyspace keys) {
+    try {
+      return run(arguments, keys);
+    } catch (BudgetExceeded limit) {
+      throw refusalOfStart(limit, keys);
     }
   }
 

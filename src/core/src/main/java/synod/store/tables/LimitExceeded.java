@@ -20,7 +20,7 @@ public final class LimitExceeded extends RuntimeException {
   }
 
   /** The command needs more than the heaps of the replicas have left beside the state. */
-  static LimitExceeded ofHeap(long roomBytes) {
+  public static LimitExceeded ofHeap(long roomBytes) {
     return new LimitExceeded(RefusalCode.SMALL_HEAP.with(roomBytes >> 20));
   }
 
