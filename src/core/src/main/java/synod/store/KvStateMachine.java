@@ -63,22 +63,15 @@ import synod.store.tables.Tables;
  * </ol>
  */
 public final class KvStateMachine implements StateMachine, StoreReader {
-  /** A command takes about as long as so many steps of a script. */
-  private static final int STEPS_OF_OPERATION = 200;
-
   private final Storage storage;
   private final StateSummary.History history;
   private final ScanCursors cursors = new ScanCursors();
-  private final CompiledScripts compiled = new CompiledScripts();
   private final ChangeHistory changes;
   private final TableReader reads = new TableReader(this, cursors, state -> 0);
   private final Hooks hooks = new Hooks();
-  private ExactlyOnce exactlyOnce;
-  private volatile ExpiryIndex expiry;
+  private final SlotRunner runner;
   private volatile StateSummary summary;
   private volatile Optional<Epoch> epoch;
-  private volatile StoredCapacities capacities;
-  private volatile Caches caches;
 
   private volatile long begun;
 
@@ -90,10 +83,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     this.summary = StateSummary.read(storage.tables());
     Level.require(summary.level(), summary.applied());
     this.epoch = StoredEpoch.read(storage.tables());
-    this.capacities = StoredCapacities.read(storage.tables());
-    this.caches = Caches.read(storage.tables());
-    this.exactlyOnce = ExactlyOnce.load(storage.tables());
-    this.expiry = new ExpiryIndex(storage.tables());
+    this.runner = new SlotRunner(storage, hooks, reads);
     this.history = new StateSummary.History(summary);
     this.changes = new ChangeHistory(StoredValue.versionBefore(summary.applied() + 1));
   }
@@ -195,16 +185,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Level.require(summary.levelWith(batch), slot);
     isApplying = true;
     begun = slot;
-    SlotWatch watch = new SlotWatch(storage, capacities.agreed().heap(), summary.rules(), hooks);
-    if (Batch.isLarge(batch.commands().size())) {
-      watch.takesLong();
-    }
-    Applied done;
-    try {
-      done = storage.tables().change(() -> applyNext(batch, watch));
-    } catch (HeapEstimate.NoRoom full) {
-      throw tooSmall(slot, batch, watch);
-    }
+    SlotRunner.Applied done = runner.apply(summary, batch);
     summary = done.summary();
     history.add(summary);
     storage.applied(done.operations());
@@ -216,88 +197,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return done.results();
   }
 
-  /** {@code operations}: see {@link Storage#applied}. */
-  private record Applied(
-      List<CommandResult> results, StateSummary summary, SlotEvents events, long operations) {}
-
-  private Applied applyNext(Batch batch, SlotWatch watch) {
-    List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
-    Tables tables = storage.tables();
-    StagedSlot slot = begin(atLevelOf(batch), batch, watch);
-    long editsBefore = tables.edits();
-    List<CommandResult> results = runWithinHeap(commands, slot, watch);
-    Changes sessions = new Changes();
-    exactlyOnce.stage(summary.applied() + 1, sessions);
-    StateSummary after = slot.finish(sessions);
-    tables.commit(sessions);
-    capacities = slot.keys().limit().capacities();
-    caches = slot.caches();
-    long operations = Math.max(commands.size(), tables.edits() - editsBefore);
-    operations += slot.keys().work() / STEPS_OF_OPERATION;
-    return new Applied(results, after, slot.keys().events().all(), operations);
-  }
-
-  /** The estimate of a larger heap needs the state before the slot, and the room of its changes. */
-  private List<CommandResult> runWithinHeap(
-      List<Command.Numbered> commands, StagedSlot slot, SlotWatch watch) {
-    if (!watch.isNeeded()) {
-      return run(commands, slot);
-    }
-    Runnable restore = storage.tables().mark(table -> true);
-    try {
-      List<CommandResult> results = run(commands, slot);
-      watch.requireHeap(slot.keys().budget());
-      return results;
-    } catch (HeapEstimate.NoRoom full) {
-      restore.run();
-      throw full;
-    }
-  }
-
-  private List<CommandResult> run(List<Command.Numbered> commands, StagedSlot slot) {
-    Keyspace keys = slot.keys();
-    if (hooks.wantNotifications()) {
-      keys.events().collectNotifications();
-    }
-    hooks.trace.ifPresent(keys::traceWith);
-    slot.beginCaches(caches);
-    slot.removeExpired(commands.size());
-    exactlyOnce.limitTo(capacities.agreed());
-    exactlyOnce.beginSlot(keys.now(), keys.rules());
-    return new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
-  }
-
-  private StagedSlot begin(StateSummary before, Batch batch, SlotWatch watch) {
-    StagedSlot slot = new StagedSlot(storage.tables(), helpers(Cursors.NONE), before, batch);
-    slot.keys().limit().begin(capacities);
-    slot.keys().budget().watchWith(watch);
-    return slot;
-  }
-
-  private HeapTooSmall tooSmall(long slot, Batch batch, SlotWatch watch) {
-    var estimate = new HeapEstimate(next -> begin(summary, next, watch), memory());
-    Optional<Batch> next = Optional.of(batch);
-    for (long at = slot; next.isPresent(); next = storage.batch(++at)) {
-      estimate.add(next.get());
-    }
-    return new HeapTooSmall(slot, storage.heap(), estimate);
-  }
-
-  /** The state before the slot, ready for the level of this batch. */
-  private StateSummary atLevelOf(Batch batch) {
-    StateSummary before = summary;
-    int next = before.levelWith(batch);
-    if (!before.rules().endsExpiredSessions() && Rules.of(next).endsExpiredSessions()) {
-      long time = before.timeWith(batch).time();
-      before = SessionRecount.run(before, storage.tables(), time);
-      exactlyOnce = ExactlyOnce.load(storage.tables());
-    }
-    return before;
-  }
-
   Keyspace.Helpers helpers(Cursors ofScans) {
-    return new Keyspace.Helpers(
-        expiry, compiled, ofScans, called -> hooks.scriptsCalled(OptionalLong.empty(), called));
+    return runner.helpers(ofScans);
   }
 
   private void tellFollowers(SlotEvents events) {
@@ -345,8 +246,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   public boolean hasBacklog() {
     return storage.tables().size(Table.GARBAGE) > 0
         || nextExpiry() < time()
-        || caches.hasBacklog()
-        || (storage.tables().size(Table.IMPORTS) > 0 && expiry.hasBacklog())
+        || caches().hasBacklog()
+        || (storage.tables().size(Table.IMPORTS) > 0 && runner.expiry().hasBacklog())
         || SpaceDirectory.hasDropped(storage.tables());
   }
 
@@ -362,9 +263,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     boolean isFirst = !isLoading();
     boolean isLoaded = storage.load();
     if (isFirst) {
-      // Both refer to the old tables.
-      exactlyOnce = ExactlyOnce.load(storage.tables());
-      expiry = new ExpiryIndex(storage.tables());
+      runner.reload(); // it refers to the old tables
     }
     return isLoaded;
   }
@@ -395,12 +294,9 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   private void reload() {
-    exactlyOnce = ExactlyOnce.load(storage.tables());
-    expiry = new ExpiryIndex(storage.tables());
+    runner.reload();
     summary = StateSummary.read(storage.tables());
     epoch = StoredEpoch.read(storage.tables());
-    capacities = StoredCapacities.read(storage.tables());
-    caches = Caches.read(storage.tables());
     history.add(summary);
     changes.restart(StoredValue.versionBefore(summary.applied() + 1));
   }
@@ -512,7 +408,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   @Override
   public Caches caches() {
-    return caches;
+    return runner.caches();
   }
 
   @Override
@@ -537,12 +433,12 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   @Override
   public long memory() {
     Tables tables = storage.tables();
-    return Math.max(tables.footprint(), tables.memory() + compiled.memory());
+    return Math.max(tables.footprint(), tables.memory() + runner.memoryOfScripts());
   }
 
   /** The part of {@link #memory} that eviction cannot free. Only this makes a store full. */
   public long fixedMemory() {
-    long spare = caches.spareBytes();
+    long spare = caches().spareBytes();
     return spare == 0 ? memory() : Math.max(0, storage.tables().footprint() - spare);
   }
 
@@ -553,7 +449,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   /** What the members have announced that they can hold. */
   public StoredCapacities capacities() {
-    return capacities;
+    return runner.capacities();
   }
 
   /** The summary after the last applied slot. */

@@ -49,41 +49,18 @@ import synod.store.tables.Undo;
  * earlier commands in its slot. Elements go into the tables at once. The record of a key does so
  * when something reads the keys from the tables: see {@link StagedKey}.
  */
-public final class Keyspace implements Database {
-  /** More do not fit into the ids of one slot. */
-  private static final int MAX_ELEMENT_IDS = 1 << StoredValue.POSITION_BITS;
-
-  private @Nullable RedisCommand running;
-  private @Nullable CallTrace trace;
-
+public final class Keyspace extends SlotContext {
   /** Null unless this is a slot, and the state has caches or a command was for them. */
   private @Nullable CachedKeys cached;
 
-  private int notifiedBefore;
-  private boolean isInParts;
-  private final Tables tables;
-  private final StateSummary before;
-  private final Batch batch;
-  private final Rules rules;
   private final Helpers helpers;
-  private final SlotTime time;
-  private final Undo undo;
-  private final SlotMemory memory;
-  private final AgreedLimit limit;
-  private final boolean isReadOnly;
   private boolean isFrozen;
-
-  /** Null until it is asked for. Most reads have no events. */
-  private SlotEvents.@Nullable Collector events;
-
   private StagedDatabases databases;
   private final SideTables side;
   private final CallRights rights = new CallRights(this);
 
   private long random;
   private long work;
-  private int elementIds;
-  private long version;
 
   /** What outlives the slot. It saves work and decides nothing. */
   public record Helpers(
@@ -101,30 +78,17 @@ public final class Keyspace implements Database {
     this(tables, helpers, before, batch, null);
   }
 
-  /** {@code age}: how many ms ago the last slot was applied; null unless this is for a read. */
   private Keyspace(
       Tables tables,
       Helpers helpers,
       StateSummary before,
       Batch batch,
       @Nullable LongSupplier age) {
-    this.tables = tables;
-    this.isReadOnly = age != null;
+    super(tables, before, batch, age);
     this.helpers = helpers;
-    this.before = before;
-    this.batch = batch;
-    this.rules = Rules.of(before.levelWith(batch));
-    this.undo = new Undo(rules, isReadOnly ? Undo.Tariff.READ_ONLY : tariffOf(rules));
-    this.time = new SlotTime(before, batch, age == null ? () -> 0 : age);
-    this.memory = new SlotMemory(undo, rules);
-    this.limit = new AgreedLimit(tables, undo, rules);
     this.databases = new StagedDatabases(this, before.digest(), before.keys());
     this.side = new SideTables(this, helpers.compiled());
     this.random = before.chain();
-  }
-
-  private static Undo.Tariff tariffOf(Rules rules) {
-    return rules.chargesForUndoLog() ? Undo.Tariff.OF_LOG : StagingCharges::new;
   }
 
   /**
@@ -184,11 +148,6 @@ public final class Keyspace implements Database {
     return reader;
   }
 
-  /** The next changes get this version. */
-  void useVersion(long next) {
-    version = next;
-  }
-
   /** A command begins that has these limits. */
   void begin(CallLimits limits) {
     rights.use(limits, limit.room());
@@ -197,21 +156,10 @@ public final class Keyspace implements Database {
     databases.select(limits.database());
   }
 
-  /** A command begins, which may be a part of another one. */
+  @Override
   void beginCall(RedisCommand command) {
     rights.runs(command.usage());
-    running = command;
-    notifiedBefore = notified();
-    isInParts = false;
-  }
-
-  private int notified() {
-    return events == null ? 0 : events.notifications().all().size();
-  }
-
-  /** Adds the calls from now on to the trace. */
-  public void traceWith(CallTrace calls) {
-    trace = calls;
+    super.beginCall(command);
   }
 
   /** A call has run without an error. */
@@ -219,21 +167,7 @@ public final class Keyspace implements Database {
     if (cached != null) {
       cached.called(command.usage(), arguments);
     }
-    if (trace != null) {
-      trace.add(new CallTrace.Call(arguments, databases.selected()));
-    }
-  }
-
-  /** A command ends, which may be a part of another one. */
-  void endCall(RedisCommand command) {
-    if (events == null) {
-      return;
-    }
-    events.end(version, command.usage().event());
-    events.notifications().end(command);
-    if (isInParts && command.usage().keys() == Keys.FIRST) {
-      events.notifications().keepDistinctAfter(notifiedBefore);
-    }
+    addToTrace(arguments, databases.selected());
   }
 
   @Override
@@ -243,8 +177,7 @@ public final class Keyspace implements Database {
 
   /** Writes all keys, and begins anew without them. See {@link Checkpoints}. */
   void checkpoint(boolean isFirst) {
-    isInParts = true;
-    endCall(Objects.requireNonNull(running));
+    endPart();
     databases.deleteGarbageForWrites();
     StagedDatabases last = databases;
     long digest = last.finish();
@@ -262,110 +195,15 @@ public final class Keyspace implements Database {
     databases.select(last.selected());
   }
 
-  /** Runs an effect. If it throws, its changes and their notifications are undone. */
-  <T> T undoable(Supplier<T> effect) {
-    int notified = notified();
-    int traced = trace == null ? 0 : trace.size();
-    try {
-      return undo.atomically(effect);
-    } catch (RuntimeException failure) {
-      events().notifications().keepFirst(notified);
-      if (trace != null) {
-        trace.keepFirst(traced);
-      }
-      throw failure;
-    }
-  }
-
-  // ---------------------------------------------------------------- the slot
-
-  @Override
-  public long now() {
-    return time.now();
-  }
-
-  SlotTime time() {
-    return time;
-  }
-
-  @Override
-  public Rules rules() {
-    return rules;
-  }
-
-  @Override
-  public long nextVersion() {
-    return version;
-  }
-
-  /** The time of day or {@link TimeOfDay#UNKNOWN}. */
-  long dayTime() {
-    return time.ofDay();
-  }
-
-  @Override
-  public OptionalLong timeOfDay() {
-    return dayTime() == TimeOfDay.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(dayTime());
-  }
-
-  @Override
-  public OptionalLong nextTime() {
-    return time.next(rules);
-  }
-
-  LastTime lastTime() {
-    return time.last();
-  }
-
-  public Tables tables() {
-    return tables;
-  }
+  // ---------------------------------------------------------------- keys
 
   ExpiryIndex expiry() {
     return helpers.expiry();
   }
 
-  boolean isReadOnly() {
-    return isReadOnly;
-  }
-
-  Undo undo() {
-    return undo;
-  }
-
-  public SlotEvents.Collector events() {
-    if (events == null) {
-      events = new SlotEvents.Collector(undo, memory);
-    }
-    return events;
-  }
-
-  /** The memory that the present slot may still take. */
-  SlotMemory memory() {
-    return memory;
-  }
-
-  public AgreedLimit limit() {
-    return limit;
-  }
-
-  /** All that the slot holds in memory. */
-  public SlotBudget budget() {
-    return undo.budget();
-  }
-
   ElementTables elements() {
     return databases.elements();
   }
-
-  long nextElementId() {
-    if (elementIds == MAX_ELEMENT_IDS) {
-      throw LimitExceeded.ofSlot();
-    }
-    return StoredValue.version(before.applied() + 1, elementIds++);
-  }
-
-  // ---------------------------------------------------------------- keys
 
   @Override
   public StagedDatabases databases() {
@@ -439,11 +277,6 @@ public final class Keyspace implements Database {
   public void addWork(long steps) {
     work += steps;
     budget().worked(steps);
-  }
-
-  @Override
-  public void expectWork(long steps) {
-    budget().expect(steps);
   }
 
   /** Costs the same for any number of keys. */
@@ -552,18 +385,8 @@ public final class Keyspace implements Database {
   }
 
   @Override
-  public long workingMemory() {
-    return Math.min(limits().maxMemory(), budget().room());
-  }
-
-  @Override
   public boolean isFrozen() {
     return isFrozen;
-  }
-
-  @Override
-  public CommandLimits limits() {
-    return limit.commands();
   }
 
   @Override
@@ -582,16 +405,6 @@ public final class Keyspace implements Database {
   }
 
   @Override
-  public Reply atomically(Supplier<Reply> effect) {
-    return undoable(effect);
-  }
-
-  @Override
-  public void publish(Topic channel, Bytes message) {
-    events().publish(channel, message);
-  }
-
-  @Override
   public StoredSubscribers subscribers() {
     return side.subscribers();
   }
@@ -599,11 +412,6 @@ public final class Keyspace implements Database {
   @Override
   public void missed(long replica, Bytes key) {
     events().missed(replica, new DatabaseKey(databases.selected(), key));
-  }
-
-  @Override
-  public void log(String line) {
-    events().log(line);
   }
 
   @Override

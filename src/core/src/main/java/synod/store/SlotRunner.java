@@ -1,0 +1,200 @@
+package synod.store;
+
+import synod.store.KvStateMachine.Storage;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import synod.base.Bytes;
+import synod.base.Level;
+import synod.base.Rules;
+import synod.commands.CalledCommands;
+import synod.commands.CompiledScripts;
+import synod.commands.Database;
+import synod.commands.Database.Cursors;
+import synod.commands.Reply;
+import synod.paxos.Batch;
+import synod.paxos.CommandResult;
+import synod.paxos.Epoch;
+import synod.paxos.Invariant;
+import synod.paxos.LogTime;
+import synod.paxos.ReplicaId;
+import synod.paxos.Snapshots;
+import synod.paxos.StateMachine;
+import synod.store.caches.CacheEntry;
+import synod.store.caches.Caches;
+import synod.store.keys.CallTrace;
+import synod.store.keys.ChangeHistory;
+import synod.store.keys.Keyspace;
+import synod.store.keys.ScanCursors;
+import synod.store.keys.SlotEvents;
+import synod.store.keys.SpaceDirectory;
+import synod.store.keys.StagedSlot;
+import synod.store.keys.StoredCapacities;
+import synod.store.keys.StoredEpoch;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandCodec;
+import synod.store.sessions.ClientSessions;
+import synod.store.sessions.ExactlyOnce;
+import synod.store.sessions.SessionRecount;
+import synod.store.tables.Changes;
+import synod.store.tables.ExpiryIndex;
+import synod.store.tables.StateSummary;
+import synod.store.tables.StoredValue;
+import synod.store.tables.Table;
+import synod.store.tables.Tables;
+
+/**
+ * Applies slots to the tables of a {@link KvStateMachine}. Between them it keeps what each would
+ * otherwise decode again: the sessions, the capacities, the caches and the compiled scripts.
+ */
+final class SlotRunner {
+  /** A command takes about as long as so many steps of a script. */
+  private static final int STEPS_OF_OPERATION = 200;
+
+  private final Storage storage;
+  private final Hooks hooks;
+  private final TableReader reads;
+  private final CompiledScripts compiled = new CompiledScripts();
+  private ExactlyOnce exactlyOnce;
+  private volatile ExpiryIndex expiry;
+  private volatile StoredCapacities capacities;
+  private volatile Caches caches;
+
+  SlotRunner(Storage storage, Hooks hooks, TableReader reads) {
+    this.storage = storage;
+    this.hooks = hooks;
+    this.reads = reads;
+    reload();
+  }
+
+  /** The storage has other tables, or something else than a slot has changed them. */
+  final void reload() {
+    exactlyOnce = ExactlyOnce.load(storage.tables());
+    expiry = new ExpiryIndex(storage.tables());
+    capacities = StoredCapacities.read(storage.tables());
+    caches = Caches.read(storage.tables());
+  }
+
+  ExpiryIndex expiry() {
+    return expiry;
+  }
+
+  StoredCapacities capacities() {
+    return capacities;
+  }
+
+  Caches caches() {
+    return caches;
+  }
+
+  long memoryOfScripts() {
+    return compiled.memory();
+  }
+
+  /** Applies the slot that follows this summary. */
+  Applied apply(StateSummary summary, Batch batch) {
+    SlotWatch watch = new SlotWatch(storage, capacities.agreed().heap(), summary.rules(), hooks);
+    if (Batch.isLarge(batch.commands().size())) {
+      watch.takesLong();
+    }
+    try {
+      return storage.tables().change(() -> applyNext(summary, batch, watch));
+    } catch (HeapEstimate.NoRoom full) {
+      throw tooSmall(summary, batch, watch);
+    }
+  }
+
+  /** {@code operations}: see {@link Storage#applied}. */
+  record Applied(
+      List<CommandResult> results, StateSummary summary, SlotEvents events, long operations) {}
+
+  private Applied applyNext(StateSummary summary, Batch batch, SlotWatch watch) {
+    List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
+    Tables tables = storage.tables();
+    StagedSlot slot = begin(atLevelOf(summary, batch), batch, watch);
+    long editsBefore = tables.edits();
+    List<CommandResult> results = runWithinHeap(commands, slot, watch);
+    Changes sessions = new Changes();
+    exactlyOnce.stage(summary.applied() + 1, sessions);
+    StateSummary after = slot.finish(sessions);
+    tables.commit(sessions);
+    capacities = slot.keys().limit().capacities();
+    caches = slot.caches();
+    long operations = Math.max(commands.size(), tables.edits() - editsBefore);
+    operations += slot.keys().work() / STEPS_OF_OPERATION;
+    return new Applied(results, after, slot.keys().events().all(), operations);
+  }
+
+  /** The estimate of a larger heap needs the state before the slot, and the room of its changes. */
+  private List<CommandResult> runWithinHeap(
+      List<Command.Numbered> commands, StagedSlot slot, SlotWatch watch) {
+    if (!watch.isNeeded()) {
+      return run(commands, slot);
+    }
+    Runnable restore = storage.tables().mark(table -> true);
+    try {
+      List<CommandResult> results = run(commands, slot);
+      watch.requireHeap(slot.keys().budget());
+      return results;
+    } catch (HeapEstimate.NoRoom full) {
+      restore.run();
+      throw full;
+    }
+  }
+
+  private List<CommandResult> run(List<Command.Numbered> commands, StagedSlot slot) {
+    Keyspace keys = slot.keys();
+    if (hooks.wantNotifications()) {
+      keys.events().collectNotifications();
+    }
+    hooks.trace.ifPresent(keys::traceWith);
+    slot.beginCaches(caches);
+    slot.removeExpired(commands.size());
+    exactlyOnce.limitTo(capacities.agreed());
+    exactlyOnce.beginSlot(keys.now(), keys.rules());
+    return new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
+  }
+
+  private StagedSlot begin(StateSummary before, Batch batch, SlotWatch watch) {
+    StagedSlot slot = new StagedSlot(storage.tables(), helpers(Cursors.NONE), before, batch);
+    slot.keys().limit().begin(capacities);
+    slot.keys().budget().watchWith(watch);
+    return slot;
+  }
+
+  private HeapTooSmall tooSmall(StateSummary summary, Batch batch, SlotWatch watch) {
+    long slot = summary.applied() + 1;
+    var estimate = new HeapEstimate(next -> begin(summary, next, watch), reads.memory());
+    Optional<Batch> next = Optional.of(batch);
+    for (long at = slot; next.isPresent(); next = storage.batch(++at)) {
+      estimate.add(next.get());
+    }
+    return new HeapTooSmall(slot, storage.heap(), estimate);
+  }
+
+  /** The state before the slot, ready for the level of this batch. */
+  private StateSummary atLevelOf(StateSummary summary, Batch batch) {
+    StateSummary before = summary;
+    int next = before.levelWith(batch);
+    if (!before.rules().endsExpiredSessions() && Rules.of(next).endsExpiredSessions()) {
+      long time = before.timeWith(batch).time();
+      before = SessionRecount.run(before, storage.tables(), time);
+      exactlyOnce = ExactlyOnce.load(storage.tables());
+    }
+    return before;
+  }
+
+  Keyspace.Helpers helpers(Cursors ofScans) {
+    return new Keyspace.Helpers(
+        expiry, compiled, ofScans, called -> hooks.scriptsCalled(OptionalLong.empty(), called));
+  }
+
+}

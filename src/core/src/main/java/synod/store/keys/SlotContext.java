@@ -1,0 +1,264 @@
+package synod.store.keys;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import synod.base.Bytes;
+import synod.base.DatabaseKey;
+import synod.base.Level;
+import synod.base.Rules;
+import synod.commands.Arguments;
+import synod.commands.CalledCommands;
+import synod.commands.CommandError;
+import synod.commands.CommandLimits;
+import synod.commands.CompiledScripts;
+import synod.commands.Database;
+import synod.commands.Database.Names;
+import synod.commands.Imports;
+import synod.commands.Reply;
+import synod.commands.StringParts;
+import synod.commands.Topic;
+import synod.commands.usage.Keys;
+import synod.commands.usage.RedisCommand;
+import synod.paxos.Batch;
+import synod.paxos.TimeOfDay;
+import synod.store.caches.Caches;
+import synod.store.caches.StagedCaches;
+import synod.store.legacy.StagingCharges;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.tables.ExpiryIndex;
+import synod.store.tables.Hash64;
+import synod.store.tables.LastTime;
+import synod.store.tables.LimitExceeded;
+import synod.store.tables.SlotBudget;
+import synod.store.tables.StateSummary;
+import synod.store.tables.StoredValue;
+import synod.store.tables.Table;
+import synod.store.tables.Tables;
+import synod.store.tables.Undo;
+
+/**
+ * The part of a {@link Keyspace} that knows no key: the time, rules and limits of a slot, its undo
+ * log, and the events of its calls. It is a superclass so that a slot or a read makes one object.
+ */
+public abstract sealed class SlotContext implements Database permits Keyspace {
+  /** More do not fit into the ids of one slot. */
+  private static final int MAX_ELEMENT_IDS = 1 << StoredValue.POSITION_BITS;
+
+  final Tables tables;
+  final StateSummary before;
+  final Batch batch;
+  final Rules rules;
+  final SlotTime time;
+  final Undo undo;
+  final SlotMemory memory;
+  final AgreedLimit limit;
+  private final boolean isReadOnly;
+  private int elementIds;
+  private long version;
+
+  /** Null until it is asked for. Most reads have no events. */
+  private SlotEvents.@Nullable Collector events;
+
+  private @Nullable CallTrace trace;
+  private @Nullable RedisCommand running;
+  private int notifiedBefore;
+  private boolean isInParts;
+
+  /** {@code age}: how many ms ago the last slot was applied; null unless this is for a read. */
+  SlotContext(Tables tables, StateSummary before, Batch batch, @Nullable LongSupplier age) {
+    this.tables = tables;
+    this.isReadOnly = age != null;
+    this.before = before;
+    this.batch = batch;
+    this.rules = Rules.of(before.levelWith(batch));
+    this.undo = new Undo(rules, isReadOnly ? Undo.Tariff.READ_ONLY : tariffOf(rules));
+    this.time = new SlotTime(before, batch, age == null ? () -> 0 : age);
+    this.memory = new SlotMemory(undo, rules);
+    this.limit = new AgreedLimit(tables, undo, rules);
+  }
+
+  private static Undo.Tariff tariffOf(Rules rules) {
+    return rules.chargesForUndoLog() ? Undo.Tariff.OF_LOG : StagingCharges::new;
+  }
+
+  // ---------------------------------------------------------------- the slot
+
+  @Override
+  public long now() {
+    return time.now();
+  }
+
+  SlotTime time() {
+    return time;
+  }
+
+  @Override
+  public Rules rules() {
+    return rules;
+  }
+
+  @Override
+  public long nextVersion() {
+    return version;
+  }
+
+  /** The time of day or {@link TimeOfDay#UNKNOWN}. */
+  long dayTime() {
+    return time.ofDay();
+  }
+
+  @Override
+  public OptionalLong timeOfDay() {
+    return dayTime() == TimeOfDay.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(dayTime());
+  }
+
+  @Override
+  public OptionalLong nextTime() {
+    return time.next(rules);
+  }
+
+  LastTime lastTime() {
+    return time.last();
+  }
+
+  public Tables tables() {
+    return tables;
+  }
+
+  boolean isReadOnly() {
+    return isReadOnly;
+  }
+
+  Undo undo() {
+    return undo;
+  }
+
+  public SlotEvents.Collector events() {
+    if (events == null) {
+      events = new SlotEvents.Collector(undo, memory);
+    }
+    return events;
+  }
+
+  /** The memory that the present slot may still take. */
+  SlotMemory memory() {
+    return memory;
+  }
+
+  public AgreedLimit limit() {
+    return limit;
+  }
+
+  /** All that the slot holds in memory. */
+  public SlotBudget budget() {
+    return undo.budget();
+  }
+
+  long nextElementId() {
+    if (elementIds == MAX_ELEMENT_IDS) {
+      throw LimitExceeded.ofSlot();
+    }
+    return StoredValue.version(before.applied() + 1, elementIds++);
+  }
+
+  @Override
+  public long workingMemory() {
+    return Math.min(limits().maxMemory(), budget().room());
+  }
+
+  @Override
+  public CommandLimits limits() {
+    return limit.commands();
+  }
+
+  @Override
+  public void expectWork(long steps) {
+    budget().expect(steps);
+  }
+
+  @Override
+  public void publish(Topic channel, Bytes message) {
+    events().publish(channel, message);
+  }
+
+  @Override
+  public void log(String line) {
+    events().log(line);
+  }
+
+  // ---------------------------------------------------------------- calls
+
+  /** The next changes get this version. */
+  void useVersion(long next) {
+    version = next;
+  }
+
+  /** A command begins, which may be a part of another one. */
+  void beginCall(RedisCommand command) {
+    running = command;
+    notifiedBefore = notified();
+    isInParts = false;
+  }
+
+  private int notified() {
+    return events == null ? 0 : events.notifications().all().size();
+  }
+
+  /** Adds the calls from now on to the trace. */
+  public void traceWith(CallTrace calls) {
+    trace = calls;
+  }
+
+  void addToTrace(Arguments arguments, int database) {
+    if (trace != null) {
+      trace.add(new CallTrace.Call(arguments, database));
+    }
+  }
+
+  /** A command ends, which may be a part of another one. */
+  void endCall(RedisCommand command) {
+    if (events == null) {
+      return;
+    }
+    events.end(version, command.usage().event());
+    events.notifications().end(command);
+    if (isInParts && command.usage().keys() == Keys.FIRST) {
+      events.notifications().keepDistinctAfter(notifiedBefore);
+    }
+  }
+
+  /** The same for a part of the present command. See {@link Checkpoints}. */
+  void endPart() {
+    isInParts = true;
+    endCall(Objects.requireNonNull(running));
+  }
+
+  /** Runs an effect. If it throws, its changes and their notifications are undone. */
+  <T> T undoable(Supplier<T> effect) {
+    int notified = notified();
+    int traced = trace == null ? 0 : trace.size();
+    try {
+      return undo.atomically(effect);
+    } catch (RuntimeException failure) {
+      events().notifications().keepFirst(notified);
+      if (trace != null) {
+        trace.keepFirst(traced);
+      }
+      throw failure;
+    }
+  }
+
+  @Override
+  public Reply atomically(Supplier<Reply> effect) {
+    return undoable(effect);
+  }
+
+}
