@@ -64,6 +64,7 @@ final class SlotRunner {
   private final TableReader reads;
   private final CompiledScripts compiled = new CompiledScripts();
   private ExactlyOnce exactlyOnce;
+  private Keyspace.Helpers ofSlots;
   private volatile ExpiryIndex expiry;
   private volatile StoredCapacities capacities;
   private volatile Caches caches;
@@ -79,6 +80,7 @@ final class SlotRunner {
   final void reload() {
     exactlyOnce = ExactlyOnce.load(storage.tables());
     expiry = new ExpiryIndex(storage.tables());
+    ofSlots = helpers(Cursors.NONE);
     capacities = StoredCapacities.read(storage.tables());
     caches = Caches.read(storage.tables());
   }
@@ -126,11 +128,19 @@ final class SlotRunner {
     exactlyOnce.stage(summary.applied() + 1, sessions);
     StateSummary after = slot.finish(sessions);
     tables.commit(sessions);
-    capacities = slot.keys().limit().capacities();
-    caches = slot.caches();
+    keep(slot.keys().limit().capacities(), slot.caches());
     long operations = Math.max(commands.size(), tables.edits() - editsBefore);
     operations += slot.keys().work() / STEPS_OF_OPERATION;
     return new Applied(results, after, slot.keys().events().all(), operations);
+  }
+
+  /** Few slots change them, and a volatile write waits for all earlier ones. */
+  @SuppressWarnings("ReferenceEquality")
+  private void keep(StoredCapacities nextCapacities, Caches nextCaches) {
+    if (nextCapacities != capacities || nextCaches != caches) {
+      capacities = nextCapacities;
+      caches = nextCaches;
+    }
   }
 
   /** The estimate of a larger heap needs the state before the slot, and the room of its changes. */
@@ -164,7 +174,7 @@ final class SlotRunner {
   }
 
   private StagedSlot begin(StateSummary before, Batch batch, SlotWatch watch) {
-    StagedSlot slot = new StagedSlot(storage.tables(), helpers(Cursors.NONE), before, batch);
+    StagedSlot slot = new StagedSlot(storage.tables(), ofSlots, before, batch);
     slot.keys().limit().begin(capacities);
     slot.keys().budget().watchWith(watch);
     return slot;

@@ -1,5 +1,6 @@
 package synod.store;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,11 +20,18 @@ import synod.base.Rules;
  */
 final class SlotWork {
   private final Rules rules;
-  private final Map<Long, Long> bySession = new TreeMap<>();
-  private final Set<Long> deferred = new TreeSet<>();
-  private final Set<Long> answeredEnough = new TreeSet<>();
+
+  /** By session. Null until a quota is used up or a command is deferred, as in few slots. */
+  private @Nullable Map<Long, Share> shares;
+
   private long total;
   private long answerBytes;
+
+  private static final class Share {
+    private long steps;
+    private boolean hasAnsweredEnough;
+    private boolean isDeferred;
+  }
 
   SlotWork(Rules rules) {
     this.rules = rules;
@@ -33,7 +41,7 @@ final class SlotWork {
   void add(long session, long steps) {
     total += steps;
     if (rules.boundsSlots() && total > rules.prices().quotas().stepsOfSlot()) {
-      bySession.merge(session, steps, Long::sum);
+      shareOf(session).steps += steps;
     }
   }
 
@@ -43,25 +51,28 @@ final class SlotWork {
     if (bytes > rules.prices().heap().smallCommand()
         && rules.defersForMemory()
         && answerBytes > rules.prices().quotas().answerBytes()) {
-      answeredEnough.add(session);
+      shareOf(session).hasAnsweredEnough = true;
     }
   }
 
   /** Whether the next command of this session runs in this slot. */
   boolean admits(long session) {
-    if (has(deferred, session) || has(answeredEnough, session)) {
-      return false;
-    }
-    return bySession.isEmpty()
-        || bySession.getOrDefault(session, 0L) <= rules.prices().quotas().stepsOfGateway();
+    Share share = shares == null ? null : shares.get(session);
+    return share == null || (!share.isDeferred && !share.hasAnsweredEnough && share.steps <= rules.prices().quotas().stepsOfGateway());
   }
 
-  private static boolean has(Set<Long> sessions, long session) {
-    return !sessions.isEmpty() && sessions.contains(session);
+  private Share shareOf(long session) {
+    if (shares == null) {
+      shares = new TreeMap<>();
+    }
+    return shares.computeIfAbsent(session, first -> new Share());
   }
 
   /** Returns true for the first deferred command of a session. */
   boolean defer(long session) {
-    return deferred.add(session);
+    Share share = shareOf(session);
+    boolean isFirst = !share.isDeferred;
+    share.isDeferred = true;
+    return isFirst;
   }
 }

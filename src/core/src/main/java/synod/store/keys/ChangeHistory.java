@@ -46,6 +46,11 @@ public final class ChangeHistory {
   /** A later change has this version at least. */
   private long next;
 
+  /** The event of the last change, as text and encoded. */
+  private String name = "";
+
+  private Bytes event = Bytes.EMPTY;
+
   private static final class Segment {
     private final byte[] array;
     private int end;
@@ -96,9 +101,8 @@ public final class ChangeHistory {
 
   /** Adds the changes of a slot. */
   public synchronized void add(List<KeyChange> changes, long nextVersion) {
-    String name = "";
-    Bytes event = Bytes.EMPTY;
-    for (KeyChange change : changes) {
+    for (int i = 0; i < changes.size(); i++) {
+      KeyChange change = changes.get(i);
       if (change.isSuperseded()) {
         continue;
       }

@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,10 +27,10 @@ final class Notifications {
   private static final String CREATED = "new";
 
   private final SlotEvents.Collector events;
-  private final List<Notification> all = new ArrayList<>(0);
+  private List<Notification> all = Collections.emptyList();
 
   /** The keys of the present command. */
-  private final Map<StagedKey, Change> changes = new LinkedHashMap<>();
+  private Map<StagedKey, Change> changes = Collections.emptyMap();
 
   private boolean isWanted;
   private boolean hasEmitted;
@@ -50,8 +51,11 @@ final class Notifications {
     this.events = events;
   }
 
+  /** It precedes all changes of the slot. */
   void collect() {
     isWanted = true;
+ all = new ArrayList<>();
+ changes = new LinkedHashMap<>();
   }
 
   List<Notification> all() {

@@ -170,17 +170,17 @@ public record SlotEvents(
 
     private final Undo undo;
     private final SlotMemory memory;
-    private final List<KeyChange> changes = new ArrayList<>();
+    private final List<KeyChange> changes = new ArrayList<>(4);
     private final Notifications notifications = new Notifications(this);
-    private final List<Publication> messages = new ArrayList<>(0);
-    private final List<Miss> misses = new ArrayList<>(0);
-    private final List<String> log = new ArrayList<>(0);
+    private List<Publication> messages = List.of();
+    private List<Miss> misses = List.of();
+    private List<String> log = List.of();
 
     /** The keys that the present command has changed. */
-    private final List<StagedKey> touched = new ArrayList<>();
+    private final List<StagedKey> touched = new ArrayList<>(2);
 
     /** The changes that were added without their records. */
-    private final List<Drafted> drafted = new ArrayList<>(0);
+    private List<Drafted> drafted = List.of();
 
     /** So many of them belong to commands that have ended. */
     private int passedDrafts;
@@ -251,13 +251,15 @@ public record SlotEvents(
 
     /** The present command ends here. */
     void end(long version, String event) {
-      for (StagedKey key : touched) {
+      for (int i = 0; i < touched.size(); i++) {
+ StagedKey key = touched.get(i);
         String what = key.header().isPresent() || isOfStore(event) ? event : "del";
         KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
         if (key.draftBytes() == 0 && (key.bulkyBytes() == 0 || !undo.isNested())) {
           add(change, key);
         } else {
           add(change.superseded(), key);
+          drafted = growing(drafted);
           drafted.add(new Drafted(key, changes.size() - 1, changes.get(changes.size() - 1)));
         }
       }
@@ -356,6 +358,7 @@ public record SlotEvents(
     }
 
     void publish(Topic channel, Bytes message) {
+      messages = growing(messages);
       add(
           messages,
           new Publication(channel, message),
@@ -363,14 +366,21 @@ public record SlotEvents(
     }
 
     void missed(long replica, DatabaseKey key) {
+      misses = growing(misses);
       add(misses, new Miss(replica, key), key.name().size());
     }
 
     void log(String line) {
       String text = line.length() > MAX_LINE ? line.substring(0, MAX_LINE) : line;
+      log = growing(log);
       // A fault is described with lines of the JVM, which may differ between replicas. The cost
       // must not.
       add(log, text, 2L * MAX_LINE);
+    }
+
+    /** Most slots leave most lists empty, so each is made for its first item. */
+    private static <T> List<T> growing(List<T> list) {
+      return list instanceof ArrayList<T> ? list : new ArrayList<>();
     }
 
     private <T> void add(List<T> events, T event, long size) {

@@ -1,5 +1,7 @@
 package synod.store.keys;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +52,10 @@ final class StagedDatabases implements Databases {
   private final class Content {
     private final boolean isCleared;
     private final SpaceDirectory directory;
-    private final Map<Space, StagedSpace> spaces = new LinkedHashMap<>(2);
+    private final List<StagedSpace> spaces = new ArrayList<>(2);
+
+    /** Null while there is only one, as in most slots and reads. */
+    private @Nullable Map<Space, StagedSpace> laterSpaces;
 
     /** Of all databases. */
     private long keys;
@@ -112,11 +117,22 @@ final class StagedDatabases implements Databases {
   }
 
   StagedSpace in(Space space) {
-    StagedSpace staged = content.spaces.get(space);
-    if (staged == null) {
-      staged = new StagedSpace(slot, space, content.directory.ownerOf(space), content.isCleared);
-      content.spaces.put(space, staged);
+    if (content.spaces.isEmpty()) {
+      return open(space);
     }
+    StagedSpace first = content.spaces.get(0);
+    if (first.space().id() == space.id()) {
+      return first;
+    }
+    if (content.laterSpaces == null) {
+      content.laterSpaces = new LinkedHashMap<>();
+    }
+    return content.laterSpaces.computeIfAbsent(space, this::open);
+  }
+
+  private StagedSpace open(Space space) {
+    var staged = new StagedSpace(slot, space, content.directory.ownerOf(space), content.isCleared);
+    content.spaces.add(staged);
     return staged;
   }
 
@@ -238,7 +254,7 @@ final class StagedDatabases implements Databases {
   /** See {@link Keyspace#writeKeys}. */
   long writeKeys() {
     long copied = 0;
-    for (StagedSpace space : content.spaces.values()) {
+    for (StagedSpace space : content.spaces) {
       copied += space.writeKeys();
     }
     return copied;
@@ -253,7 +269,7 @@ final class StagedDatabases implements Databases {
       return tables();
     }
     if (content.before == null) {
-      content.spaces.values().forEach(StagedSpace::takeKeysBack);
+      content.spaces.forEach(StagedSpace::takeKeysBack);
       content.before = tables().freeze(table -> table == Table.DATA || table == Table.OTHER_DATA);
       writeKeys();
     }
@@ -266,7 +282,7 @@ final class StagedDatabases implements Databases {
     if (hasMovedImport) {
       slot.expiry().rewind();
     }
-    for (StagedSpace space : content.spaces.values()) {
+    for (StagedSpace space : content.spaces) {
       digest += space.finish(content.directory);
     }
     digest += content.directory.digestChange();

@@ -444,11 +444,14 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   private ElementsInfo elementsOf(DataType type) {
-    Optional<Bytes> found = liveHeader();
-    if (found.isPresent() && StoredValue.type(found.get()) != type) {
+    if (!exists()) {
+      return StoredElements.none(type);
+    }
+    Optional<ElementsInfo> found = StoredValue.elements(record.orElseThrow());
+    if (found.isEmpty() || found.get().type() != type) {
       throw CommandError.wrongType();
     }
-    return found.flatMap(StoredValue::elements).orElseGet(() -> StoredElements.none(type));
+    return found.get();
   }
 
   private StoredElements.Owner owner() {
@@ -466,20 +469,16 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   private void elementsChanged(ElementsInfo now) {
-    if (!exists()) {
+    boolean exists = exists();
+    if (!exists) {
       discardElements();
     }
-    replace(
-        now.size() == 0
-            ? Optional.empty()
-            : Optional.of(
-                StoredValue.encode(
-                    keys.nextVersion(),
-                    expiry(),
-                    liveHeader().map(StoredValue::token).orElse(keys.nextVersion()),
-                    now)));
     if (now.size() == 0) {
+      replace(Optional.empty());
       keys.events().notifications().lostLastElement(this);
+      return;
     }
+    long version = keys.nextVersion();
+    replace(Optional.of(exists ? StoredValue.withElements(record.orElseThrow(), version, now) : StoredValue.encode(version, Expiry.NONE, version, now)));
   }
 }

@@ -57,16 +57,12 @@ public final class StagedSlot {
 
   /** Removes expired keys and fields, the keys of flushed databases, and elements without a key. */
   public void removeExpired(int commandsInSlot) {
-    SlotEvents.Collector events = keys.events();
-    long version = StoredValue.versionBefore(before.applied() + 1);
     long garbage = keys.tables().size(Table.GARBAGE);
-    expiry.removeExpired(keys.now(), new ExpiredKeys(keys, commandsInSlot));
+    long version = StoredValue.versionBefore(before.applied() + 1);
+    if (expiry.mayHaveExpired(keys.now())) {
+      expire(version, commandsInSlot);
+    }
     keys.useVersion(version);
-    events.end(version, SlotEvents.KeyChange.EXPIRED);
-    expiry.removeExpiredFields(keys.now(), new ExpiredFields(keys, commandsInSlot));
-    events.end(version, HashFields.EXPIRED);
-    events.notifications().forgetCommand();
-    countGarbage();
     long used = keys.limit().used();
     DroppedKeys.deleteSome(keys.databases(), keys.prices());
     if (garbage > 0) {
@@ -76,6 +72,17 @@ public final class StagedSlot {
     if (cached != null) {
       cached.makeRoom(used - keys.limit().used(), true);
     }
+  }
+
+  private void expire(long version, int commandsInSlot) {
+    SlotEvents.Collector events = keys.events();
+    expiry.removeExpired(keys.now(), new ExpiredKeys(keys, commandsInSlot));
+    keys.useVersion(version);
+    events.end(version, SlotEvents.KeyChange.EXPIRED);
+    expiry.removeExpiredFields(keys.now(), new ExpiredFields(keys, commandsInSlot));
+    events.end(version, HashFields.EXPIRED);
+    events.notifications().forgetCommand();
+    countGarbage();
   }
 
   /** Applies the next command and returns the encoded answer. */

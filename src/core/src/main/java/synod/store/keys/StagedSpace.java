@@ -39,7 +39,7 @@ final class StagedSpace {
   private final Map<Bytes, StagedKey> keys = new LinkedHashMap<>();
 
   /** Those of them that may differ from their records in the tables. */
-  private final List<StagedKey> unwritten = new ArrayList<>();
+  private final List<StagedKey> unwritten = new ArrayList<>(4);
 
   private Owner owner;
   private @Nullable KeyOrder order;

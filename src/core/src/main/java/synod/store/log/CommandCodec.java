@@ -144,7 +144,7 @@ public final class CommandCodec {
     if (Epoch.isIn(payload)) {
       return List.of();
     }
-    List<Command.Numbered> commands = new ArrayList<>();
+    List<Command.Numbered> commands = new ArrayList<>(4);
     ByteReader from = ByteReader.of(payload);
     while (!from.atEnd()) {
       commands.add(decodeNext(from));

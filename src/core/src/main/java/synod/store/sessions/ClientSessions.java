@@ -258,10 +258,12 @@ public final class ClientSessions {
 
   /** Adds the changed records to the changes of the slot. */
   void stage(Changes changes) {
+    if (!ended.isEmpty() || !used.isEmpty()) {
     ended.forEach(session -> session.stageEnd(changes));
     ended.clear();
     used.values().forEach(session -> session.stage(changes));
     used.clear();
+    }
     if (lastId != writtenLastId) {
       Bytes record = new ByteWriter(Long.BYTES).putLong(lastId).done();
       lastIdDigest = changes.putOfSession(Table.CLIENTS, LAST_ID_KEY, record, lastIdDigest);

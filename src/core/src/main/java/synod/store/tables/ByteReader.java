@@ -42,6 +42,14 @@ public final class ByteReader {
     return new ByteReader(array, start, end);
   }
 
+  /** Like {@link #readLong}, without a reader. A command looks at one header many times. */
+  static long longAt(Bytes bytes, int at) {
+    if (bytes.size() - at < Long.BYTES) {
+      throw of(bytes.array(), at, bytes.size()).truncated(Long.BYTES);
+    }
+    return (long) LONG.get(bytes.array(), at);
+  }
+
   public boolean atEnd() {
     return at == end;
   }

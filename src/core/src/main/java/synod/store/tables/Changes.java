@@ -13,7 +13,7 @@ import synod.base.Bytes;
  * subtracts the old digest and adds the new one.
  */
 public final class Changes {
-  private final List<Change> changes = new ArrayList<>();
+  private final List<Change> changes = new ArrayList<>(4);
   private long sessionDigestChange;
 
   /** Sets a record, or deletes it if there is no value. */

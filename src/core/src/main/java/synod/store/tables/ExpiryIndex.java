@@ -101,7 +101,16 @@ public final class ExpiryIndex {
    */
   public void removeExpiredFields(long now, BiPredicate<Space, Bytes> remove) {
     removeExpired(fields, now, remove);
-    hasBacklog = Math.min(Math.min(first.earliest, others.earliest), fields.earliest) < now;
+    hasBacklog = earliest() < now;
+  }
+
+  /** False if a slot at this time certainly has nothing to remove, and no backlog to end. */
+  public boolean mayHaveExpired(long now) {
+    return earliest() < now || hasBacklog;
+  }
+
+  private long earliest() {
+    return Math.min(Math.min(first.earliest, others.earliest), fields.earliest);
   }
 
   private void removeExpired(Part part, long now, BiPredicate<Space, Bytes> remove) {

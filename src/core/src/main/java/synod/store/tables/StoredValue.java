@@ -158,7 +158,7 @@ public final class StoredValue {
     boolean isList = elements.type() == DataType.LIST;
     FieldTimes times = elements.times();
     int more = isList ? ListPlaces.BYTES : times.count() > 0 ? FieldTimes.BYTES : 0;
-    ByteWriter value = new ByteWriter(1 + 2 * Long.BYTES + more);
+    ByteWriter value = new Header(version | Long.MIN_VALUE, expiry, token, false).write(1 + 2 * Long.BYTES + more);
     value.putByte(TYPES.indexOf(elements.type())).putLong(elements.id()).putLong(elements.size());
     if (isList) {
       ListPlaces list = elements.list();
@@ -167,7 +167,13 @@ public final class StoredValue {
       value.putLong(times.count()).putLong(times.earliest()).putLong(times.latest());
       value.putLong(times.checksum());
     }
-    return encode(version | Long.MIN_VALUE, expiry, token, value.done());
+    return value.done();
+  }
+
+  /** Encodes other elements with the expiry and the token of a record. */
+  public static Bytes withElements(Bytes record, long version, ElementsInfo elements) {
+    Header old = Header.read(ByteReader.of(record));
+    return encode(version, old.expiry(), old.token(), elements);
   }
 
   private static Bytes encode(long version, Expiry expiry, long token, Bytes value) {
@@ -247,11 +253,11 @@ public final class StoredValue {
   }
 
   public static long version(Bytes record) {
-    return ByteReader.of(record).readLong() & Long.MAX_VALUE;
+    return ByteReader.longAt(record, 0) & Long.MAX_VALUE;
   }
 
   public static boolean isString(Bytes record) {
-    return ByteReader.of(record).readLong() >= 0;
+    return ByteReader.longAt(record, 0) >= 0;
   }
 
   public static DataType type(Bytes record) {
@@ -305,9 +311,7 @@ public final class StoredValue {
 
   /** The time in the log of {@link #expiry}. */
   public static long expiresAt(Bytes record) {
-    ByteReader from = ByteReader.of(record);
-    from.readLong();
-    return timeIn(from.readLong());
+    return timeIn(ByteReader.longAt(record, Long.BYTES));
   }
 
   private static long timeIn(long expiry) {

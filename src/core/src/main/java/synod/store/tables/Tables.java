@@ -42,12 +42,17 @@ public final class Tables {
   /** The record of {@link Table#STATE}, once it was decoded. Each read needs it. */
   private @Nullable StateSummary summary;
 
-  /** Each write asks for it, so it is counted after each change and read without the lock. */
-  private volatile long memory;
+  /** Each write asks for them, so they are counted at each commit and read without the lock. */
+  private volatile Sizes sizes = new Sizes();
 
-  private volatile long regionWaste;
-  private volatile long footprint;
-  private volatile long unshared;
+  /** The same without the {@link #edited} tables. A commit looks at no other tree. */
+  private final Sizes ofUnedited = new Sizes();
+
+  /** A bit for each table that may have changed since the last commit. */
+  private int edited = (1 << ALL.size()) - 1;
+
+  /** A bit for each table that may have records. Most have none, and each slot asks for several. */
+  private volatile int filled;
 
   private long edits;
 
@@ -94,7 +99,27 @@ public final class Tables {
 
   @SuppressWarnings("EnumOrdinal")
   private void setTree(Table table, BPlusTree tree) {
+    edit(table);
     trees[table.ordinal()] = tree;
+  }
+
+  @SuppressWarnings("EnumOrdinal")
+  private static int bitOf(Table table) {
+    return 1 << table.ordinal();
+  }
+
+  /** Each change of a tree gets it here. The caller holds the lock. */
+  @SuppressWarnings("NonAtomicVolatileUpdate")
+  private BPlusTree edit(Table table) {
+    int bit = bitOf(table);
+    if ((edited & bit) == 0) {
+      edited |= bit;
+      ofUnedited.add(-1, table, tree(table));
+      if ((filled & bit) == 0) {
+        filled |= bit;
+      }
+    }
+    return tree(table);
   }
 
   // ---------------------------------------------------------------- reads
@@ -231,7 +256,7 @@ public final class Tables {
     rest.clearKeys();
     // The index of the caches has a record for each of their keys, after the one for all.
     Optional<Bytes> caches = rest.get(Table.CACHES, Bytes.EMPTY);
-    rest.tree(Table.CACHES).clear();
+    rest.edit(Table.CACHES).clear();
     rest.set(Table.CACHES, Bytes.EMPTY, caches, null);
     rest.lacksKeys = true;
     return rest;
@@ -244,12 +269,17 @@ public final class Tables {
 
   /** A sum that grows by the memory of each leaf that only frozen tables may still have. */
   public long unshared() {
-    return unshared;
+    return sizes.unshared;
   }
 
   /** The number of records in a table. */
-  public synchronized long size(Table table) {
-    return tree(table).size();
+  public long size(Table table) {
+    if ((filled & bitOf(table)) == 0) {
+      return 0;
+    }
+    synchronized (this) {
+      return tree(table).size();
+    }
   }
 
   /** The key with this number in the order of a table; the first one has the number 0. */
@@ -285,7 +315,7 @@ public final class Tables {
 
   /** The heap memory that all records take, in bytes. */
   public long memory() {
-    return memory;
+    return sizes.memory;
   }
 
   /**
@@ -293,7 +323,7 @@ public final class Tables {
    * regions}.
    */
   public long regionWaste() {
-    return regionWaste;
+    return sizes.regionWaste;
   }
 
   /**
@@ -301,13 +331,14 @@ public final class Tables {
    * equal states. Saved answers count twice, since their sessions keep a copy.
    */
   public long footprint() {
-    return footprint;
+    return sizes.footprint;
   }
 
   /** The same with the changes since the last commit. */
   public synchronized long footprintWithinSlot() {
-    long copies = tree(Table.SESSIONS).footprint() + tree(Table.ANSWERS).footprint();
-    return copies + Arrays.stream(trees).mapToLong(BPlusTree::footprint).sum();
+    Sizes all = new Sizes();
+    ALL.forEach(table -> all.add(1, table, tree(table)));
+    return all.footprint;
   }
 
   /** The sum for so many records of a table from a key on. */
@@ -318,20 +349,16 @@ public final class Tables {
   /** Renews all that is derived from the trees. */
   private void changed() {
     summary = null;
-    long all = 0;
-    long waste = 0;
-    long left = 0;
-    long counted = tree(Table.SESSIONS).footprint() + tree(Table.ANSWERS).footprint();
-    for (BPlusTree tree : trees) {
-      all += tree.memory();
-      waste += tree.regionWaste();
-      left += tree.unshared();
-      counted += tree.footprint();
+    int withRecords = filled & ~edited;
+    for (; edited != 0; edited &= edited - 1) {
+      Table table = ALL.get(Integer.numberOfTrailingZeros(edited));
+      ofUnedited.add(1, table, tree(table));
+      withRecords |= tree(table).size() > 0 ? bitOf(table) : 0;
     }
-    memory = all;
-    regionWaste = waste;
-    unshared = left;
-    footprint = counted;
+    if (withRecords != filled) {
+      filled = withRecords;
+    }
+    sizes = ofUnedited.copy();
   }
 
   // ---------------------------------------------------------------- changes
@@ -361,7 +388,7 @@ public final class Tables {
   /** Writes these records too, and renews the summary and the sizes of the state. */
   public synchronized void commit(Changes changes) {
     for (Changes.Change change : changes.all()) {
-      set(change.table(), change.key(), change.value(), null);
+      write(change.table(), change.key(), change.value(), null);
     }
     changed();
   }
@@ -373,8 +400,12 @@ public final class Tables {
    */
   public synchronized void set(
       Table table, Bytes key, Optional<Bytes> value, @Nullable Place place) {
+    write(table, key, value, place);
+  }
+
+  private void write(Table table, Bytes key, Optional<Bytes> value, @Nullable Place place) {
     edits++;
-    BPlusTree tree = tree(table);
+    BPlusTree tree = edit(table);
     if (value.isEmpty()) {
       tree.remove(key, key, Removal.UNSEEN);
     } else if (place == null || !tree.overwrite(place, key, value.get())) {
@@ -388,9 +419,9 @@ public final class Tables {
     Bytes[] old = new Bytes[1];
     Removal keep = (leaf, record, end) -> old[0] = Bytes.of(leaf.value(record));
     if (value.isPresent()) {
-      tree(table).put(key, value.get(), keep);
+      edit(table).put(key, value.get(), keep);
     } else {
-      tree(table).remove(key, key, keep);
+      edit(table).remove(key, key, keep);
     }
     return Optional.ofNullable(old[0]);
   }
@@ -398,12 +429,12 @@ public final class Tables {
   /** Overwrites a part of a value that exists. A value that is too short grows by zeros. */
   public synchronized void patch(Table table, Bytes key, int offset, ByteBuffer part) {
     edits++;
-    tree(table).patch(key, offset, part);
+    edit(table).patch(key, offset, part);
   }
 
   /** Deletes the records from one key to another, with both, and hands them over leaf by leaf. */
   synchronized void cut(Table table, Bytes first, Bytes last, Consumer<Records> gone) {
-    BPlusTree tree = tree(table);
+    BPlusTree tree = edit(table);
     long before = tree.size();
     edits++;
     tree.remove(
@@ -423,7 +454,7 @@ public final class Tables {
   /** Deletes all keys with their elements, at the same cost for any number. */
   public synchronized void clearKeys() {
     edits++;
-    ALL.stream().filter(Table::isOfKeys).forEach(table -> tree(table).clear());
+    ALL.stream().filter(Table::isOfKeys).forEach(table -> edit(table).clear());
   }
 
   /** Freezes some tables, and returns how to take back all of their later changes. */
@@ -440,9 +471,9 @@ public final class Tables {
   private synchronized void restore(Predicate<Table> isWanted, Map<Table, BPlusTree> frozen) {
     for (Table table : ALL) {
       if (frozen.containsKey(table)) {
-        tree(table).restore(frozen.get(table));
+        edit(table).restore(frozen.get(table));
       } else if (isWanted.test(table)) {
-        tree(table).clear();
+        edit(table).clear();
       }
     }
   }
@@ -457,7 +488,7 @@ public final class Tables {
   }
 
   private void adopt(Records records) {
-    if (LeafNode.of(records.packed().array()).filter(tree(records.table())::adopt).isEmpty()) {
+    if (LeafNode.of(records.packed().array()).filter(edit(records.table())::adopt).isEmpty()) {
       putEach(records);
     }
   }
@@ -465,7 +496,7 @@ public final class Tables {
   private void putEach(Records records) {
     records.forEach(
         (key, value) -> {
-          tree(records.table()).put(key, value, Removal.UNSEEN);
+          edit(records.table()).put(key, value, Removal.UNSEEN);
           return true;
         });
   }

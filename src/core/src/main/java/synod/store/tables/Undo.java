@@ -18,7 +18,7 @@ public final class Undo {
   private final Rules rules;
   private final Tariff tariff;
   private final SlotBudget budget;
-  private final List<Runnable> actions = new ArrayList<>();
+  private final List<Runnable> actions;
 
   /** Those of the actions that go when their effect has succeeded, the innermost last. */
   private final List<Passing> passing = new ArrayList<>(0);
@@ -119,6 +119,7 @@ public final class Undo {
   public Undo(Rules rules, Tariff tariff) {
     this.rules = rules;
     this.tariff = tariff;
+    this.actions = new ArrayList<>(tariff == Tariff.READ_ONLY ? 0 : 16);
     this.budget = new SlotBudget(rules.prices());
   }
 
