@@ -1,54 +1,26 @@
 package synod.store;
 
-import synod.store.KvStateMachine.Storage;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
-import synod.base.Bytes;
-import synod.base.Level;
 import synod.base.Rules;
-import synod.commands.CalledCommands;
 import synod.commands.CompiledScripts;
-import synod.commands.Database;
 import synod.commands.Database.Cursors;
-import synod.commands.Reply;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
-import synod.paxos.Epoch;
-import synod.paxos.Invariant;
-import synod.paxos.LogTime;
-import synod.paxos.ReplicaId;
-import synod.paxos.Snapshots;
-import synod.paxos.StateMachine;
-import synod.store.caches.CacheEntry;
+import synod.store.KvStateMachine.Storage;
 import synod.store.caches.Caches;
-import synod.store.keys.CallTrace;
-import synod.store.keys.ChangeHistory;
 import synod.store.keys.Keyspace;
-import synod.store.keys.ScanCursors;
 import synod.store.keys.SlotEvents;
-import synod.store.keys.SpaceDirectory;
 import synod.store.keys.StagedSlot;
 import synod.store.keys.StoredCapacities;
-import synod.store.keys.StoredEpoch;
-import synod.store.log.Answer;
 import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
-import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
-import synod.store.sessions.ClientSessions;
 import synod.store.sessions.ExactlyOnce;
 import synod.store.sessions.SessionRecount;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.StateSummary;
-import synod.store.tables.StoredValue;
-import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
 /**
@@ -206,5 +178,4 @@ final class SlotRunner {
     return new Keyspace.Helpers(
         expiry, compiled, ofScans, called -> hooks.scriptsCalled(OptionalLong.empty(), called));
   }
-
 }

@@ -1,10 +1,8 @@
 package synod.store;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import synod.base.Rules;
 
 /**
@@ -58,7 +56,10 @@ final class SlotWork {
   /** Whether the next command of this session runs in this slot. */
   boolean admits(long session) {
     Share share = shares == null ? null : shares.get(session);
-    return share == null || (!share.isDeferred && !share.hasAnsweredEnough && share.steps <= rules.prices().quotas().stepsOfGateway());
+    return share == null
+        || (!share.isDeferred
+            && !share.hasAnsweredEnough
+            && share.steps <= rules.prices().quotas().stepsOfGateway());
   }
 
   private Share shareOf(long session) {

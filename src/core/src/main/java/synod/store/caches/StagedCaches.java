@@ -1,10 +1,10 @@
 package synod.store.caches;
 
-import java.util.TreeSet;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;

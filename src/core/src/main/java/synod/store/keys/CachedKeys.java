@@ -1,9 +1,9 @@
 package synod.store.keys;
 
-import java.util.Set;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import synod.base.Bytes;

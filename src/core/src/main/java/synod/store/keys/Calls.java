@@ -1,6 +1,5 @@
 package synod.store.keys;
 
-import synod.lua.BudgetExceeded;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +20,7 @@ import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
+import synod.lua.BudgetExceeded;
 import synod.store.legacy.OldAnswer;
 import synod.store.legacy.OldCommands;
 import synod.store.log.AnswerCodec;

@@ -1,9 +1,9 @@
 package synod.store.keys;
 
-import java.util.function.LongConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.Level;

@@ -1,7 +1,7 @@
 package synod.store.keys;
 
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +54,8 @@ final class Notifications {
   /** It precedes all changes of the slot. */
   void collect() {
     isWanted = true;
- all = new ArrayList<>();
- changes = new LinkedHashMap<>();
+    all = new ArrayList<>();
+    changes = new LinkedHashMap<>();
   }
 
   List<Notification> all() {

@@ -1,46 +1,27 @@
 package synod.store.keys;
 
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
-import synod.base.DatabaseKey;
-import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.Arguments;
-import synod.commands.CalledCommands;
-import synod.commands.CommandError;
 import synod.commands.CommandLimits;
-import synod.commands.CompiledScripts;
 import synod.commands.Database;
-import synod.commands.Database.Names;
-import synod.commands.Imports;
 import synod.commands.Reply;
-import synod.commands.StringParts;
 import synod.commands.Topic;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.paxos.Batch;
 import synod.paxos.TimeOfDay;
-import synod.store.caches.Caches;
-import synod.store.caches.StagedCaches;
 import synod.store.legacy.StagingCharges;
-import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
-import synod.store.tables.ExpiryIndex;
-import synod.store.tables.Hash64;
 import synod.store.tables.LastTime;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
-import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
 
@@ -260,5 +241,4 @@ public abstract sealed class SlotContext implements Database permits Keyspace {
   public Reply atomically(Supplier<Reply> effect) {
     return undoable(effect);
   }
-
 }

@@ -252,7 +252,7 @@ public record SlotEvents(
     /** The present command ends here. */
     void end(long version, String event) {
       for (int i = 0; i < touched.size(); i++) {
- StagedKey key = touched.get(i);
+        StagedKey key = touched.get(i);
         String what = key.header().isPresent() || isOfStore(event) ? event : "del";
         KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
         if (key.draftBytes() == 0 && (key.bulkyBytes() == 0 || !undo.isNested())) {

@@ -479,6 +479,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
       return;
     }
     long version = keys.nextVersion();
-    replace(Optional.of(exists ? StoredValue.withElements(record.orElseThrow(), version, now) : StoredValue.encode(version, Expiry.NONE, version, now)));
+    replace(
+        Optional.of(
+            exists
+                ? StoredValue.withElements(record.orElseThrow(), version, now)
+                : StoredValue.encode(version, Expiry.NONE, version, now)));
   }
 }

@@ -259,10 +259,10 @@ public final class ClientSessions {
   /** Adds the changed records to the changes of the slot. */
   void stage(Changes changes) {
     if (!ended.isEmpty() || !used.isEmpty()) {
-    ended.forEach(session -> session.stageEnd(changes));
-    ended.clear();
-    used.values().forEach(session -> session.stage(changes));
-    used.clear();
+      ended.forEach(session -> session.stageEnd(changes));
+      ended.clear();
+      used.values().forEach(session -> session.stage(changes));
+      used.clear();
     }
     if (lastId != writtenLastId) {
       Bytes record = new ByteWriter(Long.BYTES).putLong(lastId).done();

@@ -136,7 +136,9 @@ public record StateSummary(
 
   /** The same with another {@link #lastTime}. */
   public StateSummary withLastTime(LastTime last) {
-    return last.micros() == lastTime.micros() && last.at() == lastTime.at() ? this : new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last);
+    return last.micros() == lastTime.micros() && last.at() == lastTime.at()
+        ? this
+        : new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last);
   }
 
   // ---------------------------------------------------------------- the record in the state

@@ -158,7 +158,8 @@ public final class StoredValue {
     boolean isList = elements.type() == DataType.LIST;
     FieldTimes times = elements.times();
     int more = isList ? ListPlaces.BYTES : times.count() > 0 ? FieldTimes.BYTES : 0;
-    ByteWriter value = new Header(version | Long.MIN_VALUE, expiry, token, false).write(1 + 2 * Long.BYTES + more);
+    ByteWriter value =
+        new Header(version | Long.MIN_VALUE, expiry, token, false).write(1 + 2 * Long.BYTES + more);
     value.putByte(TYPES.indexOf(elements.type())).putLong(elements.id()).putLong(elements.size());
     if (isList) {
       ListPlaces list = elements.list();

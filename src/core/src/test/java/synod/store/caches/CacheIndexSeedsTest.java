@@ -1,7 +1,5 @@
 package synod.store.caches;
 
-import synod.store.log.CommandId;
-import synod.store.InterimState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,10 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.memory.MemoryState;
 import synod.paxos.Batch;
+import synod.store.InterimState;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.OfCaches;
+import synod.store.log.CommandId;
 import synod.store.log.EvictionPolicy;
 import synod.store.tables.Table;
 

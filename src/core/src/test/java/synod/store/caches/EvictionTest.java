@@ -1,6 +1,5 @@
 package synod.store.caches;
 
-import synod.store.tables.Tables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,6 +24,7 @@ import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.OfCaches;
 import synod.store.log.EvictionPolicy;
 import synod.store.tables.Table;
+import synod.store.tables.Tables;
 
 /** What is evicted and what is not, in a store of one MiB. Database 0 has the jobs. */
 class EvictionTest {
