@@ -46,6 +46,7 @@ public final class CacheCommand {
     if (!List.of("add", "remove").contains(verb) || arguments.size() % 2 != 0) {
       throw new Command.Failed(USAGE);
     }
+    check(arguments);
     List<String> request = new ArrayList<>(List.of("SYNOD", "CACHE"));
     request.addAll(arguments);
     boolean isChange = client.callOnce(request.toArray(String[]::new)).display().equals("1");
@@ -56,6 +57,18 @@ public final class CacheCommand {
       screen.print("ok: " + keys + " are no cache of their own any more");
     } else {
       throw new Command.Failed(keys + " are no cache of their own: 'cache' lists the caches");
+    }
+  }
+
+  /** A forgotten unit would empty the cache at once. */
+  private static void check(List<String> arguments) throws Command.Failed {
+    if (!arguments.get(1).matches("\\d+")) {
+      throw new Command.Failed("the number of a database comes first: " + USAGE);
+    }
+    for (int at = 2; at < arguments.size(); at += 2) {
+      if (arguments.get(at).equalsIgnoreCase("size") && arguments.get(at + 1).matches("\\d+")) {
+        throw new Command.Failed("a size needs its unit, such as 200mb or 2GiB");
+      }
     }
   }
 

@@ -56,6 +56,17 @@ final class CacheCommandTest extends ConsoleFixture {
   }
 
   @Test
+  void asksForAMissingDatabaseOrUnit() throws IOException {
+    try (FakeReplica replica = replying(":1\r\n")) {
+      assertFalse(commands(replica.address(1)).run("cache add page:"));
+      assertTrue(output().contains("the number of a database comes first"), this::output);
+
+      assertFalse(commands(replica.address(1)).run("cache add 1 size 200"));
+      assertTrue(output().contains("a size needs its unit"), this::output);
+    }
+  }
+
+  @Test
   void failsToRemoveWhatIsNoCache() throws IOException {
     try (FakeReplica replica = replying(":0\r\n")) {
       assertFalse(commands(replica.address(1)).run("cache remove 2"));
