@@ -341,13 +341,14 @@ class AgreedLimitTest {
     assertEquals("0", run("exists k"), () -> answer.substring(0, Math.min(200, answer.length())));
   }
 
-  @Test
-  void aScriptWithoutTheMemoryToBeginIsRefusedByItsLimit() {
-    var limits = new CommandLimits(1_000_000, MIB, 100);
+  @ParameterizedTest
+  @ValueSource(ints = {100, 8191, 8192})
+  void aScriptWithoutTheMemoryToBeginIsRefusedByItsLimit(int bytes) {
+    var limits = new CommandLimits(1_000_000, MIB, bytes);
     state.apply(new Command.Announce(new ReplicaId(1), new Capacity(MIB, 1L << 30, MIB, limits)));
 
-    String inLog = StateMachineFixture.shown(state.call("eval return~1 0"));
-    String asRead = StateMachineFixture.shown(state.read("eval_ro", "return 1", "0"));
+    String inLog = StateMachineFixture.shown(state.call("eval string.rep(1,9000) 0"));
+    String asRead = StateMachineFixture.shown(state.read("eval_ro", "string.rep(1,9000)", "0"));
 
     assertTrue(inLog.contains(CommandLimits.MEMORY), inLog);
     assertTrue(asRead.contains(CommandLimits.MEMORY), asRead);

@@ -20,7 +20,6 @@ import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
-import synod.lua.BudgetExceeded;
 import synod.store.legacy.OldAnswer;
 import synod.store.legacy.OldCommands;
 import synod.store.log.AnswerCodec;
@@ -37,6 +36,9 @@ import synod.store.tables.TooLongForLock;
 
 /** Runs commands that come as arguments: single ones, transactions, and those that scripts call. */
 public final class Calls {
+  /** In bytes. With less, a script may fail while it gets its global variables. */
+  private static final int LEAST_OF_SCRIPT = 8192;
+
   private Calls() {}
 
   /** Returns the encoded answer, or throws {@link CommandError} or {@link LimitExceeded}. */
@@ -115,22 +117,9 @@ public final class Calls {
     } catch (CommandError | LimitExceeded | MalformedException | StoreException known) {
       throw known;
     } catch (RuntimeException fault) {
-      if (fault instanceof BudgetExceeded limit && keys.rules().codesRefusals()) {
-        throw refusalOfStart(limit, keys);
-      }
       keys.log("a fault of Synod, please report it: " + describe(fault));
       throw CommandError.of("a fault of Synod, see its log file; nothing has changed");
     }
-  }
-
-  /** A script lacks even the memory or the steps for its global variables. */
-  private static RuntimeException refusalOfStart(BudgetExceeded limit, Keyspace keys) {
-    if (!limit.isOfMemory()) {
-      return RefusalCode.LONG_SCRIPT.error();
-    }
-    return keys.workingMemory() < keys.limits().maxMemory()
-        ? LimitExceeded.ofHeap(keys.budget().room())
-        : keys.undo().tooLarge();
   }
 
   private static String describe(RuntimeException fault) {
@@ -159,7 +148,7 @@ public final class Calls {
    */
   public static Reply read(Arguments arguments, Keyspace keys) {
     try {
-      Reply reply = runRead(arguments, keys);
+      Reply reply = run(arguments, keys);
       keys.endRead();
       return reply;
     } catch (CommandError error) {
@@ -174,14 +163,6 @@ public final class Calls {
       throw again;
     } catch (RuntimeException fault) {
       return fault(fault);
-    }
-  }
-
-  private static Reply runRead(Arguments arguments, Keyspace keys) {
-    try {
-      return run(arguments, keys);
-    } catch (BudgetExceeded limit) {
-      throw refusalOfStart(limit, keys);
     }
   }
 
@@ -213,11 +194,23 @@ public final class Calls {
     if (command.usage().kind().isWrite() && keys.side().hasImports()) {
       ImportCommands.checkWrite(command, arguments, keys);
     }
+    if (keys.workingMemory() < LEAST_OF_SCRIPT && command.usage().has(Trait.RUNS_SCRIPT)) {
+      refuseScript(keys);
+    }
     keys.beginCall(command);
     Reply reply = command.function().run(arguments, keys);
     keys.endCall(command);
     keys.ran(command, arguments);
     return reply;
+  }
+
+  /** A slot of an older level goes on, and may answer with a fault. */
+  private static void refuseScript(Keyspace keys) {
+    if (keys.rules().codesRefusals() || keys.isReadOnly()) {
+      throw keys.workingMemory() < keys.limits().maxMemory()
+          ? LimitExceeded.ofHeap(keys.budget().room())
+          : keys.undo().tooLarge();
+    }
   }
 
   private static CommandError unknown(Arguments arguments) {
