@@ -16,7 +16,7 @@ import synod.base.Rules;
  * the items and notes where each page begins, and the page is read again when it is needed.
  * Otherwise all items are one page, within the limit of a reply. Not safe for several threads.
  */
-public final class Listing extends AbstractList<Reply> {
+public final class Listing extends AbstractList<Reply> implements Reply.LazyItems {
   /** A page ends after so many elements, wanted or not, or so many bytes. */
   private static final int PAGE_ELEMENTS = 2048;
 
@@ -163,7 +163,7 @@ public final class Listing extends AbstractList<Reply> {
     return page;
   }
 
-  /** The most bytes that are in memory at a time. */
+  @Override
   public long memory() {
     return largestPage;
   }

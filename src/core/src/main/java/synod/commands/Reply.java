@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import synod.base.Bytes;
+import synod.base.Rules;
 
 /** A reply in the types of RESP, independent of its version. */
 public sealed interface Reply {
@@ -151,5 +152,50 @@ public sealed interface Reply {
           flat.add(reply.apply(value));
         });
     return new Pairs(flat);
+  }
+
+  /** Items of an aggregate that are read when they are asked for. */
+  interface LazyItems {
+    /** The most bytes that are in memory at a time. */
+    long memory();
+  }
+
+  /** The items of an aggregate; none for other replies. */
+  static List<Reply> itemsOf(Reply reply) {
+    if (reply instanceof Array array) {
+      return array.items();
+    } else if (reply instanceof Pairs map) {
+      return map.flat();
+    } else if (reply instanceof Members set) {
+      return set.items();
+    } else if (reply instanceof Tuples tuples) {
+      return tuples.flat();
+    } else if (reply instanceof ByKey values) {
+      return values.flat();
+    } else if (reply instanceof Message message) {
+      return message.items();
+    } else if (reply instanceof Several several) {
+      return several.replies();
+    }
+    return reply instanceof Push push ? push.items() : List.of();
+  }
+
+  /** About how many bytes a reply keeps in memory until it is written. */
+  static long memoryOf(Reply reply) {
+    if (reply instanceof Bulk bulk) {
+      return (long) Rules.NEWEST.prices().heap().replyItem() + bulk.bytes().size();
+    }
+    if (reply instanceof Verbatim verbatim) {
+      return verbatim.text().size();
+    }
+    List<Reply> items = itemsOf(reply);
+    if (items instanceof LazyItems lazy) {
+      return lazy.memory();
+    }
+    long bytes = Rules.NEWEST.prices().heap().replyItem();
+    for (int i = 0; i < items.size(); i++) {
+      bytes += memoryOf(items.get(i));
+    }
+    return bytes;
   }
 }

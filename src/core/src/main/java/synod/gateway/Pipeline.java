@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.heap.Account;
 import synod.heap.Share;
 import synod.store.FrozenState;
 import synod.store.InterimState;
 import synod.store.StoreReader;
+import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
@@ -97,8 +97,8 @@ public final class Pipeline {
    * @param then gets one outcome. After {@link Outcome.Done}, and once all earlier requests of the
    *     connection have their outcomes, {@link Read#reply} has the reply
    */
-  public Read read(List<Bytes> arguments, CallLimits limits, Consumer<Outcome> then) {
-    Read read = new Read(++lastNumber, arguments, limits, then);
+  public Read read(Query query, CallLimits limits, Consumer<Outcome> then) {
+    Read read = new Read(++lastNumber, query, limits, then);
     unpassed.add(read);
     return read;
   }
@@ -149,7 +149,7 @@ public final class Pipeline {
   void answer(long last, InterimState state) {
     for (Read read = nextRider(last); read != null; read = nextRider(last)) {
       Optional<Reply> reply =
-          frozen == null ? state.read(read.arguments, read.limits) : Optional.empty();
+          frozen == null ? state.read(read.query, read.limits) : Optional.empty();
       long bytes = reply.isPresent() ? ReplyCodec.size(reply.get()) : 0;
       long more = bytes - read.ownBytes;
       if (reply.isPresent() && (more <= SMALL_REPLY || fitsIntoHalf(more))) {
@@ -208,7 +208,7 @@ public final class Pipeline {
     private static final long UNKNOWN = -1;
 
     private final long number;
-    private final List<Bytes> arguments;
+    private final Query query;
     private final CallLimits limits;
     private final Consumer<Outcome> then;
     private long bytesOfKeys = UNKNOWN;
@@ -218,16 +218,16 @@ public final class Pipeline {
     private long time;
     private @Nullable Result atItsPlace;
 
-    private Read(long number, List<Bytes> arguments, CallLimits limits, Consumer<Outcome> then) {
+    private Read(long number, Query query, CallLimits limits, Consumer<Outcome> then) {
       this.number = number;
-      this.arguments = arguments;
+      this.query = query;
       this.limits = limits;
       this.then = then;
     }
 
     private long bytesOfKeys(StoreReader state) {
       if (bytesOfKeys == UNKNOWN) {
-        bytesOfKeys = state.bytesOfKeys(limits.database(), arguments);
+        bytesOfKeys = state.bytesOfKeys(limits.database(), query);
       }
       return bytesOfKeys;
     }
@@ -263,11 +263,9 @@ public final class Pipeline {
      */
     public Reply reply(StoreReader state) {
       if (atItsPlace instanceof Later later) {
-        return later.state().read(arguments, limits);
+        return later.state().read(query, limits);
       }
-      return atItsPlace instanceof Ready ready
-          ? ready.reply()
-          : state.read(arguments, limits, time);
+      return atItsPlace instanceof Ready ready ? ready.reply() : state.read(query, limits, time);
     }
 
     /** The client has its reply or its error. Reads end in their order. */

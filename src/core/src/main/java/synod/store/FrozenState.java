@@ -1,14 +1,9 @@
 package synod.store;
 
-import java.util.List;
 import java.util.function.LongSupplier;
-import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.Reply;
-import synod.commands.table.RedisCommands;
-import synod.commands.usage.Trait;
-import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
+import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 
 /** A state that stays as it is, for reads that take too long. They run later, one at a time. */
@@ -36,12 +31,9 @@ public final class FrozenState {
    * Gives a {@link Reply.Slow}. Only a script runs at once: it has its limit of steps, and its
    * compiled form is for one thread.
    */
-  public Reply read(List<Bytes> arguments, CallLimits limits) {
-    Arguments request = new Arguments(arguments);
-    boolean isScript = RedisCommands.find(request).orElseThrow().usage().has(Trait.RUNS_SCRIPT);
+  public Reply read(Query query, CallLimits limits) {
+    boolean isScript = query.runsScript();
     Keyspace view = keys.view(limits, !isScript);
-    return isScript
-        ? Calls.read(request, view)
-        : new Reply.Slow(() -> Calls.read(request, view), frozenBytes);
+    return isScript ? query.run(view) : new Reply.Slow(() -> query.run(view), frozenBytes);
   }
 }

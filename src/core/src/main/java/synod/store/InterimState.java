@@ -1,15 +1,13 @@
 package synod.store;
 
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import synod.base.Bytes;
 import synod.base.Rules;
-import synod.commands.Arguments;
 import synod.commands.Database;
 import synod.commands.Reply;
 import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
+import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandId;
 
@@ -57,17 +55,16 @@ public final class InterimState {
   }
 
   /** Runs a command that only reads. Empty if it needs a {@linkplain #freeze frozen} state. */
-  public Optional<Reply> read(List<Bytes> arguments, CallLimits limits) {
+  public Optional<Reply> read(Query query, CallLimits limits) {
     if (steps >= Database.MAX_WORK / 2) {
       return Optional.empty();
     }
     writeKeys();
     try {
       Keyspace view = reader.readerOf(slot, limits);
-      Optional<Reply> reply =
-          TableReader.readBriefly(new Arguments(arguments), view.tables(), () -> view);
+      Optional<Reply> reply = TableReader.readBriefly(query, view.tables(), () -> view);
       steps +=
-          (long) STEPS_PER_ARGUMENT * arguments.size()
+          (long) STEPS_PER_ARGUMENT * query.size()
               + Math.max(view.work(), reply.isPresent() ? 0 : TableReader.ALLOWANCE);
       return reply;
     } catch (RuntimeException fault) {

@@ -27,6 +27,7 @@ import synod.store.caches.Caches;
 import synod.store.keys.CallTrace;
 import synod.store.keys.ChangeHistory;
 import synod.store.keys.Keyspace;
+import synod.store.keys.Query;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.SlotEvents;
 import synod.store.keys.SpaceDirectory;
@@ -351,8 +352,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
-  public Reply read(List<Bytes> arguments, CallLimits limits, long time) {
-    return reads.read(arguments, limits, time);
+  public Reply read(Query query, CallLimits limits, long time) {
+    return reads.read(query, limits, time);
   }
 
   @Override
@@ -366,8 +367,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
-  public long bytesOfKeys(int database, List<Bytes> arguments) {
-    return reads.bytesOfKeys(database, arguments);
+  public long bytesOfKeys(int database, Query query) {
+    return reads.bytesOfKeys(database, query);
   }
 
   @Override

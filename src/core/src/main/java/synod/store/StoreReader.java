@@ -10,6 +10,7 @@ import synod.commands.Reply;
 import synod.paxos.ReplicaId;
 import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
+import synod.store.keys.Query;
 import synod.store.keys.SpaceDirectory;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
@@ -28,7 +29,11 @@ public interface StoreReader {
    * @param time of the log. If the state is older, remaining times count from then, and a read that
    *     meets a key or a field that has become due since gives {@link Reply#NEEDS_SLOT}
    */
-  Reply read(List<Bytes> arguments, CallLimits limits, long time);
+  Reply read(Query query, CallLimits limits, long time);
+
+  default Reply read(List<Bytes> arguments, CallLimits limits, long time) {
+    return read(Query.of(arguments), limits, time);
+  }
 
   /** The same at the time of the state, for a caller that can wait for a slow read. */
   default Reply read(List<Bytes> arguments, CallLimits limits) {
@@ -43,7 +48,7 @@ public interface StoreReader {
   boolean hasDueKey(int database, List<Bytes> keys, long time);
 
   /** The bytes of the keys that a command names, without the elements of collections. */
-  long bytesOfKeys(int database, List<Bytes> arguments);
+  long bytesOfKeys(int database, Query query);
 
   /** Looks at the keys of one moment. The function keeps none of them, and changes nothing. */
   <T> T inspect(int database, Function<Database, T> look);

@@ -8,15 +8,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.Database;
 import synod.commands.Reply;
-import synod.commands.table.RedisCommands;
 import synod.paxos.ReplicaId;
 import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
-import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
+import synod.store.keys.Query;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.SpaceDirectory;
 import synod.store.keys.StoredSubscribers;
@@ -46,24 +44,23 @@ final class TableReader implements StoreReader {
   }
 
   @Override
-  public Reply read(List<Bytes> arguments, CallLimits limits, long time) {
+  public Reply read(Query query, CallLimits limits, long time) {
     Tables tables = machine.tables();
     if (tables.lacksKeys()) {
       return LOADING;
     }
-    Arguments request = new Arguments(arguments);
     Keyspace.Reading reading = reading(time);
-    Optional<Reply> reply = readBriefly(request, tables, () -> keyspace(tables, limits, reading));
-    return reply.isPresent() ? reply.get() : freeze(tables, reading).read(arguments, limits);
+    Optional<Reply> reply = readBriefly(query, tables, () -> keyspace(tables, limits, reading));
+    return reply.isPresent() ? reply.get() : freeze(tables, reading).read(query, limits);
   }
 
   /**
    * Every read begins here, also one between the commands of a slot. If it needs more than the
    * {@link #ALLOWANCE}, the result is empty, and the read goes on with a {@link FrozenState}.
    */
-  static Optional<Reply> readBriefly(Arguments request, Tables tables, Supplier<Keyspace> keys) {
+  static Optional<Reply> readBriefly(Query query, Tables tables, Supplier<Keyspace> keys) {
     try {
-      return Optional.of(tables.readWithin(ALLOWANCE, state -> Calls.read(request, keys.get())));
+      return Optional.of(tables.readWithin(ALLOWANCE, state -> query.run(keys.get())));
     } catch (TooLongForLock tooLong) {
       return Optional.empty();
     }
@@ -83,10 +80,8 @@ final class TableReader implements StoreReader {
   }
 
   @Override
-  public long bytesOfKeys(int database, List<Bytes> arguments) {
-    Arguments request = new Arguments(arguments);
-    List<Bytes> names = RedisCommands.find(request).orElseThrow().usage().keys().of(request);
-    return SpaceDirectory.bytesOf(machine.tables(), database, names);
+  public long bytesOfKeys(int database, Query query) {
+    return SpaceDirectory.bytesOf(machine.tables(), database, query.keys());
   }
 
   @Override

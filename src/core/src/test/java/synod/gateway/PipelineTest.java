@@ -23,6 +23,7 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
+import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandCodec;
@@ -403,7 +404,7 @@ class PipelineTest {
 
   private Started read(Pipeline of, String command) {
     List<Outcome> outcomes = new ArrayList<>();
-    Pipeline.Read read = of.read(arguments(command), CallLimits.NONE, outcomes::add);
+    Pipeline.Read read = of.read(Query.of(arguments(command)), CallLimits.NONE, outcomes::add);
     gateway.read(read);
     return new Started(read, outcomes);
   }

@@ -19,6 +19,7 @@ import synod.commands.CommandLimits;
 import synod.commands.Reply;
 import synod.paxos.ReplicaId;
 import synod.store.keys.ChangeHistory;
+import synod.store.keys.Query;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -212,7 +213,8 @@ final class DraftsTest {
     return new InterimState.Observer() {
       @Override
       public void before(CommandId command, InterimState interim) {
-        PARTS.forEach(read -> values.add(interim.read(argumentsOf(read), LIMITS).orElseThrow()));
+        PARTS.forEach(
+            read -> values.add(interim.read(Query.of(argumentsOf(read)), LIMITS).orElseThrow()));
       }
     };
   }
@@ -303,14 +305,14 @@ final class DraftsTest {
   }
 
   private static Reply valueIn(FrozenState frozen) {
-    return ((Reply.Slow) frozen.read(argumentsOf("get s"), LIMITS)).read().get();
+    return ((Reply.Slow) frozen.read(Query.of(argumentsOf("get s")), LIMITS)).read().get();
   }
 
   private static InterimState.Observer readsBetween(List<Reply> values, List<FrozenState> frozen) {
     return new InterimState.Observer() {
       @Override
       public void before(CommandId command, InterimState interim) {
-        values.add(interim.read(argumentsOf("get s"), LIMITS).orElseThrow());
+        values.add(interim.read(Query.of(argumentsOf("get s")), LIMITS).orElseThrow());
         frozen.add(interim.freeze(null).orElseThrow().state());
       }
     };

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.paxos.Batch;
+import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
@@ -69,10 +70,10 @@ class InterimStateTest {
       observe(
           interim -> {
             frozen.add(interim.freeze(null).orElseThrow().state());
-            RANDOM_READS.forEach(read -> interim.read(request(read, key), limits));
+            RANDOM_READS.forEach(read -> interim.read(Query.of(request(read, key)), limits));
             seen.add(
                 READS.stream()
-                    .map(read -> interim.read(request(read, key), limits).orElseThrow())
+                    .map(read -> interim.read(Query.of(request(read, key)), limits).orElseThrow())
                     .toList());
           });
       StateMachineFixture shorter = new StateMachineFixture();
@@ -88,7 +89,7 @@ class InterimStateTest {
       for (int i = 0; i < READS.size(); i++) {
         Reply expected = shorter.machine().read(request(READS.get(i), key), limits);
         assertEquals(expected, seen.get(place).get(i), READS.get(i) + " in slot " + slot);
-        Reply later = frozen.get(place).read(request(READS.get(i), key), limits);
+        Reply later = frozen.get(place).read(Query.of(request(READS.get(i), key)), limits);
         assertEquals(expected, later instanceof Reply.Slow slow ? slow.read().get() : later);
       }
     }
@@ -96,7 +97,7 @@ class InterimStateTest {
 
   @Test
   void aReadThatTriesToWriteChangesNothingOfTheSlot() {
-    observe(interim -> interim.read(argumentsOf("hset h f other g other"), LIMITS));
+    observe(interim -> interim.read(Query.of(argumentsOf("hset h f other g other")), LIMITS));
 
     state.apply(call("hset h f 1"), call("hset h e 2"));
 
@@ -109,7 +110,9 @@ class InterimStateTest {
     var script = argumentsOf("eval_ro for~i=1,1000000~do~end 0");
     observe(
         interim ->
-            Stream.generate(() -> interim.read(script, LIMITS)).limit(20).forEach(reads::add));
+            Stream.generate(() -> interim.read(Query.of(script), LIMITS))
+                .limit(20)
+                .forEach(reads::add));
 
     state.apply(call("set a 1"));
 

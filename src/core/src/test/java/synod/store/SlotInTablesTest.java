@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.StoreException;
 import synod.commands.Reply;
 import synod.paxos.Batch;
+import synod.store.keys.Query;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
@@ -134,7 +135,9 @@ class SlotInTablesTest {
   void readsBetweenTheChangesOfALongStringDoNotCopyIt() {
     state.apply(new Command.Call(argumentsOf("setrange s 4000000 x"), LARGE));
     List<String> ends = new ArrayList<>();
-    observe(interim -> ends.add(shown(interim.read(argumentsOf("getrange s -1 -1"), LARGE).get())));
+    observe(
+        interim ->
+            ends.add(shown(interim.read(Query.of(argumentsOf("getrange s -1 -1")), LARGE).get())));
 
     state.apply(
         IntStream.range(0, 1000)
@@ -158,7 +161,7 @@ class SlotInTablesTest {
         call(1, "mset a 1 c 1 e 1 g 1 i 1 k 1"),
         new Command.Call(argumentsOf("setrange m 1000000 x"), LARGE.in(2)));
     if (hasReads) {
-      observe(interim -> interim.read(argumentsOf("ping"), LIMITS));
+      observe(interim -> interim.read(Query.of(argumentsOf("ping")), LIMITS));
     }
     Stream<Command> changes =
         Stream.of(call(1, "del a e"), call(1, "mset b 1 f 1 x 1 y 1 z 1"), call(2, "set l 1"));

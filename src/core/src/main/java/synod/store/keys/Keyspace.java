@@ -278,6 +278,11 @@ public final class Keyspace extends SlotContext {
     return (int) Long.remainderUnsigned(random, bound);
   }
 
+  /** A read draws its next random numbers from this seed. */
+  void useSeed(long seed) {
+    random = seed;
+  }
+
   @Override
   public Bytes randomPlace() {
     return databases.current().randomPlace();

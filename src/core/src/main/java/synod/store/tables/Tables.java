@@ -209,7 +209,8 @@ public final class Tables {
     }
   }
 
-  private void spend(long steps) {
+  /** Counts work of a read. Throws if that has used up its {@linkplain #readWithin allowance}. */
+  public void spend(long steps) {
     if (allowance < 0) {
       throw new TooLongForLock();
     }

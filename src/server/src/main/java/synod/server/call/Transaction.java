@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
+import synod.commands.usage.Trait;
 import synod.heap.Account;
 import synod.heap.Share;
 import synod.store.log.Command;
@@ -46,6 +47,7 @@ public final class Transaction {
   private boolean lacksWatch;
 
   private boolean hasFailed;
+  private boolean needsLog;
   private OptionalInt selected = OptionalInt.empty();
 
   /** The number of queued commands. */
@@ -81,9 +83,10 @@ public final class Transaction {
     return arguments;
   }
 
-  public void queue(Request request) {
-    calls.add(request.arguments());
-    count(request);
+  public void queue(Call call) {
+    calls.add(call.arguments());
+    needsLog |= !call.has(Trait.RIDES) || call.has(Trait.RUNS_SCRIPT);
+    count(call.request());
   }
 
   /** Queues a command that is not for the log. */
@@ -180,6 +183,11 @@ public final class Transaction {
     return isOpen() && ofServer.isEmpty() && selected.isEmpty();
   }
 
+  /** Whether {@code EXEC} is a read, which needs no slot. */
+  public boolean onlyReads() {
+    return concernsOnlyTheStore() && !needsLog && !calls.isEmpty() && watched.isEmpty();
+  }
+
   /** Returns what frees the memory of the queued commands. The next transaction has its own. */
   public Runnable takeMemory() {
     long taken = held;
@@ -196,6 +204,7 @@ public final class Transaction {
     bytes = 0;
     arguments = 0;
     hasFailed = false;
+    needsLog = false;
     selected = OptionalInt.empty();
     size = NOT_OPEN;
   }

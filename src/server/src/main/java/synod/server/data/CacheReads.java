@@ -1,15 +1,13 @@
 package synod.server.data;
 
 import java.time.Duration;
-import synod.base.Bytes;
-import synod.commands.Arguments;
 import synod.commands.usage.Trait;
-import synod.commands.usage.Usage;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.store.StoreReader;
 import synod.store.caches.Caches;
 import synod.store.caches.ReadReporter;
+import synod.store.keys.Query;
 import synod.transport.EventLoopThread;
 
 /** Runs the {@link ReadReporter} of this replica. One report at most is on its way to the log. */
@@ -30,13 +28,15 @@ public final class CacheReads {
   }
 
   /** A command has read the store outside the log. */
-  void count(Call call, Usage usage) {
+  void count(Call call, Query query) {
     Caches caches = replica.state().caches();
-    if (caches.isEmpty() || usage.has(Trait.LEAVES_IDLE) || !call.client().touchesKeys()) {
+    if (caches.isEmpty() || !call.client().touchesKeys()) {
       return;
     }
-    for (Bytes name : usage.keys().of(new Arguments(call.arguments()))) {
-      reporter.read(caches, call.database(), name);
+    for (Query.Single command : query.commands()) {
+      if (!command.usage().has(Trait.LEAVES_IDLE)) {
+        command.keys().forEach(name -> reporter.read(caches, call.database(), name));
+      }
     }
     if (!isBusy) {
       reportLater();

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
@@ -27,7 +26,7 @@ import synod.server.call.Outcomes;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
 import synod.server.call.Subcommands;
-import synod.store.StoreReader;
+import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
@@ -143,7 +142,7 @@ public final class StoreAccess {
     Usage usage = command.usage();
     CallLimits limits = databases.limitsOf(usage, limits(call));
     if (usage.kind() == Usage.Kind.READ) {
-      reads.begin(call, usage, limits);
+      reads.begin(call, Query.of(call.arguments()), limits);
     } else {
       write(call, new Command.Call(call.arguments(), limits), reply -> reply);
     }
@@ -183,14 +182,9 @@ public final class StoreAccess {
 
   // ---------------------------------------------------------------- reads and writes
 
-  /**
-   * Answers a read. The replica first confirms that its state is recent enough. The read itself
-   * runs when the client can receive the reply, so that the value does not wait in memory. That is
-   * still linearizable, because it is between the request and its reply.
-   */
-  public void read(Call call, Function<StoreReader, Reply> read) {
-    replica.read(
-        Outcomes.to(call, confirmed -> new Reply.Deferred(() -> read.apply(replica.state()))));
+  void read(Call call, Query query, CallLimits limits) {
+    databases.requireLevel(call.database());
+    reads.begin(call, query, limits);
   }
 
   /** Has a quorum confirm that the state here is recent, and reads nothing. */

@@ -2,49 +2,48 @@ package synod.server.data;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Keys;
-import synod.commands.usage.Usage;
 import synod.gateway.Pipeline;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.ClientTracker;
 import synod.server.call.Outcomes;
 import synod.server.call.ServerStats;
+import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
 
 /**
- * A command that reads the store. It runs when the client can receive the reply, so that the value
- * does not wait in memory, unless it has ridden on a later write: see {@link Pipeline}. Either way
- * it is counted and tracked here. A read that meets a due key stays at the head of its connection,
- * and runs again after a slot.
+ * A command or transaction that only reads the store. It runs when the client can receive the
+ * reply, so that the value does not wait in memory, unless it has ridden on a later write: see
+ * {@link Pipeline}. Either way it is counted and tracked here. A read that meets a due key stays at
+ * the head of its connection, and runs again after a slot.
  */
 public final class StoreRead {
   private final Call call;
-  private final Usage usage;
+  private final Query query;
   private final ReplicatedStore replica;
   private final ServerStats stats;
   private final CacheReads cacheReads;
   private final Optional<ClientTracker> tracker;
   private final Pipeline.Read read;
 
-  private StoreRead(Call call, Usage usage, CallLimits limits, Starter starter) {
+  private StoreRead(Call call, Query query, CallLimits limits, Starter starter) {
     this.call = call;
-    this.usage = usage;
+    this.query = query;
     this.replica = starter.replica();
     this.stats = starter.stats();
     this.cacheReads = starter.cacheReads();
     this.tracker = call.client().tracker().filter(ClientTracker::tracksReads);
     Consumer<Outcome> then = Outcomes.to(call, confirmed -> new Reply.Deferred(this::reply));
-    this.read = call.connection().pipeline().read(call.arguments(), limits, then);
+    this.read = call.connection().pipeline().read(query, limits, then);
   }
 
   /** Begins the reads of all connections. */
   public record Starter(ReplicatedStore replica, ServerStats stats, CacheReads cacheReads) {
-    void begin(Call call, Usage usage, CallLimits limits) {
-      Pipeline.Read read = new StoreRead(call, usage, limits, this).read;
+    void begin(Call call, Query query, CallLimits limits) {
+      Pipeline.Read read = new StoreRead(call, query, limits, this).read;
       call.afterAnswer(read::end);
       replica.read(read);
     }
@@ -52,9 +51,9 @@ public final class StoreRead {
 
   private Reply reply() {
     if (tracker.isPresent()) {
-      tracker.get().track(usage.keys().of(new Arguments(call.arguments())));
+      tracker.get().track(query.keys());
     }
-    cacheReads.count(call, usage);
+    cacheReads.count(call, query);
     long began = System.nanoTime();
     return counted(read.reply(replica.state()), System.nanoTime() - began);
   }
@@ -76,7 +75,8 @@ public final class StoreRead {
     if (reply instanceof Reply.NeedsSlot) {
       call.withdrawAnswer();
       replica.readAfterSlot(read.again());
-    } else if (usage.keys() == Keys.ALL && reply instanceof Reply.Array values) {
+    } else if (reply instanceof Reply.Array values
+        && call.spec().orElseThrow().usage().keys() == Keys.ALL) {
       values.items().forEach(this::count);
     } else {
       count(reply);

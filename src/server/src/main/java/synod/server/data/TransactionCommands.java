@@ -25,6 +25,7 @@ import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 import synod.server.call.StoreEvents;
 import synod.server.call.Transaction;
+import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 
@@ -36,6 +37,8 @@ import synod.store.log.Outcome;
  *   MULTI          from here on commands wait in the {@link Transaction}: QUEUED
  *   EXEC           one command of the log holds all of them, with the versions of the watched keys
  * </pre>
+ *
+ * A transaction that {@linkplain Transaction#onlyReads only reads} is a {@link StoreRead} instead.
  */
 public final class TransactionCommands {
   private static final Reply QUEUED = new Reply.Simple("QUEUED");
@@ -91,7 +94,7 @@ public final class TransactionCommands {
     if (refusal.isPresent()) {
       transaction.fail();
     } else if (isOfStore(call)) {
-      transaction.queue(call.request());
+      transaction.queue(call);
       store.databases().selectedBy(call.arguments()).ifPresent(transaction::select);
     } else {
       transaction.queueForServer(call);
@@ -151,6 +154,7 @@ public final class TransactionCommands {
   private void exec(Call call) {
     Transaction transaction = open(call, "EXEC");
     boolean hasFailed = transaction.hasFailed();
+    boolean onlyReads = transaction.onlyReads();
     List<List<Bytes>> calls = transaction.calls();
     Command.Transaction command =
         transaction.command(store.databases().limitsOf(calls, store.limits(call)));
@@ -159,6 +163,10 @@ public final class TransactionCommands {
     transaction.end();
     if (hasFailed) {
       throw new CommandError("EXECABORT Transaction discarded because of previous errors.");
+    }
+    if (onlyReads) {
+      store.read(call, Query.ofTransaction(calls), command.limits());
+      return;
     }
     call.afterAnswer(() -> DatabaseSelection.closeIfUnsure(call, calls));
     if (!ofServer.isEmpty()) {

@@ -119,9 +119,9 @@ public final class SynodCommands {
   /** A read that a quorum confirms, which waits until this replica has caught up. */
   private void ready(Call call) {
     if (call.size() == 2) {
-      store.read(call, state -> Reply.OK);
+      store.confirm(Outcomes.to(call, confirmed -> Reply.OK));
     } else if (call.size() == 3 && call.is(2, "VOTER")) {
-      store.read(call, state -> voter());
+      store.confirm(Outcomes.to(call, confirmed -> voter()));
     } else if (call.size() == 3 && call.is(2, "WHY")) {
       store.confirm(outcome -> call.run(() -> call.answer(Outcomes.ofReadiness(outcome))));
     } else {

@@ -198,7 +198,7 @@ final class ConnectionWriter {
         readSlowly(call, slow);
         return false;
       }
-      long bytes = ReplyPieces.memoryOf(reply);
+      long bytes = Reply.memoryOf(reply);
       boolean isWhole =
           !ReplyPieces.isLarge(reply, bytes)
               && (bytes <= Share.SMALL || memory.accounts().hasRoom(Account.OUTPUT, bytes));
@@ -258,7 +258,7 @@ final class ConnectionWriter {
       ByteBuf out = channel.alloc().ioBuffer();
       while (pieces == null && out.readableBytes() < room && events.hasNext()) {
         Reply message = events.next();
-        if (ReplyPieces.memoryOf(message) <= room) {
+        if (Reply.memoryOf(message) <= room) {
           ReplyEncoder.write(out, message, protocol);
           events.written();
         } else { // a copy for each of its subscribers could be larger than the heap

@@ -79,6 +79,9 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
 
   /** Transactions of the same commands are of one kind. */
   private static Demand of(Transaction queued) {
+    if (queued.onlyReads()) {
+      return new Demand(Order.RIDING_READ, queued.bytes(), queued.arguments() + 1, Effort.PLAIN, 0);
+    }
     Effort effort = Effort.TRANSACTION;
     int kind = 0;
     for (List<Bytes> call : queued.calls()) {

@@ -65,29 +65,9 @@ final class ReplyEncoder {
     }
   }
 
-  /** The items of an aggregate; none for other replies. */
-  static List<Reply> itemsOf(Reply reply) {
-    if (reply instanceof Reply.Array array) {
-      return array.items();
-    } else if (reply instanceof Reply.Pairs map) {
-      return map.flat();
-    } else if (reply instanceof Reply.Members set) {
-      return set.items();
-    } else if (reply instanceof Reply.Tuples tuples) {
-      return tuples.flat();
-    } else if (reply instanceof Reply.ByKey values) {
-      return values.flat();
-    } else if (reply instanceof Reply.Message message) {
-      return message.items();
-    } else if (reply instanceof Reply.Several several) {
-      return several.replies();
-    }
-    return reply instanceof Reply.Push push ? push.items() : List.of();
-  }
-
   /** Writes the header of an aggregate, and returns the replies that have to follow it. */
   static List<Reply> begin(ByteBuf out, Reply reply, int protocol) {
-    List<Reply> items = itemsOf(reply);
+    List<Reply> items = Reply.itemsOf(reply);
     boolean isResp3 = protocol == 3;
     if (reply instanceof Reply.Several) {
       return items;

@@ -5,8 +5,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import synod.base.Rules;
-import synod.commands.Listing;
 import synod.commands.Reply;
 
 /** Encodes a large reply piece by piece, as its client takes it. */
@@ -30,26 +28,7 @@ final class ReplyPieces {
   }
 
   static boolean isLarge(Reply reply, long memory) {
-    return ReplyEncoder.itemsOf(reply) instanceof Listing || memory > LARGE;
-  }
-
-  /** About how many bytes a reply keeps in memory until it is written. */
-  static long memoryOf(Reply reply) {
-    if (reply instanceof Reply.Bulk bulk) {
-      return (long) Rules.NEWEST.prices().heap().replyItem() + bulk.bytes().size();
-    }
-    if (reply instanceof Reply.Verbatim verbatim) {
-      return verbatim.text().size();
-    }
-    List<Reply> items = ReplyEncoder.itemsOf(reply);
-    if (items instanceof Listing listing) {
-      return listing.memory();
-    }
-    long bytes = Rules.NEWEST.prices().heap().replyItem();
-    for (int i = 0; i < items.size(); i++) {
-      bytes += memoryOf(items.get(i));
-    }
-    return bytes;
+    return Reply.itemsOf(reply) instanceof Reply.LazyItems || memory > LARGE;
   }
 
   /** Writes until the buffer has about so many bytes. Returns whether the reply is complete. */
@@ -71,7 +50,7 @@ final class ReplyPieces {
       string = bulk.bytes().array();
       written = 0;
       ReplyEncoder.beginString(out, string.length);
-    } else if (ReplyEncoder.itemsOf(reply).isEmpty()) {
+    } else if (Reply.itemsOf(reply).isEmpty()) {
       ReplyEncoder.write(out, reply, protocol);
     } else {
       open.push(ReplyEncoder.begin(out, reply, protocol).iterator());

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import synod.commands.Reply;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.gateway.Pipeline;
@@ -80,7 +81,7 @@ final class RequestQueue {
     boolean isOther =
         call.kind() == Kind.LOCAL || (call.kind() == Kind.EXCLUSIVE && !call.has(Trait.SUBSCRIBES));
     if (isOther && call.answered() && call.answerBytes() == 0) {
-      call.countAnswer(ReplyPieces.memoryOf(call.reply().orElseThrow()));
+      call.countAnswer(Reply.memoryOf(call.reply().orElseThrow()));
     }
   }
 

@@ -31,13 +31,18 @@ final class WholePipelinesTest extends ServerFixture {
     String program =
         """
         import redis, sys
-        pipeline = redis.Redis('127.0.0.1', int(sys.argv[1]), socket_timeout=60).pipeline(False)
+        client = redis.Redis('127.0.0.1', int(sys.argv[1]), socket_timeout=60)
+        pipeline = client.pipeline(False)
         values = [b'%03d' % i + b'x' * 100000 for i in range(100)]
         for value in values:
             pipeline.set('k', value).get('k')
         print(pipeline.execute()[1::2] == values)
         key = 'k' * 100
         pipeline.set(key, b'x' * 1000)
+        for i in range(100000):
+            pipeline.get(key)
+        print(pipeline.execute().count(b'x' * 1000))
+        pipeline = client.pipeline()
         for i in range(100000):
             pipeline.get(key)
         print(pipeline.execute().count(b'x' * 1000))
@@ -48,7 +53,8 @@ final class WholePipelinesTest extends ServerFixture {
             .redirectErrorStream(true)
             .start();
 
-    assertEquals("True\n100000\n", new String(python.getInputStream().readAllBytes(), UTF_8));
+    assertEquals(
+        "True\n100000\n100000\n", new String(python.getInputStream().readAllBytes(), UTF_8));
   }
 
   @Test

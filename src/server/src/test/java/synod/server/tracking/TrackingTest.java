@@ -85,7 +85,7 @@ final class TrackingTest extends TrackingFixture {
   @ParameterizedTest
   @ValueSource(strings = {"ON", "ON BCAST", "ON NOLOOP"})
   void theMessageFollowsALateReplyWithTheOldValue(String mode) throws Exception {
-    ask(cache, "SET k old; CLIENT TRACKING " + mode + "; GET k; MULTI; GET k");
+    ask(cache, "SET k old; CLIENT TRACKING " + mode + "; GET k; WATCH k; MULTI; GET k");
     replica.surroundNextWrite(own -> NOTHING, Command.Call.of("set", "k", "new"));
     assertEquals("[old]", lateReply("EXEC"));
     assertInvalidated("k");

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import synod.commands.Reply;
 import synod.gateway.Pipeline;
 import synod.paxos.Invariant;
+import synod.store.keys.Query;
 import synod.store.log.Answer;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
@@ -81,7 +82,7 @@ final class ClientConnection {
   }
 
   private Pipeline.Read begin(Call call, Consumer<Outcome> then) {
-    Pipeline.Read read = pipeline.read(call.request.encoded(), Request.LIMITS, then);
+    Pipeline.Read read = pipeline.read(Query.of(call.request.encoded()), Request.LIMITS, then);
     call.read = Optional.of(read);
     return read;
   }

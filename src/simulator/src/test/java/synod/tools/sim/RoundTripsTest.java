@@ -16,6 +16,7 @@ import synod.base.Level;
 import synod.gateway.Pipeline;
 import synod.heap.Accounts;
 import synod.paxos.Epoch;
+import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 
@@ -191,7 +192,7 @@ class RoundTripsTest {
     private void send(String request) {
       Command.Call call = call(request);
       if (READS.contains(request.split(" ", 2)[0])) {
-        at.read(pipeline.read(call.arguments(), call.limits(), this::answered));
+        at.read(pipeline.read(Query.of(call.arguments()), call.limits(), this::answered));
       } else {
         assertTrue(pipeline.admitsWrite(at.state().reader()), "a write waits for a read");
         at.process().orElseThrow().write(call, pipeline.riders(), this::answered);

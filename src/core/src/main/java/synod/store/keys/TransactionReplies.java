@@ -1,0 +1,100 @@
+package synod.store.keys;
+
+import java.util.AbstractList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import synod.commands.Arguments;
+import synod.commands.CommandError;
+import synod.commands.RefusalCode;
+import synod.commands.Reply;
+
+/**
+ * The replies of a transaction that only reads. On a frozen state they need not fit into memory. A
+ * first pass finds out whether a command needs a slot, and keeps only the replies that took much
+ * work for their size. The others are read again when the client takes them.
+ */
+final class TransactionReplies extends AbstractList<Reply> implements Reply.LazyItems {
+  /** A reply is read again on the event loop if that takes at most so many steps a byte. */
+  private static final int STEPS_PER_BYTE = 4;
+
+  /** So the replies of a brief read take about a MiB. */
+  private static final int BYTES_PER_STEP = 8;
+
+  /** A multiple of the limit of steps. Only other slow reads wait for this work. */
+  private static final int MOST_WORK = 16;
+
+  private final List<Query.Single> commands;
+  private final Keyspace keys;
+  private final @Nullable Reply[] kept;
+  private final long seed;
+  private long keptBytes;
+  private long largestOther;
+
+  private TransactionReplies(List<Query.Single> commands, Keyspace keys) {
+    this.commands = commands;
+    this.keys = keys;
+    this.kept = new Reply[commands.size()];
+    this.seed = keys.random(Integer.MAX_VALUE);
+  }
+
+  static Reply of(List<Query.Single> commands, Keyspace keys) {
+    return new TransactionReplies(commands, keys).firstPass();
+  }
+
+  private Reply firstPass() {
+    for (int i = 0; i < kept.length; i++) {
+      long before = keys.work();
+      Reply reply = get(i);
+      if (reply instanceof Reply.NeedsSlot) {
+        return reply;
+      }
+      long bytes = Reply.memoryOf(reply);
+      long work = keys.work() - before;
+      // The tables count neither a search, nor a key that an earlier command has read.
+      keys.tables().spend(keys.prices().steps().call() + work + bytes / BYTES_PER_STEP);
+      if (keys.isFrozen() && work <= STEPS_PER_BYTE * bytes) {
+        largestOther = Math.max(largestOther, bytes);
+      } else {
+        kept[i] = reply;
+        keptBytes += bytes;
+      }
+      if (keptBytes > keys.limits().maxReply()) {
+        return RefusalCode.TRANSACTION_REPLIES.error(keys.limits().maxReply()).reply(keys.rules());
+      }
+      if (keys.work() / MOST_WORK > keys.limits().maxSteps()) {
+        return RefusalCode.TRANSACTION_STEPS.error().reply(keys.rules());
+      }
+    }
+    return new Reply.Array(keys.isFrozen() ? this : List.copyOf(this));
+  }
+
+  @Override
+  public Reply get(int index) {
+    Reply reply = kept[index];
+    return reply != null ? reply : read(index);
+  }
+
+  private Reply read(int index) {
+    Query.Single command = commands.get(index);
+    Arguments arguments = command.arguments();
+    try {
+      command.usage().check(arguments, keys.maxKeyBytes());
+    } catch (CommandError mistake) {
+      return mistake.reply(keys.rules());
+    }
+    keys.useSeed(seed + index); // with other numbers, the second pass could meet a key that is due
+    return keys.rights()
+        .refusalOfQueued(arguments.all(), keys.rules())
+        .orElseGet(() -> command.run(keys));
+  }
+
+  @Override
+  public int size() {
+    return kept.length;
+  }
+
+  @Override
+  public long memory() {
+    return keptBytes + largestOther;
+  }
+}
