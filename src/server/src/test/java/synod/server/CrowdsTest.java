@@ -173,6 +173,20 @@ final class CrowdsTest extends ServerFixture {
     }
   }
 
+  @Test
+  void anArgumentThatIsOnlyAnnouncedTakesNoMemory() throws IOException {
+    connect(40);
+    for (RawClient client : crowd) {
+      client.send("PING\r\n*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$" + MIB + "\r\nx").reply();
+    }
+
+    assertTrue(loop.call(() -> replica.accounts().used(Account.REQUESTS)) < 40 * 1024);
+    for (RawClient client : crowd) {
+      assertEquals("+OK", client.send("y".repeat(MIB - 1) + "\r\n").reply());
+    }
+    assertEquals("xyy", crowd.get(0).call("GETRANGE", "k", "0", "2").reply());
+  }
+
   /** A new server has not seen the password yet, as after a restart. */
   private void restartWithUser() throws IOException {
     try (RawClient admin = new RawClient(server)) {

@@ -67,10 +67,7 @@ final class RequestDecoder {
    */
   @Nullable Request decode(ByteBuf in) {
     boolean goesOn = true;
-    if (reader.isWaiting()) {
-      reader.reserve();
-    }
-    while (goesOn && in.isReadable() && !reader.isComplete() && !reader.isWaiting()) {
+    while (goesOn && in.isReadable() && !reader.isComplete()) {
       goesOn = missing == NONE ? decodeLine(in) : decodeString(in);
     }
     return reader.isComplete() ? reader.take() : null;
@@ -80,14 +77,15 @@ final class RequestDecoder {
   private boolean decodeString(ByteBuf in) {
     if (in.readableBytes() < missing + 2) {
       int part = Math.min(missing, in.readableBytes());
-      reader.readContent(in, part);
-      missing -= part;
+      missing -= reader.readContent(in, part) ? part : 0;
       return false;
     }
     if (in.getShort(in.readerIndex() + missing) != CRLF) {
       throw new ProtocolError("a string is longer than announced");
     }
-    reader.readContent(in, missing);
+    if (!reader.readContent(in, missing)) {
+      return false;
+    }
     reader.endArgument();
     in.skipBytes(2);
     missing = NONE;

@@ -4,6 +4,7 @@ import static synod.server.call.RequestLimits.ARGUMENT_OVERHEAD;
 
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +34,9 @@ final class RequestReader {
   /** A refused request keeps so many arguments, for {@code SYNOD DO}. */
   private static final int KEPT_IF_REFUSED = 16;
 
+  /** An open argument takes at most so many times the memory of its bytes that have arrived. */
+  private static final int GROWTH = 16;
+
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final byte[] NOTHING = {};
 
@@ -46,7 +50,7 @@ final class RequestReader {
   private Optional<NotDone> refusal = Optional.empty();
   private boolean isComplete;
 
-  /** The open argument. It is shorter than announced if it waits for room, or is discarded. */
+  /** The open argument. It grows with its content, unless it is discarded. */
   private byte[] argument = NOTHING;
 
   private int announced;
@@ -87,9 +91,6 @@ final class RequestReader {
     refuse(limits.refusalOfSize(arguments.size() + 1L, (long) bytes + length + ARGUMENT_OVERHEAD));
     announced = length;
     filled = 0;
-    if (refusal.isEmpty()) {
-      reserve();
-    }
   }
 
   /** Whether the open argument waits for memory. Nothing may be read meanwhile. */
@@ -97,13 +98,21 @@ final class RequestReader {
     return isWaiting;
   }
 
-  /** Takes the memory for the open argument, waits for it, or refuses the request. */
-  void reserve() {
+  /**
+   * Makes room for so many more bytes of the open argument, waits for it, or refuses the request.
+   * An argument grows only while all of it would fit, so the one that has grown last can end.
+   */
+  private void grow(int more) {
     long whole = (long) bytes + announced;
-    if (whole <= Share.SMALL || memory.mayTake(Account.REQUESTS, whole - charged)) {
+    boolean isAlone = bytes <= Share.SMALL && memory.accounts().used(Account.REQUESTS) == charged;
+    if (whole <= Share.SMALL || isAlone || memory.mayTake(Account.REQUESTS, whole - charged)) {
+      int capacity = announced;
+      while (capacity / GROWTH > filled + more) {
+        capacity /= GROWTH;
+      }
       isWaiting = false;
-      charge(whole);
-      argument = new byte[announced];
+      charge((long) bytes + capacity);
+      argument = filled == 0 ? new byte[capacity] : Arrays.copyOf(argument, capacity);
       return;
     }
     waitsSince = isWaiting ? waitsSince : System.nanoTime();
@@ -111,6 +120,8 @@ final class RequestReader {
     memory.takeTurn(Account.REQUESTS, isWaiting ? whole - charged : 0);
     if (!isWaiting) {
       refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.accounts().size())));
+      argument = NOTHING;
+      charge(bytes);
     }
   }
 
@@ -127,14 +138,18 @@ final class RequestReader {
     }
   }
 
-  /** Takes so many more bytes of the open argument from the buffer. */
-  void readContent(ByteBuf content, int length) {
-    if (argument.length == announced) {
+  /** Takes so many more bytes of the open argument from the buffer, or none if it has to wait. */
+  boolean readContent(ByteBuf content, int length) {
+    if (refusal.isEmpty() && (filled + length > argument.length || announced == 0)) {
+      grow(length);
+    }
+    if (refusal.isPresent()) {
+      content.skipBytes(length);
+    } else if (!isWaiting) {
       content.readBytes(argument, filled, length);
       filled += length;
-    } else {
-      content.skipBytes(length);
     }
+    return !isWaiting;
   }
 
   private void charge(long size) {
