@@ -58,8 +58,8 @@ import synod.store.log.Outcome.NotDone;
  * <p><b>Limits.</b> Every command enters the log here, so the gateway refuses one that no link
  * carries. It also announces what its replica can hold, ahead of the commands of its clients.
  *
- * <p><b>Large answers.</b> While clients have not taken their answers and memory is short, commands
- * wait, for half of their timeout at most. An answer that finds no room is lost.
+ * <p><b>Large answers.</b> While clients have not taken unexpectedly large answers and memory is
+ * short, commands wait, for half of their timeout at most. An answer that finds no room is lost.
  *
  * <p><b>After its replica has left the members</b>, no leader makes itself known here. The gateway
  * sends its last requests to the replica that should lead first, and soon gives up on them: its

@@ -24,7 +24,7 @@ public enum Account {
   ANSWERS(
       1,
       "large replies of writes, until their clients take them",
-      "writes wait; then `ANSWERLOST`"),
+      "writes that return much data wait their turn; then `ANSWERLOST`"),
   REPLIES(2, "large replies of reads, while they are written", "the read waits its turn"),
   OUTPUT(
       1,

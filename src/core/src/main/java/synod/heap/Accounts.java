@@ -43,6 +43,12 @@ public final class Accounts {
   private long total;
   private long ceiling = Long.MAX_VALUE;
 
+  /** The answers that commands under way are expected to get. They take no memory yet. */
+  private long expected;
+
+  /** The part of {@link Account#ANSWERS} that was expected, and so has waited for its room. */
+  long foreseen;
+
   /** The most that a client was refused since the last sweep. */
   private long refused;
 
@@ -132,15 +138,35 @@ public final class Accounts {
   }
 
   /**
-   * Whether writes should wait. A quarter of the memory stays free for the answers of those that
-   * are under way. Stalled clients pay meanwhile.
+   * Whether all writes should wait, because answers that nobody has expected fill the memory.
+   * Stalled clients pay meanwhile.
    */
   public boolean lacksRoomForAnswers() {
-    long margin = size / 4;
     boolean lacks =
-        used(Account.ANSWERS) >= own(Account.ANSWERS) && !hasRoom(Account.ANSWERS, margin);
-    refused = lacks ? Math.max(refused, margin) : refused;
+        used(Account.ANSWERS) - foreseen >= own(Account.ANSWERS)
+            && !hasRoom(Account.ANSWERS, margin());
+    refused = lacks ? Math.max(refused, margin()) : refused;
     return lacks;
+  }
+
+  /** So much stays free for answers that are larger than expected. */
+  private long margin() {
+    return size / 4;
+  }
+
+  /** A command with an answer of about so many bytes begins, or ends if they are negative. */
+  public void expectAnswer(long bytes) {
+    expected += bytes;
+    add(Account.ANSWERS, 0); // the line may go on
+  }
+
+  /** Whether a client that could wait may have so many bytes. */
+  boolean admits(Account account, long bytes) {
+    if (account != Account.ANSWERS) {
+      return hasRoom(account, bytes);
+    }
+    long before = used(account) + expected;
+    return before < own(account) || before + bytes + margin() < capacity(account);
   }
 
   /** Whether a client holds an equal string already: see {@link Share#send}. */
@@ -204,7 +230,9 @@ public final class Accounts {
     long wanted = refused;
     refused = 0;
     for (var line : lines.entrySet()) {
-      if (line.getKey() != Account.COMMANDS) { // it waits for the log, and for no client
+      if (line.getKey() == Account.ANSWERS) {
+        wanted += margin() + line.getValue().values().iterator().next();
+      } else if (line.getKey() != Account.COMMANDS) { // it waits for the log, and for no client
         wanted += line.getValue().values().stream().mapToLong(Long::longValue).sum();
       }
     }
@@ -250,7 +278,7 @@ public final class Accounts {
     Map<Share, Long> line = lines.getOrDefault(account, new LinkedHashMap<>());
     for (int turns = line.size(); turns > 0 && !line.isEmpty(); turns--) {
       Share first = line.keySet().iterator().next();
-      if (!hasRoom(account, line.getOrDefault(first, 0L))) {
+      if (!admits(account, line.getOrDefault(first, 0L))) {
         return;
       }
       line.remove(first);

@@ -19,6 +19,7 @@ public final class Share {
   private final long[] held = new long[Accounts.COUNT];
 
   private long sum;
+  private long foreseen;
 
   /** The full size of the messages that it holds together with others. */
   private long shared;
@@ -123,6 +124,14 @@ public final class Share {
     add(account, bytes - held[account.ordinal()]);
   }
 
+  /** So many more bytes of its answers were {@linkplain Accounts#expectAnswer expected}. */
+  public void foresee(long bytes) {
+    if (!isClosed) {
+      foreseen += bytes;
+      accounts.foreseen += bytes;
+    }
+  }
+
   public void move(Account from, Account to, long bytes) {
     add(from, -bytes);
     add(to, bytes);
@@ -185,7 +194,7 @@ public final class Share {
 
   /** Whether the account has room, and no other client has waited for it. */
   public boolean hasTurn(Account account, long bytes) {
-    return accounts.isNext(this, account) && accounts.hasRoom(account, bytes);
+    return accounts.isNext(this, account) && accounts.admits(account, bytes);
   }
 
   /** The same. If not, the client joins the line, and is resumed when it has its turn. */
@@ -203,6 +212,7 @@ public final class Share {
     for (Account account : Account.values()) {
       set(account, 0);
     }
+    foresee(-foreseen);
     isClosed = true;
     accounts.leave(this);
     frozen = 0;

@@ -1,6 +1,7 @@
 package synod.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -147,6 +148,33 @@ final class CrowdsTest extends ServerFixture {
     crowd.get(1).call("PING").reply();
     assertTrue(replica.held() < 10, "more than 10 MB");
     replica.releaseAll();
+  }
+
+  @Test
+  void onlyWritesWithLargeAnswersWaitForClientsThatDoNotRead() throws Exception {
+    connect(41);
+    RawClient small = crowd.get(40);
+    small.call("SET", "k", "x".repeat(MIB)).reply();
+    small.call("LPOP", "jobs").reply();
+    List<RawClient> slow = crowd.subList(0, 40);
+    for (RawClient client : slow) {
+      client.send("PING\r\nGETEX k\r\nGETEX k\r\n").reply();
+    }
+
+    assertFalse(loop.call(() -> replica.accounts().lacksRoomForAnswers()), "the gateway pauses");
+    assertEquals(":1", small.call("RPUSH", "jobs", "a").reply());
+    assertEquals("a", small.call("LPOP", "jobs").reply());
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<Integer> bytes :
+          slow.stream()
+              .map(each -> threads.submit(() -> each.reply().length() + each.reply().length()))
+              .toList()) {
+        assertEquals(2 * MIB, bytes.get());
+      }
+    } finally {
+      threads.shutdownNow();
+    }
   }
 
   /** Together they send twice the memory, and a refusal would come at once. */

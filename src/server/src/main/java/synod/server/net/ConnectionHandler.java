@@ -509,7 +509,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
       LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());
       channel.close();
-    } else if (client.isWaiting() || reader.isWaiting()) {
+    } else if (client.isWaiting() || !parses()) {
       wake();
     }
   }

@@ -15,7 +15,7 @@ import synod.server.call.Transaction;
  *
  * @param bytes of the request, or of the transaction that it runs
  * @param arguments the same for the number of arguments
- * @param kind for {@link LongCommands}
+ * @param kind equal for commands that probably cost the same, such as the calls of one script
  */
 record Demand(Order order, long bytes, long arguments, Effort effort, int kind) {
   /** How a request is kept in order with the others. */

@@ -35,6 +35,8 @@ final class InFlightRequests {
   /** That of the next request. A transaction is not examined again while it waits for its turn. */
   private @Nullable Demand next;
 
+  private long nextAnswer;
+
   /** {@code expected}: the cost for {@link LongCommands}, or 0. */
   private record Started(Demand demand, long expected) {}
 
@@ -58,6 +60,14 @@ final class InFlightRequests {
   /** Whether the next call may start now. */
   boolean admits(Call call) {
     Demand demand = demandOf(call);
+    if (!fits(call, demand)) {
+      return false;
+    }
+    nextAnswer = longCommands.expectedAnswer(call, demand);
+    return nextAnswer == 0 || memory.takeTurn(Account.ANSWERS, nextAnswer);
+  }
+
+  private boolean fits(Call call, Demand demand) {
     if (started.isEmpty()) {
       return demand.bytes() <= SMALL_REQUEST
           || !demand.isForReplica()
@@ -67,7 +77,7 @@ final class InFlightRequests {
         && memory.hasTurn(Account.COMMANDS, 0)
         && memory.accounts().hasRoom(Account.REQUESTS, 0)
         && arguments + demand.arguments() <= MAX_ARGUMENTS
-        && longCommands.hasRoom(expectedCost(demand))
+        && longCommands.hasRoom(longCommands.expected(demand))
         && mayOverlap(call, demand.order());
   }
 
@@ -78,13 +88,16 @@ final class InFlightRequests {
     return next;
   }
 
-  private long expectedCost(Demand demand) {
-    return switch (demand.effort()) {
-      case PLAIN -> 0;
-      case DATA -> longCommands.expectedOfData(demand.kind());
-      case TRANSACTION, LONG ->
-          longCommands.expected(demand.kind(), demand.effort() == Effort.LONG);
-    };
+  private void awaitAnswer(Call call, long expected) {
+    memory.accounts().expectAnswer(expected);
+    call.continueWith(
+        reply -> {
+          long foreseen = Math.min(expected, call.answerBytes());
+          memory.accounts().expectAnswer(-expected);
+          memory.foresee(foreseen);
+          call.afterAnswer(() -> memory.foresee(-foreseen));
+          call.answer(reply);
+        });
   }
 
   /**
@@ -119,10 +132,13 @@ final class InFlightRequests {
   void add(Call call) {
     Demand demand = demandOf(call);
     next = null;
-    long expected = expectedCost(demand);
+    long expected = longCommands.expected(demand);
     started.add(new Started(demand, expected));
     longCommands.begin(expected);
     count(demand, 1);
+    if (nextAnswer > 0) {
+      awaitAnswer(call, nextAnswer);
+    }
     if (demand.isForReplica()) {
       call.countAsCommand(RequestQueue.CALL_OVERHEAD + demand.bytes());
     }

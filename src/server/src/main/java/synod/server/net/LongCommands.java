@@ -1,9 +1,14 @@
 package synod.server.net;
 
-import java.util.OptionalLong;
+import java.util.List;
+import java.util.Optional;
+import synod.base.Bytes;
 import synod.commands.Database;
 import synod.paxos.CommandResult;
 import synod.server.call.Call;
+import synod.server.net.Demand.Effort;
+import synod.server.net.PipelineLimits.Cost;
+import synod.store.keys.Query;
 
 /**
  * Bounds the writes of one client that may take long, such as scripts and transactions, by their
@@ -24,35 +29,54 @@ final class LongCommands {
   /** The answers in progress take about 10 MB. */
   private static final int ANSWER_BYTES_PER_STEP = 4;
 
+  private static final int SMALL_ANSWER = 64 << 10;
+
   private final PipelineLimits shared;
   private long inProgress;
 
   /** The greatest cost of the last commands. Each answer halves it. */
   private long recent;
 
+  private long recentAnswer;
   private boolean hasAnswers;
 
   LongCommands(PipelineLimits shared) {
     this.shared = shared;
   }
 
-  /**
-   * The expected cost of a command.
-   *
-   * @param kind equal for commands that probably cost the same, such as the calls of one script
-   * @param isSuspect whether the first one of a client runs alone if its kind is unknown
-   */
-  long expected(int kind, boolean isSuspect) {
-    OptionalLong known = shared.costOf(kind);
-    long cost = known.orElse(isSuspect && !hasAnswers ? MOST : USUAL);
+  /** The expected cost. Many plain commands that return data name a key only once. */
+  long expected(Demand demand) {
+    if (demand.effort() == Effort.PLAIN) {
+      return 0;
+    }
+    Optional<Long> known = shared.costOf(demand.kind()).map(Cost::steps);
+    if (demand.effort() == Effort.DATA) {
+      return Math.max(known.orElse(hasAnswers ? 0 : USUAL), recent);
+    }
+    long cost = known.orElse(demand.effort() == Effort.LONG && !hasAnswers ? MOST : USUAL);
     // One slot of an older level runs all of its commands, however long they turn out to be.
     long least = shared.areSlotsBounded() ? CommandResult.LEAST_WORK : USUAL;
     return Math.max(Math.max(cost, recent), least);
   }
 
-  /** The same for a plain command that returns data. Many of them name a key only once. */
-  long expectedOfData(int kind) {
-    return Math.max(shared.costOf(kind).orElse(hasAnswers ? 0 : USUAL), recent);
+  /** The bytes that the answer is expected to take, or 0 if that is little. */
+  long expectedAnswer(Call call, Demand demand) {
+    if (demand.effort() == Effort.PLAIN) {
+      return 0;
+    }
+    long ofKind = shared.costOf(demand.kind()).map(Cost::answer).orElseGet(() -> guess(call));
+    long bytes = Math.max(ofKind, recentAnswer);
+    return bytes > SMALL_ANSWER ? bytes : 0;
+  }
+
+  /** Nothing is known of the kind. The first argument may name a long string. */
+  private long guess(Call call) {
+    if (hasAnswers || System.nanoTime() - call.arrivedAt() > RequestReader.PATIENCE_NANOS) {
+      return 0;
+    }
+    Query get = Query.of(List.of(Bytes.utf8("get"), call.argument(Math.min(1, call.size() - 1))));
+    long string = shared.state().bytesOfKeys(call.client().database(), get);
+    return Math.max(USUAL * ANSWER_BYTES_PER_STEP, string);
   }
 
   boolean hasRoom(long expected) {
@@ -69,9 +93,10 @@ final class LongCommands {
     long cost = call.cost();
     long counted = Math.max(cost > USUAL ? MOST : cost, call.answerBytes() / ANSWER_BYTES_PER_STEP);
     recent = Math.max(counted, recent / 2);
+    recentAnswer = Math.max(call.answerBytes(), recentAnswer / 2);
     hasAnswers = true;
     if (call.failure().isEmpty() || cost > 0) {
-      shared.remember(kind, counted);
+      shared.remember(kind, counted, call.answerBytes());
     }
   }
 }

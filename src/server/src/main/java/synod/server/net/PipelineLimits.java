@@ -1,6 +1,6 @@
 package synod.server.net;
 
-import java.util.OptionalLong;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Rules;
 import synod.replica.api.ReplicatedStore;
@@ -15,7 +15,8 @@ public final class PipelineLimits {
   /** A cache by the hash of a kind. A collision forgets the older one. */
   private final @Nullable Cost[] costs = new Cost[KINDS];
 
-  private record Cost(int kind, long steps) {}
+  /** What the last commands of a kind have cost, and the bytes of their answers. */
+  record Cost(int kind, long steps, long answer) {}
 
   public PipelineLimits(ReplicatedStore replica) {
     this.replica = replica;
@@ -29,16 +30,15 @@ public final class PipelineLimits {
     return replica.level() > 0 && Rules.of(replica.level()).boundsSlots();
   }
 
-  /** What the last commands of a kind have cost: see {@link LongCommands}. */
-  OptionalLong costOf(int kind) {
-    Cost known = costs[Math.floorMod(kind, KINDS)];
-    return known != null && known.kind() == kind
-        ? OptionalLong.of(known.steps())
-        : OptionalLong.empty();
+  /** See {@link LongCommands}. */
+  Optional<Cost> costOf(int kind) {
+    return Optional.ofNullable(costs[Math.floorMod(kind, KINDS)]).filter(c -> c.kind() == kind);
   }
 
   /** A cost rises at once, and falls by half with each cheaper command. */
-  void remember(int kind, long steps) {
-    costs[Math.floorMod(kind, KINDS)] = new Cost(kind, Math.max(steps, costOf(kind).orElse(0) / 2));
+  void remember(int kind, long steps, long answer) {
+    Cost last = costOf(kind).orElse(new Cost(kind, 0, 0));
+    costs[Math.floorMod(kind, KINDS)] =
+        new Cost(kind, Math.max(steps, last.steps() / 2), Math.max(answer, last.answer() / 2));
   }
 }

@@ -37,7 +37,7 @@ final class RequestReader {
   /** An open argument takes at most so many times the memory of its bytes that have arrived. */
   private static final int GROWTH = 16;
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final byte[] NOTHING = {};
 
   private final Supplier<RequestLimits> presentLimits;
