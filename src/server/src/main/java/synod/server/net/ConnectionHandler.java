@@ -31,21 +31,19 @@ import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Feed;
 import synod.server.call.Hold;
-import synod.server.call.Request;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.server.call.StoreEvents;
 import synod.server.net.ConnectionTimeouts.Timeout;
-import synod.server.net.RequestDecoder.ProtocolError;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.Subscriptions;
 import synod.server.tracking.Tracking;
 import synod.transport.EventLoopThread;
 
 /**
- * Reacts to the events of one client's channel: passes its requests to the {@link RequestQueue},
- * and has the {@link ConnectionWriter} write what is ready.
+ * Reacts to the events of one client's channel: passes its bytes to the {@link ConnectionReader},
+ * starts the {@link RequestQueue}, and has the {@link ConnectionWriter} write what is ready.
  *
  * <p>Invariants: 1. the server reads from the client while no request waits, or while its requests
  * wait for the client itself, which may be stuck in sending them; 2. one flush covers all replies
@@ -61,9 +59,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private final Channel channel;
   private final Shared shared;
   private final Client client;
-  private final Input input;
-  private final RequestReader reader;
-  private final RequestDecoder decoder;
+  private final ConnectionReader input;
   private final RequestQueue requests;
   private final Share memory;
   private final ConnectionWriter writer;
@@ -77,12 +73,6 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private boolean inBatch;
 
   private boolean isScheduled;
-
-  /** The server ignores all further input. */
-  private boolean inputEnded;
-
-  /** Follows the requests that have arrived, and closes the connection. */
-  private @Nullable Call last;
 
   private long readAt = System.nanoTime();
 
@@ -106,14 +96,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     this.channel = channel;
     this.shared = shared;
     this.memory = shared.accounts().share();
-    this.input = new Input(channel.alloc(), memory);
-    this.reader = new RequestReader(shared.requestLimits(), memory);
-    this.decoder = new RequestDecoder(reader);
     this.writer = new ConnectionWriter(channel, memory, shared, this::processLater);
-    this.requests = new RequestQueue(shared, memory, this::nextCall);
     this.client =
         new Client(
             shared.connections().nextId(), channel.remoteAddress(), channel.localAddress(), memory);
+    this.input = new ConnectionReader(this, shared, channel.alloc());
+    this.requests = new RequestQueue(shared, memory, input::next);
     this.keepAlive = KeepAlive.start(channel, shared.settings().keepAlive());
     this.timeouts = new ConnectionTimeouts(channel, client, requests, writer);
   }
@@ -163,7 +151,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
             subscriptions == null ? 0 : subscriptions.count() - patterns - shards,
             patterns,
             shards,
-            memory.held(Account.INPUT) + reader.unfinishedBytes(),
+            input.unreadBytes(),
             writer.unsentBytes(),
             memory.held()));
   }
@@ -203,7 +191,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
     ByteBuf bytes = (ByteBuf) message;
     shared.stats().bytesIn.add(bytes.readableBytes());
-    if (inputEnded) {
+    if (input.hasEnded()) {
       bytes.release();
     } else {
       input.add(bytes, parses());
@@ -214,25 +202,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   /** Whether further bytes would be parsed now. */
   private boolean parses() {
-    return requests.hasRoom() && !reader.isWaiting();
-  }
-
-  /** Null if no further request has arrived whole. */
-  private @Nullable Call nextCall() {
-    shared.events().deliver();
-    try {
-      Request request = decoder.decode(input.current());
-      if (request != null) {
-        shared.stats().commands.increment();
-        return new Call(this, request, shared.commands().find(request.arguments().get(0)));
-      }
-    } catch (ProtocolError error) {
-      input.clear();
-      endWithError(error);
-    }
-    Call end = input.hasBacklog() || reader.isWaiting() ? null : last;
-    last = end == null ? last : null;
-    return end;
+    return requests.hasRoom() && !input.waitsForMemory();
   }
 
   @Override
@@ -243,8 +213,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   /** A client that has closed its side still gets its answers. */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof ChannelInputShutdownEvent && !inputEnded) {
-      endAfter(NOTHING, this::beginClose);
+    if (event instanceof ChannelInputShutdownEvent && !input.hasEnded()) {
+      input.endAfter(NOTHING);
     }
     context.fireUserEventTriggered(event);
   }
@@ -260,7 +230,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    dropInput();
+    input.clear();
     writer.end();
     requests.clear();
     client.transaction().end();
@@ -276,31 +246,14 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       channel.close();
     } else if (!(cause instanceof CodecException)) {
       closeAfterFault(cause);
-    } else if (!inputEnded) {
-      endWithError(cause);
+    } else if (!input.hasEnded()) {
+      input.endWithError(cause);
     }
   }
 
   private void closeAfterFault(Throwable fault) {
     LOG.error("closing connection {} after an internal error", describe(), fault);
     channel.close();
-  }
-
-  private void endWithError(Throwable cause) {
-    shared.stats().protocolErrors.increment();
-    LOG.debug("protocol error of {}: {}", describe(), cause.getMessage());
-    if (cause instanceof ProtocolError error && error.isHttp()) {
-      shared.connections().warnOfHttp(client);
-    }
-    endAfter(Reply.error("Protocol error: " + cause.getMessage()), this::beginClose);
-  }
-
-  /** Queues a reply after all unanswered requests, as the last one, and what follows it. */
-  private void endAfter(Reply reply, Runnable then) {
-    inputEnded = true;
-    last = new Call(this, new Request(List.of(), 0, Optional.empty()), Optional.empty());
-    last.afterAnswer(then);
-    last.answer(reply);
   }
 
   // ---------------------------------------------------------------- requests and replies
@@ -387,7 +340,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   }
 
   private void updateAutoRead() {
-    boolean on = !inputEnded && ((parses() && !input.hasBacklog()) || readsAhead());
+    boolean on = !input.hasEnded() && ((parses() && !input.hasBacklog()) || readsAhead());
     if (!writer.hasEnded() && channel.config().isAutoRead() != on) {
       channel.config().setAutoRead(on);
     }
@@ -408,7 +361,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isStalled() {
-    return timeouts.isStalled(System.nanoTime(), isListening() || reader.isWaiting())
+    return timeouts.isStalled(System.nanoTime(), isListening() || input.waitsForMemory())
         && !(writer.unsentBytes() > 0 && keepAlive.hasSentWithin(ConnectionTimeouts.STALL_NANOS));
   }
 
@@ -433,15 +386,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public Runnable endInput() {
-    dropInput();
-    return this::beginClose;
-  }
-
-  private void dropInput() {
-    inputEnded = true;
-    last = null;
     input.clear();
     requests.dropWaiting();
+    return this::beginClose;
   }
 
   @Override
@@ -450,19 +397,15 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     channel.closeFuture().addListener(closed -> finished.complete(null));
     post(
         () -> {
-          if (!inputEnded) {
-            endAfter(
-                new Reply.Deferred(() -> shared.tracking().lastMessages(client)),
-                () -> {
-                  beginClose();
-                  finished.complete(null);
-                });
+          if (!input.hasEnded()) {
+            Reply last = new Reply.Deferred(() -> shared.tracking().lastMessages(client));
+            input.endAfter(last).afterAnswer(() -> finished.complete(null));
           }
         });
     return finished;
   }
 
-  private void beginClose() {
+  void beginClose() {
     writer.end();
     stopListening();
   }
@@ -516,7 +459,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean hasEnded() {
-    return inputEnded || !channel.isActive();
+    return input.hasEnded() || !channel.isActive();
   }
 
   @Override

@@ -1,0 +1,156 @@
+package synod.server.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.commands.Reply;
+import synod.heap.Account;
+import synod.heap.Share;
+import synod.server.call.Call;
+import synod.server.call.Request;
+import synod.server.net.RequestDecoder.ProtocolError;
+
+/**
+ * Makes calls of the bytes of a client, as they are wanted. Most libraries send a whole pipeline
+ * before they read, so it may have to wait here. A parsed request takes up to twenty times as much
+ * memory.
+ */
+final class ConnectionReader {
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionReader.class);
+
+  /** One turn of a connection parses about so many bytes of the backlog. */
+  private static final int CHUNK_BYTES = 32 * 1024;
+
+  private final ByteBufAllocator allocator;
+  private final Share memory;
+  private final ConnectionHandler connection;
+  private final ConnectionHandler.Shared shared;
+  private final RequestReader reader;
+  private final RequestDecoder decoder;
+  private final Deque<ByteBuf> backlog = new ArrayDeque<>(0);
+  private long backlogBytes;
+  private ByteBuf current = Unpooled.EMPTY_BUFFER;
+
+  /** The server ignores all further input. */
+  private boolean hasEnded;
+
+  /** Follows the requests that have arrived, and closes the connection. */
+  private @Nullable Call last;
+
+  ConnectionReader(
+      ConnectionHandler connection, ConnectionHandler.Shared shared, ByteBufAllocator allocator) {
+    this.connection = connection;
+    this.shared = shared;
+    this.allocator = allocator;
+    this.memory = connection.client().memory();
+    this.reader = new RequestReader(shared.requestLimits(), memory);
+    this.decoder = new RequestDecoder(reader);
+  }
+
+  /** Null if no further request has arrived whole. */
+  @Nullable Call next() {
+    shared.events().deliver();
+    try {
+      Request request = decoder.decode(current);
+      if (request != null) {
+        shared.stats().commands.increment();
+        return new Call(connection, request, shared.commands().find(request.arguments().get(0)));
+      }
+    } catch (ProtocolError error) {
+      clear();
+      endWithError(error);
+    }
+    Call end = hasBacklog() || waitsForMemory() ? null : last;
+    last = end == null ? last : null;
+    return end;
+  }
+
+  boolean waitsForMemory() {
+    return reader.isWaiting();
+  }
+
+  long unreadBytes() {
+    return memory.held(Account.INPUT) + reader.unfinishedBytes();
+  }
+
+  boolean hasBacklog() {
+    return !backlog.isEmpty();
+  }
+
+  /** Takes over the buffer. {@code isWanted}: the current bytes hold no further request. */
+  void add(ByteBuf bytes, boolean isWanted) {
+    if (isWanted && backlog.isEmpty()) {
+      append(bytes);
+      return;
+    }
+    if (backlog.isEmpty()
+        || backlog.getLast().writerIndex() + bytes.readableBytes() > CHUNK_BYTES) {
+      backlog.add(Unpooled.buffer(0));
+    }
+    ByteBuf last = backlog.getLast();
+    backlogBytes -= last.capacity();
+    backlogBytes += last.writeBytes(bytes).capacity();
+    bytes.release();
+  }
+
+  /** Adds the next chunk of the backlog to the current bytes. */
+  void advance() {
+    backlogBytes -= backlog.element().capacity();
+    append(backlog.remove());
+  }
+
+  private void append(ByteBuf bytes) {
+    current =
+        ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(
+            allocator, current.discardSomeReadBytes(), bytes);
+  }
+
+  /** Frees what has been parsed, and counts the rest. */
+  void trim() {
+    if (!current.isReadable()) {
+      current.release();
+      current = Unpooled.EMPTY_BUFFER;
+    }
+    memory.set(Account.INPUT, backlogBytes + current.capacity());
+  }
+
+  boolean hasEnded() {
+    return hasEnded;
+  }
+
+  void endWithError(Throwable cause) {
+    shared.stats().protocolErrors.increment();
+    LOG.debug("protocol error of {}: {}", connection.describe(), cause.getMessage());
+    if (cause instanceof ProtocolError error && error.isHttp()) {
+      shared.connections().warnOfHttp(connection.client());
+    }
+    endAfter(Reply.error("Protocol error: " + cause.getMessage()));
+  }
+
+  /** Queues a reply after all requests that have arrived, and returns its call. */
+  Call endAfter(Reply reply) {
+    hasEnded = true;
+    last = new Call(connection, new Request(List.of(), 0, Optional.empty()), Optional.empty());
+    last.afterAnswer(connection::beginClose);
+    last.answer(reply);
+    return last;
+  }
+
+  /** Drops all input, and ignores what follows. */
+  void clear() {
+    hasEnded = true;
+    last = null;
+    backlog.clear();
+    backlogBytes = 0;
+    current.skipBytes(current.readableBytes());
+    trim();
+  }
+}
