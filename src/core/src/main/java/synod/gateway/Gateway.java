@@ -414,8 +414,9 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (commands.isEmpty() && !reads.isAsking()) {
       retries = 0;
     } else if (isOverdue(lastAnswer) || isOverdue(lastReadIndex)) {
-      if (isOverdue(lastReadIndex)) {
-        readThroughTheLog();
+      if (isOverdue(lastReadIndex) && !leader.equals(Ballot.NONE)) {
+        // The leader may be reachable although its answers are lost, and a command takes a slot.
+        reads.stopAsking();
       }
       retries = Math.min(retries + 1, MAX_DOUBLINGS);
       sendAgain(out);
@@ -463,17 +464,6 @@ public final class Gateway implements Role<Message.ToGateway> {
   private void restartTimers(long time) {
     lastAnswer = time;
     lastReadIndex = time;
-  }
-
-  /**
-   * Sends an empty command in place of the reads that got no slot. The leader may be reachable
-   * although its answers are lost, and a command takes a slot in any case. The state at that slot
-   * is recent enough for these reads.
-   */
-  private void readThroughTheLog() {
-    if (reads.isAsking() && !leader.equals(Ballot.NONE)) {
-      addEmptyCommand(reads.takeAsked());
-    }
   }
 
   private void addEmptyCommand(Consumer<Outcome> then) {

@@ -62,11 +62,13 @@ final class PendingReads {
     return !forSlot.isEmpty();
   }
 
-  /** As {@link #takeAsked}, for the reads that need a slot of their own. */
+  /** The caller sends a command in place of these reads, and passes its outcome to the result. */
   Consumer<Outcome> takeForSlot() {
     List<Pending> taken = List.copyOf(forSlot);
     forSlot.clear();
-    return outcome -> taken.forEach(read -> conclude(read, outcome));
+    return outcome ->
+        taken.forEach(
+            read -> end(read, outcome instanceof Outcome.Done ? Confirmation.BY_SLOT : NO_QUORUM));
   }
 
   /** Returns the id of a question for all new reads, or empty if there are none. */
@@ -89,24 +91,10 @@ final class PendingReads {
     asked.clear();
   }
 
-  /**
-   * Removes the reads that got no slot. The caller sends a command in their place and passes its
-   * outcome to the result. The reads are answered if the command was applied.
-   */
-  Consumer<Outcome> takeAsked() {
-    List<Pending> taken = new ArrayList<>();
-    asked.values().forEach(taken::addAll);
+  /** The reads that got no slot from the leader need one of their own. */
+  void stopAsking() {
+    asked.values().forEach(forSlot::addAll);
     asked.clear();
-    return outcome -> taken.forEach(read -> conclude(read, outcome));
-  }
-
-  private void conclude(Pending read, Outcome ofCommand) {
-    if (ofCommand instanceof Outcome.Done) {
-      answer(read);
-    } else {
-      size--;
-      read.then().accept(NO_QUORUM);
-    }
   }
 
   /** The leader has named the slot for a question. Returns whether it was the oldest question. */
@@ -134,8 +122,12 @@ final class PendingReads {
   }
 
   private void answer(Pending read) {
+    end(read, read.confirmation());
+  }
+
+  private void end(Pending read, Outcome outcome) {
     size--;
-    read.then().accept(read.confirmation());
+    read.then().accept(outcome);
   }
 
   /** Ends all reads past their deadline. */
@@ -162,8 +154,7 @@ final class PendingReads {
           if (read.deadline() > now) {
             return false;
           }
-          size--;
-          read.then().accept(outcome);
+          end(read, outcome);
           return true;
         });
     return reads.isEmpty();

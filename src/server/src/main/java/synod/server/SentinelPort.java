@@ -34,7 +34,7 @@ import synod.server.tracking.Tracking;
  * {@code +switch-master}; 3. its connections and their memory count apart from those of the client
  * port, so a stranger takes nothing from the clients there.
  */
-final class SentinelPort implements Port, Dispatcher, AutoCloseable {
+final class SentinelPort implements Dispatcher, AutoCloseable {
   private final ConnectionHandler.Shared shared;
   private final List<Subscription> followers;
 
@@ -43,7 +43,8 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
     var stats = new ServerStats();
     var connections = new Connections(settings.limits(), stats);
     var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {});
-    var sentinel = SentinelCommands.ofSentinelPort(replica, settings, pubSub);
+    int offset = settings.discovery().sentinelPortOffset();
+    var sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, offset);
     var accounts = new Accounts(settings.limits()::maxMemoryBytes);
     accounts.serve(events.loop()::post, settings.limits().maxMemoryBytes());
     var holds = new Holds();
@@ -70,8 +71,7 @@ final class SentinelPort implements Port, Dispatcher, AutoCloseable {
         List.of(sentinel.announceLeaders(events), CutOffHold.follow(replica, connections, holds));
   }
 
-  @Override
-  public ConnectionHandler.Shared shared() {
+  ConnectionHandler.Shared shared() {
     return shared;
   }
 

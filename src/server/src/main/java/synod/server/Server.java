@@ -120,12 +120,12 @@ public final class Server implements AutoCloseable {
     loop.await(() -> parts.start(replica));
     Channel channel = null;
     try {
-      channel = listen(loop.group(), parts, tls);
+      channel = listen(loop.group(), parts.shared(), tls);
       Optional<Sentinel> sentinel =
           settings
               .ofSentinelPort()
               .map(own -> loop.call(() -> new SentinelPort(own, replica, parts.shared().events())))
-              .map(port -> new Sentinel(port, listen(loop.group(), port, tls)));
+              .map(port -> new Sentinel(port, listen(loop.group(), port.shared(), tls)));
       Channel listener = channel;
       return loop.call(() -> new Server(parts, listener, sentinel, tls));
     } catch (StartException e) {
@@ -137,8 +137,9 @@ public final class Server implements AutoCloseable {
     }
   }
 
-  private static Channel listen(EventLoopGroup loops, Port port, Optional<Tls> tls) {
-    ServerSettings settings = port.shared().settings();
+  private static Channel listen(
+      EventLoopGroup loops, ConnectionHandler.Shared shared, Optional<Tls> tls) {
+    ServerSettings settings = shared.settings();
     ServerBootstrap listener =
         new ServerBootstrap()
             .group(loops)
@@ -156,7 +157,7 @@ public final class Server implements AutoCloseable {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel accepted) {
-                    accept(accepted, port, tls);
+                    accept(accepted, shared, tls);
                   }
                 });
     ChannelFuture bound =
@@ -169,15 +170,13 @@ public final class Server implements AutoCloseable {
     return bound.channel();
   }
 
-  private static void accept(Channel channel, Port port, Optional<Tls> tls) {
-    ConnectionHandler.Shared shared = port.shared();
+  private static void accept(Channel channel, ConnectionHandler.Shared shared, Optional<Tls> tls) {
     Sockets.limitUnsentBytes(channel, MAX_UNSENT);
     ConnectionHandler connection = new ConnectionHandler(channel, shared);
-    Optional<String> refusal = port.refusal(connection.client());
+    Optional<String> refusal = shared.executor().greet(connection.client());
     if (tls.isEmpty() && refusal.isPresent()) {
       refuse(channel, refusal.get());
     } else if (shared.connections().add(connection)) {
-      port.begin(connection.client());
       if (tls.isPresent()) {
         Supplier<SslHandler> handshake = () -> handshake(tls.get(), shared.settings());
         channel.pipeline().addLast(new TlsDetector(handshake, connection.client()));
@@ -202,13 +201,13 @@ public final class Server implements AutoCloseable {
 
   private void sweep() {
     parts.sweep(System.nanoTime());
-    sweep(parts);
-    sentinel.ifPresent(open -> sweep(open.port()));
+    sweep(parts.shared());
+    sentinel.ifPresent(open -> sweep(open.port().shared()));
   }
 
-  private static void sweep(Port port) {
-    port.shared().connections().all().forEach(Connection::sweep);
-    port.shared().accounts().sweep();
+  private static void sweep(ConnectionHandler.Shared shared) {
+    shared.connections().all().forEach(Connection::sweep);
+    shared.accounts().sweep();
   }
 
   /** The settings that can change while the server runs. */

@@ -19,7 +19,6 @@ import synod.server.auth.Logins;
 import synod.server.auth.Passwords;
 import synod.server.auth.StartupHold;
 import synod.server.auth.Users;
-import synod.server.call.Client;
 import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
@@ -80,7 +79,7 @@ import synod.transport.EventLoopThread;
  * Makes the parts of a server that all connections share, and gives each the others that it needs.
  * Only {@link Server} uses it.
  */
-final class ServerParts implements Port, AutoCloseable {
+final class ServerParts implements AutoCloseable {
   private final ServerSettings settings;
   private final ServerStats stats = new ServerStats();
   private final Accounts memory;
@@ -134,12 +133,12 @@ final class ServerParts implements Port, AutoCloseable {
     this.logins = new Logins(replica, events, access, passwords, connections);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
     var reads = new StoreRead.Starter(replica, stats, new CacheReads(replica, loop));
-    this.store = new StoreAccess(replica, access, settings.limits(), reads, databases);
+    this.blocked = new BlockedClients(replica, loop, events);
+    this.store = new StoreAccess(replica, access, settings.limits(), reads, databases, blocked);
     this.subscribers = new SubscriberCounts(replica, replica, events);
     PubSub pubSub = new PubSub(replica.changes(), subscribers);
-    this.blocked = new BlockedClients(replica, loop, events);
     this.tracking = new Tracking(replica, memory);
-    this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub);
+    this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, 0);
     this.costs = new Costs(replica.self(), System::nanoTime);
     this.shared =
         new ConnectionHandler.Shared(
@@ -192,7 +191,6 @@ final class ServerParts implements Port, AutoCloseable {
     var transactions = new TransactionCommands(replica, store, events);
     var subscriptions = new PubSubCommands(pubSub, subscribers, store);
     commands.add(store.specs());
-    commands.add(store.waitingSpecs(blocked));
     commands.add(List.of(store.databases().spec()));
     commands.add(transactions.specs());
     commands.add(PubSubCommands.subscriptionSpecs());
@@ -257,16 +255,6 @@ final class ServerParts implements Port, AutoCloseable {
     subscribers.sweep(now);
   }
 
-  @Override
-  public Optional<String> refusal(Client client) {
-    return access.isClosedTo(client) ? Optional.of(AccessControl.CLOSED) : Optional.empty();
-  }
-
-  @Override
-  public void begin(Client client) {
-    access.begin(client);
-  }
-
   /** Starts to write the metrics to a file, if the settings have a directory for it. */
   Optional<MetricsFile> writeMetrics() {
     return settings
@@ -276,8 +264,7 @@ final class ServerParts implements Port, AutoCloseable {
         .map(directory -> new MetricsFile(directory, metrics, events.loop()));
   }
 
-  @Override
-  public ConnectionHandler.Shared shared() {
+  ConnectionHandler.Shared shared() {
     return shared;
   }
 

@@ -189,13 +189,13 @@ final class UsersTest extends ServerFixture {
     Client same = new Client(2, address(10, 1), address(10, 1), memory);
     Client other = new Client(3, address(10, 2), address(10, 1), memory);
 
-    assertFalse(parts.refusal(loopback).isPresent());
-    assertFalse(parts.refusal(same).isPresent());
-    assertTrue(parts.refusal(other).isPresent());
+    assertFalse(parts.shared().executor().greet(loopback).isPresent());
+    assertFalse(parts.shared().executor().greet(same).isPresent());
+    assertTrue(parts.shared().executor().greet(other).isPresent());
     try (RawClient admin = new RawClient(server)) {
       ask(admin, "ACL SETUSER default >secret");
     }
-    assertFalse(parts.refusal(other).isPresent());
+    assertFalse(parts.shared().executor().greet(other).isPresent());
   }
 
   /** A password may have been set while the replica was away. */

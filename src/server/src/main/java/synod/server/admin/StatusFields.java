@@ -1,5 +1,6 @@
 package synod.server.admin;
 
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -73,9 +74,9 @@ public final class StatusFields {
     fields.put("chosen", Long.toString(status.chosen()));
     fields.put("applied", Long.toString(status.applied()));
     fields.put("open_slots", Integer.toString(status.openSlots()));
-    fields.put("chain", hex(status.chain()));
+    fields.put("chain", HexFormat.of().toHexDigits(status.chain()));
     fields.put("keys", Long.toString(status.keys()));
-    fields.put("digest", hex(status.digest()));
+    fields.put("digest", HexFormat.of().toHexDigits(status.digest()));
     fields.put("incarnation", Long.toString(status.incarnation()));
     fields.put("uptime_ms", Long.toString(status.uptimeMs()));
     fields.put("commands", Long.toString(status.commands()));
@@ -110,9 +111,5 @@ public final class StatusFields {
         peer.member(),
         peer.clientPort(),
         peer.blocksToken() ? TOKEN_BLOCKED : "");
-  }
-
-  private static String hex(long value) {
-    return String.format(Locale.ROOT, "%016x", value);
   }
 }

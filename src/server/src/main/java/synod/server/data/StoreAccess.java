@@ -2,7 +2,6 @@ package synod.server.data;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import synod.commands.Arguments;
@@ -50,13 +49,16 @@ public final class StoreAccess {
   private final ServerSettings.Limits limits;
   private final StoreRead.Starter reads;
   private final DatabaseSelection databases;
+  private final BlockedClients blocked;
 
   public StoreAccess(
       ReplicatedStore replica,
       AccessControl access,
       ServerSettings.Limits limits,
       StoreRead.Starter reads,
-      DatabaseSelection databases) {
+      DatabaseSelection databases,
+      BlockedClients blocked) {
+    this.blocked = blocked;
     this.databases = databases;
     this.replica = replica;
     this.access = access;
@@ -108,40 +110,21 @@ public final class StoreAccess {
     return all;
   }
 
-  /** The commands that can wait, in place of those in {@link #specs}. */
-  public List<CommandSpec> waitingSpecs(BlockedClients blocked) {
-    return RedisCommands.all().stream()
-        .filter(command -> command.usage().isIn(Category.BLOCKING))
-        .map(command -> spec(command.usage(), call -> execute(call, command, blocked)))
-        .toList();
-  }
-
   private static CommandSpec spec(Usage usage, Consumer<Call> handler) {
     CommandSpec spec = new CommandSpec(usage, handler);
     return usage.kind() == Usage.Kind.READ ? spec.with(Trait.RIDES) : spec;
   }
 
-  private void execute(Call call, RedisCommand command, BlockedClients blocked) {
-    Optional<Wait> wait = Wait.of(command.usage(), call.arguments(), call.database());
-    if (wait.isPresent()) {
-      check(call, command);
-      blocked.begin(call, new BlockedCall(call, access, () -> limits(call)), wait.get());
-    } else {
-      execute(call, command);
-    }
-  }
-
-  private void check(Call call, RedisCommand command) {
+  private void execute(Call call, RedisCommand command) {
+    Usage usage = command.usage();
     requireLevel(command);
     databases.requireLevel(call.database());
-    command.usage().check(new Arguments(call.arguments()), limits.maxKeyBytes());
-  }
-
-  private void execute(Call call, RedisCommand command) {
-    check(call, command);
-    Usage usage = command.usage();
+    usage.check(new Arguments(call.arguments()), limits.maxKeyBytes());
     CallLimits limits = databases.limitsOf(usage, limits(call));
-    if (usage.kind() == Usage.Kind.READ) {
+    if (call.kind() == Usage.Kind.EXCLUSIVE) {
+      Wait wait = Wait.of(usage, call.arguments(), call.database()).orElseThrow();
+      blocked.begin(call, new BlockedCall(call, access, () -> limits(call)), wait);
+    } else if (usage.kind() == Usage.Kind.READ) {
       reads.begin(call, Query.of(call.arguments()), limits);
     } else {
       write(call, new Command.Call(call.arguments(), limits), reply -> reply);

@@ -16,7 +16,6 @@ import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.ModeProbe;
-import synod.server.call.ServerSettings;
 import synod.server.call.StoreEvents;
 import synod.server.call.Subcommands;
 import synod.server.discovery.Topology.Node;
@@ -39,18 +38,7 @@ public final class SentinelCommands {
 
   private Node announced;
 
-  /** The sentinel at the client port. */
-  public SentinelCommands(Diagnostics replica, String cluster, PubSub pubSub) {
-    this(replica, cluster, pubSub, 0);
-  }
-
-  public static SentinelCommands ofSentinelPort(
-      Diagnostics replica, ServerSettings settings, PubSub pubSub) {
-    return new SentinelCommands(
-        replica, settings.cluster(), pubSub, settings.discovery().sentinelPortOffset());
-  }
-
-  private SentinelCommands(Diagnostics replica, String cluster, PubSub pubSub, int portOffset) {
+  public SentinelCommands(Diagnostics replica, String cluster, PubSub pubSub, int portOffset) {
     this.portOffset = portOffset;
     this.replica = replica;
     this.cluster = cluster;

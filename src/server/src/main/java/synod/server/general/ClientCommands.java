@@ -174,7 +174,7 @@ public final class ClientCommands {
         new Reply.Verbatim(
             connections
                 .present()
-                .filter(ClientFilters.ofList(call, users))
+                .filter(ClientFilters.of(call, users))
                 .map(each -> each.describe() + "\n")
                 .collect(Collectors.joining())));
   }
@@ -185,7 +185,7 @@ public final class ClientCommands {
     Predicate<Connection> isMeant =
         oldForm
             ? each -> each.client().address().equals(call.text(2))
-            : ClientFilters.ofKill(call, users);
+            : ClientFilters.of(call, users);
     List<Connection> found = connections.present().filter(isMeant).toList();
     found.forEach(each -> close(each, call));
     Reply none = Reply.error("No such client");

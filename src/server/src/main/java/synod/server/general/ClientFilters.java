@@ -35,19 +35,15 @@ final class ClientFilters {
   private final boolean kills;
   private int next = 2;
 
-  private ClientFilters(Call call, Users users, boolean kills) {
+  private ClientFilters(Call call, Users users) {
     this.call = call;
     this.users = users;
-    this.kills = kills;
+    this.kills = call.is(1, "KILL");
   }
 
-  static Predicate<Connection> ofList(Call call, Users users) {
-    return new ClientFilters(call, users, false).parse();
-  }
-
-  /** Unless it says otherwise, the caller is not meant. */
-  static Predicate<Connection> ofKill(Call call, Users users) {
-    return new ClientFilters(call, users, true).parse();
+  /** Unless it says otherwise, the caller of {@code KILL} is not meant. */
+  static Predicate<Connection> of(Call call, Users users) {
+    return new ClientFilters(call, users).parse();
   }
 
   private Predicate<Connection> parse() {

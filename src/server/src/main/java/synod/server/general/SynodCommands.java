@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.CommandError;
+import synod.commands.Decimal;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -229,15 +230,11 @@ public final class SynodCommands {
   }
 
   private static long slotArgument(Call call, int index) {
-    try {
-      long number = Long.parseLong(call.text(index));
-      if (number >= 0) {
-        return number;
-      }
-    } catch (NumberFormatException notANumber) {
+    long number = Decimal.parse(call.argument(index)).orElse(-1);
+    if (number < 0) {
       throw badSlots(call);
     }
-    throw badSlots(call);
+    return number;
   }
 
   private static CommandError badSlots(Call call) {

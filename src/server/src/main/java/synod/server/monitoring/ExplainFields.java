@@ -70,15 +70,6 @@ final class ExplainFields {
           Event.TakeoverEnded.class,
           Event.RoleCrashed.class);
 
-  /** These tell how a leadership began. */
-  private static final List<Class<? extends Event>> LEADERSHIP =
-      List.of(
-          Event.Elected.class,
-          Event.RingClosed.class,
-          Event.Led.class,
-          Event.StoodDown.class,
-          Event.TakeoverEnded.class);
-
   private final Map<String, String> fields = new LinkedHashMap<>();
 
   private ExplainFields() {}
@@ -161,8 +152,6 @@ final class ExplainFields {
     explained.put("now", recorder.now());
     explained.put("disk_us", recorder.waitsForDisk());
     EVENTS.forEach(kind -> recorder.last(kind).ifPresent(explained::event));
-    LEADERSHIP.forEach(
-        kind -> recorder.last(kind).ifPresent(past -> explained.leadership(past.event())));
     return explained.fields;
   }
 
@@ -178,6 +167,7 @@ final class ExplainFields {
     String name = "last." + past.event().getClass().getSimpleName();
     put(name + ".at", past.at());
     put(name + ".text", past.text());
+    leadership(past.event());
   }
 
   private void leadership(Event event) {

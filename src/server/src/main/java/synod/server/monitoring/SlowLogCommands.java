@@ -33,10 +33,9 @@ public final class SlowLogCommands {
         "slowlog",
         Category.SLOW,
         List.of(
-            CommandSpec.admin("get", -2, "[count]: slow commands, the last 10", this::slow),
-            CommandSpec.admin("len", 2, "The number of entries", this::slowCount),
-            CommandSpec.admin("reset", 2, "Removes all entries", this::clearSlow)
-                .with(Trait.AUDITED)));
+            CommandSpec.admin("get", -2, "[count]: slow commands, the last 10", this::entries),
+            CommandSpec.admin("len", 2, "The number of entries", this::length),
+            CommandSpec.admin("reset", 2, "Removes all entries", this::reset).with(Trait.AUDITED)));
   }
 
   private Subcommands commandLog() {
@@ -48,19 +47,6 @@ public final class SlowLogCommands {
             CommandSpec.admin("len", 3, "type: the number of entries", this::length),
             CommandSpec.admin("reset", 3, "type: removes all entries", this::reset)
                 .with(Trait.AUDITED)));
-  }
-
-  // ---------------------------------------------------------------- SLOWLOG
-
-  private void slow(Call call) {
-    if (call.size() > 3) {
-      throw new Arguments(call.arguments()).wrongSubcommand();
-    }
-    call.answer(latest(call.size() == 2 ? DEFAULT_SLOW : count(call)));
-  }
-
-  private Reply latest(long count) {
-    return new Reply.Array(monitor.latestSlow(count).stream().map(SlowLogCommands::reply).toList());
   }
 
   private static long count(Call call) {
@@ -81,20 +67,13 @@ public final class SlowLogCommands {
         Reply.text(slow.client().name()));
   }
 
-  private void slowCount(Call call) {
-    call.answer(new Reply.Int(monitor.slowCount()));
-  }
-
-  private void clearSlow(Call call) {
-    monitor.clearSlow();
-    call.answer(Reply.OK);
-  }
-
-  // ---------------------------------------------------------------- COMMANDLOG
-
   private void entries(Call call) {
-    long wanted = count(call);
-    call.answer(latest(isSlow(call, 3) ? wanted : 0));
+    if (call.is(0, "slowlog") && call.size() > 3) {
+      throw new Arguments(call.arguments()).wrongSubcommand();
+    }
+    long wanted = call.size() == 2 ? DEFAULT_SLOW : count(call);
+    var latest = monitor.latestSlow(isSlow(call, 3) ? wanted : 0);
+    call.answer(new Reply.Array(latest.stream().map(SlowLogCommands::reply).toList()));
   }
 
   private void length(Call call) {
@@ -109,13 +88,11 @@ public final class SlowLogCommands {
   }
 
   private static boolean isSlow(Call call, int type) {
-    if (call.is(type, "large-request") || call.is(type, "large-reply")) {
-      return false;
-    }
-    if (!call.is(type, "slow")) {
+    boolean isSlow = type >= call.size() || call.is(type, "slow");
+    if (!isSlow && !call.is(type, "large-request") && !call.is(type, "large-reply")) {
       throw CommandError.of(
           "type should be one of the following: slow, large-request, large-reply");
     }
-    return true;
+    return isSlow;
   }
 }

@@ -6,6 +6,7 @@ import synod.commands.usage.Trait;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
+import synod.server.call.Client;
 import synod.server.call.ClientTracker;
 import synod.server.call.CommandTable;
 import synod.server.call.Hold;
@@ -42,6 +43,12 @@ public final class CommandExecutor implements Dispatcher {
     this.monitor = monitor;
     this.costs = costs;
     this.locks = locks;
+  }
+
+  @Override
+  public Optional<String> greet(Client client) {
+    access.begin(client);
+    return access.isClosedTo(client) ? Optional.of(AccessControl.CLOSED) : Optional.empty();
   }
 
   @Override

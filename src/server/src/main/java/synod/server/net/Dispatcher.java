@@ -1,9 +1,16 @@
 package synod.server.net;
 
+import java.util.Optional;
 import synod.server.call.Call;
+import synod.server.call.Client;
 
 /** Runs the requests that arrive at one port. */
 public interface Dispatcher {
+
+  /** A client has connected. Returns the error for it if it may not do so without TLS. */
+  default Optional<String> greet(Client client) {
+    return Optional.empty();
+  }
 
   /** Executes or refuses a request. */
   void execute(Call call);
