@@ -17,7 +17,7 @@ final class CutOffWatch {
 
   private final Isolation isolation;
   private final List<Runnable> followers = new CopyOnWriteArrayList<>();
-  private boolean wasCutOff;
+  private Contact last = Contact.IN_TOUCH;
 
   private record Peers(ReplicaParts parts, StatusBoard board, MessageRouter router)
       implements Isolation.View {
@@ -66,15 +66,15 @@ final class CutOffWatch {
   /** Runs with each tick. {@code now}: in ms. */
   void check(long now) {
     isolation.check(now);
-    boolean isCutOff = contact() == Contact.CUT_OFF;
-    if (isCutOff == wasCutOff) {
+    Contact before = last;
+    last = contact();
+    if (last == before) {
       return;
     }
-    wasCutOff = isCutOff;
     followers.forEach(Runnable::run);
-    if (isCutOff) {
+    if (last == Contact.CUT_OFF) {
       LOG.warn("is cut off, and closes the connections of clients so that they use other replicas");
-    } else {
+    } else if (before == Contact.CUT_OFF) {
       LOG.info("keeps its clients again");
     }
   }

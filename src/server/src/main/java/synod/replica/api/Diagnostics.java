@@ -53,7 +53,7 @@ public interface Diagnostics {
     return Contact.IN_TOUCH;
   }
 
-  /** The event loop runs the follower when {@link Contact#CUT_OFF} has begun or ended. */
+  /** The event loop runs the follower when the {@link Contact} has changed. */
   default Subscription followCuts(Runnable follower) {
     return () -> {};
   }

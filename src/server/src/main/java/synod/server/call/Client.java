@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import synod.acl.Rights;
 import synod.acl.User;
@@ -22,6 +23,10 @@ public final class Client {
 
   private static final String LOOPBACK_6 = "0:0:0:0:0:0:0:1";
 
+  /** What Redisson may send before its first {@code PING}. */
+  private static final Set<String> GREETING =
+      Set.of("auth", "select", "client|setname", "client|capa", "readonly");
+
   private final long id;
   private final String address;
   private final String localAddress;
@@ -35,6 +40,8 @@ public final class Client {
   private int database;
   private long session;
   private String lastCommand = "NULL";
+  private boolean isGreeting = true;
+  private boolean hasGreetedWithPing;
   private boolean monitoring;
   private boolean waiting;
   private boolean touchesKeys = true;
@@ -90,6 +97,10 @@ public final class Client {
   }
 
   public void setLastCommand(String command) {
+    if (isGreeting && !GREETING.contains(command)) {
+      isGreeting = false;
+      hasGreetedWithPing = command.equals("ping");
+    }
     lastCommand = command;
     modeProbe.asks(command);
   }
@@ -149,7 +160,6 @@ public final class Client {
     monitoring = on;
   }
 
-  /** Whether a command of the client waits until a key has something. */
   /** Whether its reads keep a key in a cache: not after {@code CLIENT NO-TOUCH ON}. */
   public boolean touchesKeys() {
     return touchesKeys;
@@ -159,6 +169,7 @@ public final class Client {
     touchesKeys = on;
   }
 
+  /** Whether a command of the client waits until a key has something. */
   public boolean isWaiting() {
     return waiting;
   }
@@ -223,6 +234,11 @@ public final class Client {
   /** Whether it would do so because of {@code INFO}, and may also be told of a cluster. */
   public boolean looksForCluster() {
     return takesWhatItFinds() || ModeProbe.isRedisCommander(name);
+  }
+
+  /** Whether it may be Redisson, which tells no name, and overlooks that a connection closes. */
+  public boolean missesClosing() {
+    return hasGreetedWithPing && libraryName.isEmpty();
   }
 
   public void setLibraryVersion(String version) {

@@ -1,5 +1,6 @@
 package synod.server.discovery;
 
+import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
@@ -19,8 +20,16 @@ import synod.server.call.Holds;
  * <p>A connection closes without a reply, since no error makes all libraries look for another
  * server: the cluster client of Jedis acts on none, and redis-py needs {@code READONLY} in one mode
  * and {@code CLUSTERDOWN} in the other. Those errors would also deny a write that may be done.
+ *
+ * <p>Redisson is the exception. It waits three seconds for a reply even if the connection has
+ * closed. So its requests wait during a doubt, and get an error before the connection closes if
+ * they are not done.
  */
 public final class CutOffHold implements Hold {
+  /** Redisson tries again after this code, and redis-py takes it for a broken connection. */
+  private static final Reply NOT_DONE =
+      new Reply.Failure("LOADING this replica is cut off; nothing was done: ask another one");
+
   private final Diagnostics replica;
   private final Connections connections;
   private final Holds holds;
@@ -31,7 +40,7 @@ public final class CutOffHold implements Hold {
     this.holds = holds;
   }
 
-  /** Is among the holds during each cut, until the subscription is closed. */
+  /** Is among the holds during each doubt and cut, until the subscription is closed. */
   public static Subscription follow(Diagnostics replica, Connections connections, Holds holds) {
     CutOffHold hold = new CutOffHold(replica, connections, holds);
     hold.update();
@@ -39,27 +48,57 @@ public final class CutOffHold implements Hold {
   }
 
   private void update() {
-    if (replica.contact() != Contact.CUT_OFF) {
+    if (replica.contact() == Contact.IN_TOUCH) {
       holds.remove(this);
-      return;
+      connections.all().stream()
+          .filter(each -> each.client().missesClosing())
+          .forEach(Connection::wake);
+    } else {
+      holds.add(this);
     }
-    holds.add(this);
-    for (Connection each : connections.all()) {
-      if (each.isSubscriber() || each.unanswered().anyMatch(CutOffHold::belongsElsewhere)) {
-        each.close();
+    if (replica.contact() == Contact.CUT_OFF) {
+      for (Connection each : connections.all()) {
+        if (each.isSubscriber()) {
+          each.close();
+        }
+        each.unanswered()
+            .filter(CutOffHold::belongsElsewhere)
+            .findFirst()
+            .ifPresent(CutOffHold::sendAway);
       }
+      // After the cut, their commands would overwrite what they have written elsewhere since.
+      replica.giveUpPending();
     }
-    // After the cut, their commands would overwrite what they have written elsewhere since.
-    replica.giveUpPending();
   }
 
   @Override
   public boolean admits(Call call) {
-    boolean leaves = belongsElsewhere(call) && replica.contact() == Contact.CUT_OFF;
-    if (leaves) {
+    if (call.answered() || !belongsElsewhere(call)) {
+      return call.connection().isOpen();
+    }
+    if (replica.contact() == Contact.CUT_OFF) {
+      sendAway(call);
+      return call.answered();
+    }
+    return call.connection().isOpen() && !getsError(call);
+  }
+
+  private static void sendAway(Call call) {
+    if (getsError(call)) {
+      call.afterAnswer(() -> call.connection().endInput().run());
+      call.reject(NOT_DONE);
+    } else {
       call.connection().close();
     }
-    return !leaves && call.connection().isOpen();
+  }
+
+  /** An earlier copy of {@code SYNOD DO} may be done. */
+  private static boolean getsError(Call call) {
+    return call.client().missesClosing()
+        && call.kind() != Kind.EXCLUSIVE
+        && call.written().isEmpty()
+        && !call.is(0, "synod")
+        && call.connection().unanswered().count() == 1;
   }
 
   private static boolean belongsElsewhere(Call call) {

@@ -136,7 +136,7 @@ final class InFlightRequests {
     started.add(new Started(demand, expected));
     longCommands.begin(expected);
     count(demand, 1);
-    if (nextAnswer > 0) {
+    if (nextAnswer > 0 && !call.answered()) {
       awaitAnswer(call, nextAnswer);
     }
     if (demand.isForReplica()) {

@@ -89,4 +89,35 @@ final class CutOffTest extends WaitingFixture {
     assertTrue(ask("CLUSTER", "NODES").startsWith("-MASTERDOWN "));
     assertTrue(ask("CLUSTER", "INFO").startsWith("cluster_state:fail"));
   }
+
+  @ParameterizedTest
+  @EnumSource(names = {"IN_TOUCH", "CUT_OFF"})
+  void aClientThatGreetsAsRedissonWaitsOutADoubtAndIsToldWhatIsNotDone(Contact then)
+      throws IOException {
+    replica.setContact(Contact.IN_DOUBT);
+    try (RawClient client = connect()) {
+      client.send("PING\r\nINCR a\r\n").reply();
+      assertEquals(":0", ask("EXISTS", "a"));
+
+      replica.setContact(then);
+
+      assertTrue(client.reply().startsWith(then == Contact.IN_TOUCH ? ":1" : "-LOADING "));
+      assertTrue(then == Contact.IN_TOUCH || client.isClosedByServer());
+    }
+  }
+
+  @Test
+  void suchAClientGetsNoErrorForAWriteThatMayBeDone() throws Exception {
+    try (RawClient client = connect()) {
+      client.call("PING").reply();
+      client.call("GET", "a").reply();
+      replica.hold();
+      client.call("INCR", "a");
+      replica.awaitHeld(1);
+
+      replica.setContact(Contact.CUT_OFF);
+
+      assertTrue(client.isClosedByServer());
+    }
+  }
 }
