@@ -18,6 +18,9 @@ public sealed interface Reply {
   /** There is nothing, where else an array would be. RESP2 has two kinds of nil. */
   Reply NO_ARRAY = new NoArray();
 
+  /** No byte is written for it. */
+  Reply NOTHING = new Several(List.of());
+
   /**
    * A read has met a key that is due, and that no slot has ended yet. The read has to run again
    * after the next slot. No client gets this reply.

@@ -164,7 +164,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   /** The state machine of this replica has to call it, or no read can ride on a write. */
   public InterimState.Observer observer() {
-    return commands.riders();
+    return commands;
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
+import synod.store.InterimState;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.AnswerCodec;
@@ -33,10 +34,11 @@ import synod.store.sessions.SequenceMap;
  *       a number was never sent.
  *   <li>Commands are sent in order. After {@link #sendAllAgain} all are sent again from the first.
  *   <li>A client gets one outcome. If it is unknown, a {@link SessionRequest.GiveUp} takes the
- *       place of the command, until the log has settled and saved the outcome.
+ *       place of the command, until the log has settled and saved the outcome. It keeps the {@link
+ *       Riders}, since the command may still take effect.
  * </ol>
  */
-final class PendingCommands {
+final class PendingCommands implements InterimState.Observer {
   /** A command without an effect. */
   static final Command EMPTY = Command.Call.of("ping");
 
@@ -59,8 +61,7 @@ final class PendingCommands {
 
   private final Deque<Pending> unsent = new ArrayDeque<>();
   private final SequenceMap<Pending> sent = new SequenceMap<>();
-  private final SentRiders riders = new SentRiders();
-  private final Pending giveUp;
+  private final Command giveUp;
   private final Pending opening;
   private SessionId session;
   private long nextNumber = OPENING;
@@ -77,8 +78,7 @@ final class PendingCommands {
 
   PendingCommands(long session, SessionRequest.Limits limits) {
     this.session = SessionId.of(session);
-    Command request = new SessionRequest.GiveUp(limits);
-    this.giveUp = new Pending(request, GIVE_UP_BYTES, NEVER, outcome -> {});
+    this.giveUp = new SessionRequest.GiveUp(limits);
     this.opening = new Pending(EMPTY, CommandCodec.size(EMPTY), NEVER - 1, outcome -> {});
   }
 
@@ -96,10 +96,6 @@ final class PendingCommands {
   /** The session whose numbers the commands get. */
   long session() {
     return session.value();
-  }
-
-  SentRiders riders() {
-    return riders;
   }
 
   /** Returns whether the session has been opened. */
@@ -215,9 +211,6 @@ final class PendingCommands {
     if (!isRepeat) {
       unacknowledged = sent.isEmpty() ? 0 : unacknowledged;
       sent.put(number, command);
-      if (!command.riders().isEmpty()) {
-        riders.add(session(), number, command.riders());
-      }
       if (number == OPENING) {
         bytes += command.size();
       } else {
@@ -233,6 +226,20 @@ final class PendingCommands {
 
   // ---------------------------------------------------------------- answers
 
+  @Override
+  public void before(CommandId command, InterimState state) {
+    if (command.session() == session() && sent.contains(command.number())) {
+      sent.get(command.number()).riders().answer(state);
+    }
+  }
+
+  @Override
+  public void beforeSnapshot() {
+    for (long number = sent.next(OPENING); number < sent.end(); number = sent.next(number + 1)) {
+      sent.get(number).riders().skip();
+    }
+  }
+
   /** Returns whether a command was waiting for this answer. */
   boolean answer(CommandResult result) {
     long number = result.number();
@@ -245,7 +252,6 @@ final class PendingCommands {
         sent.contains(number) && sent.get(number).isGiveUp() == isOutcomeSaved(answer);
     if (expected) {
       unacknowledged += result.answer().size();
-      riders.settled(number);
       conclude(sent.remove(number), outcome(answer, result));
     }
     return expected;
@@ -259,7 +265,6 @@ final class PendingCommands {
   private void changeSession(long incarnation) {
     while (!sent.isEmpty()) {
       long number = sent.first();
-      riders.settled(number);
       conclude(sent.remove(number), new Outcome.Unknown(session(), number, SUPERSEDED));
     }
     session = session.above(incarnation);
@@ -313,8 +318,8 @@ final class PendingCommands {
 
   private void giveUp(long number, Pending command, String reason) {
     givenUpBelow = number + 1;
-    sent.put(number, giveUp);
-    bytes += giveUp.size();
+    sent.put(number, new Pending(giveUp, GIVE_UP_BYTES, NEVER, outcome -> {}, command.riders()));
+    bytes += GIVE_UP_BYTES;
     conclude(command, new Outcome.Unknown(session(), number, reason));
   }
 }

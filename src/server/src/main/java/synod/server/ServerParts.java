@@ -58,7 +58,6 @@ import synod.server.monitoring.Metrics;
 import synod.server.monitoring.MetricsFile;
 import synod.server.monitoring.MonitoringCommands;
 import synod.server.monitoring.ReplicaInfo;
-import synod.server.monitoring.ScriptMonitor;
 import synod.server.monitoring.SlowLogCommands;
 import synod.server.net.CommandExecutor;
 import synod.server.net.ConnectionHandler;
@@ -179,13 +178,13 @@ final class ServerParts implements AutoCloseable {
   }
 
   private void updateRights() {
-    access.update(connections, startupHold);
+    connections.all().forEach(each -> access.update(each, startupHold));
   }
 
   /** Fills the table of commands. */
   private CommandExecutor executor(Replica replica, PubSub pubSub) {
-    var monitor = new CommandMonitor(stats, commands);
-    events.add(new ScriptMonitor(replica.self(), commands, monitor));
+    var monitor = new CommandMonitor(replica.self(), stats, commands);
+    events.add(monitor);
     running.follow(monitor::apply);
     var locks = new LockHolders(replica);
     var transactions = new TransactionCommands(replica, store, events);
@@ -217,19 +216,20 @@ final class ServerParts implements AutoCloseable {
     commands.add(
         new MonitoringCommands(monitor, replica.flightRecorder().slowSyncs(), commands).specs());
     var synod = new SynodCommands(replica, store, stats.eventsDropped, costs, pause);
-    synod.add(new AdminCommands(replica).specs());
-    synod.add(new BackupCommands(replica, replica).specs());
-    synod.add(metrics.specs());
-    synod.add(config.belowSynod());
-    synod.add(eviction.belowSynod());
-    synod.add(new MemberCommands(replica).specs());
-    synod.add(new EpochCommands(replica, replica).specs());
-    synod.add(new ExplainCommands(replica, replica, locks, connections).specs());
-    synod.add(
-        new SessionCommands(replica, new DoCommand(replica, access, commands, audit)).specs());
-    synod.add(store.specsBelow("synod"));
-    synod.add(subscriptions.watchSpecs());
     commands.add(synod.specs());
+    commands.addBelow("synod", new AdminCommands(replica).specs());
+    commands.addBelow("synod", new BackupCommands(replica, replica).specs());
+    commands.addBelow("synod", metrics.specs());
+    commands.addBelow("synod", config.belowSynod());
+    commands.addBelow("synod", eviction.belowSynod());
+    commands.addBelow("synod", new MemberCommands(replica).specs());
+    commands.addBelow("synod", new EpochCommands(replica, replica).specs());
+    commands.addBelow("synod", new ExplainCommands(replica, replica, locks, connections).specs());
+    commands.addBelow(
+        "synod",
+        new SessionCommands(replica, new DoCommand(replica, access, commands, audit)).specs());
+    commands.addBelow("synod", store.specsBelow("synod"));
+    commands.addBelow("synod", subscriptions.watchSpecs());
     return new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit);
   }
 

@@ -45,9 +45,7 @@ record MemberPlan(Epoch next, List<String> text) {
    */
   static void requireMember(Epoch now, ReplicaId here) {
     if (now.isUnknown() || now.member(here).isEmpty()) {
-      throw elsewhere(
-          "replica " + here + " is no member now, and cannot change the members",
-          now.ids().stream().filter(id -> !id.equals(here)).toList());
+      throw elsewhere(here, "is no member now, and cannot change the members", now.ids());
     }
   }
 
@@ -58,16 +56,15 @@ record MemberPlan(Epoch next, List<String> text) {
           seen, now.number(), now.describe());
     }
     if (now.number() < seen) {
-      throw elsewhere(
-          "replica " + here + " has not come to epoch " + seen,
-          now.ids().stream().filter(id -> !id.equals(here)).toList());
+      throw elsewhere(here, "has not come to epoch " + seen, now.ids());
     }
   }
 
-  /** {@code others} may be asked. */
-  private static CommandError elsewhere(String why, List<ReplicaId> others) {
-    String ids = ReplicaId.join(", ", others);
-    return new CommandError(Outcomes.ELSEWHERE + " " + why + ": ask another member (" + ids + ")");
+  /** The other ones of {@code members} may be asked. */
+  private static CommandError elsewhere(ReplicaId here, String why, List<ReplicaId> members) {
+    String ids = ReplicaId.join(", ", members.stream().filter(id -> !id.equals(here)).toList());
+    return new CommandError(
+        Outcomes.ELSEWHERE + " replica " + here + " " + why + ": ask another member (" + ids + ")");
   }
 
   /** Puts one change together. */
@@ -220,7 +217,7 @@ record MemberPlan(Epoch next, List<String> text) {
     private void checkStays(List<ReplicaId> next) {
       List<ReplicaId> staying = now.ids().stream().filter(next::contains).toList();
       if (!next.contains(here.id()) && staying.stream().anyMatch(here.reaches())) {
-        throw elsewhere("replica " + here.id() + " does not remove itself", staying);
+        throw elsewhere(here.id(), "does not remove itself", staying);
       }
     }
 

@@ -15,7 +15,6 @@ import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Connection;
-import synod.server.call.Connections;
 
 /**
  * Decides which commands a client may run.
@@ -166,16 +165,11 @@ public final class AccessControl {
     client.setUser(isClosedTo(client) ? Optional.empty() : user);
   }
 
-  /** Gives all clients the present rights of their users. */
-  public void update(Connections connections, StartupHold catchUp) {
-    connections.all().forEach(connection -> update(connection, catchUp));
-  }
-
   /**
-   * A password that was changed ends no connection. But before this replica has caught up, the
-   * client may have used one that was changed long ago.
+   * Gives a client the present rights of its user. A password that was changed ends no connection.
+   * But before this replica has caught up, the client may have used one that was changed long ago.
    */
-  private void update(Connection connection, StartupHold catchUp) {
+  public void update(Connection connection, StartupHold catchUp) {
     Client client = connection.client();
     Optional<User> before = client.user();
     if (before.isPresent()) {

@@ -253,7 +253,7 @@ public final class AclCommands {
   }
 
   private void log(Call call) {
-    if (call.size() == 3 && call.is(2, "RESET")) {
+    if (isReset(call.arguments())) {
       access.log().clear();
       call.answer(Reply.OK);
     } else {

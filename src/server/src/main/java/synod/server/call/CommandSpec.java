@@ -98,7 +98,7 @@ public record CommandSpec(
   }
 
   public Collection<CommandSpec> below() {
-    return subcommands.map(Subcommands::all).orElse(List.of());
+    return subcommands.map(each -> each.table().all()).orElse(List.of());
   }
 
   /** The subcommand that the request names, or else this command. */

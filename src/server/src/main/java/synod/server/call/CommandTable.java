@@ -40,7 +40,7 @@ public final class CommandTable {
 
   /** Adds subcommands to a command that has some. */
   public void addBelow(String parent, List<CommandSpec> more) {
-    find(Bytes.utf8(parent)).flatMap(CommandSpec::subcommands).orElseThrow().add(more);
+    find(Bytes.utf8(parent)).flatMap(CommandSpec::subcommands).orElseThrow().table().add(more);
   }
 
   public Optional<CommandSpec> find(Bytes name) {

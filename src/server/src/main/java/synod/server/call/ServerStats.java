@@ -35,7 +35,6 @@ public final class ServerStats {
   private static final String OTHER_CODES = "ERRORSTATS_OVERFLOW";
 
   private final long startedAt = System.currentTimeMillis();
-  private long ranAt = startedAt;
   private final Map<String, Long> errors = new TreeMap<>();
   private long peakHeap;
 
@@ -80,7 +79,6 @@ public final class ServerStats {
 
   /** Updates the rates. The server calls this periodically. */
   public void sampleRates(long now) {
-    ranAt = System.currentTimeMillis();
     sampleHeap();
     List.of(commandRate, inputRate, outputRate).forEach(rate -> rate.sample(now));
   }
@@ -88,11 +86,6 @@ public final class ServerStats {
   /** In ms since 1970. */
   public long startedAt() {
     return startedAt;
-  }
-
-  /** When the thread of the replica last ran, in ms since 1970. */
-  public long ranAt() {
-    return ranAt;
   }
 
   /** The growth of a counter per second, over the last {@link #SAMPLES} samples. */

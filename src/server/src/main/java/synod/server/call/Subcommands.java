@@ -1,6 +1,5 @@
 package synod.server.call;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,12 +26,8 @@ public final class Subcommands {
         List.of(CommandSpec.local("help", 2, "Lists the subcommands", this::help).in(ofHelp)));
   }
 
-  public void add(List<CommandSpec> more) {
-    table.add(more);
-  }
-
-  Collection<CommandSpec> all() {
-    return table.all();
+  CommandTable table() {
+    return table;
   }
 
   /** The parent command. */

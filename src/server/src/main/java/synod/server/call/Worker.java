@@ -2,6 +2,7 @@ package synod.server.call;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -18,12 +19,15 @@ public final class Worker implements Executor, AutoCloseable {
   public Worker(String name) {
     pool.allowCoreThreadTimeOut(true);
     pool.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-    pool.setThreadFactory(
-        task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
+    pool.setThreadFactory(daemons(name));
+  }
+
+  public static ThreadFactory daemons(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    };
   }
 
   @Override

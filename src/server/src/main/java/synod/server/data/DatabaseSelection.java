@@ -89,10 +89,7 @@ public final class DatabaseSelection {
   CallLimits limitsOf(List<List<Bytes>> calls, CallLimits limits) {
     CallLimits all = limits;
     for (int i = 0; i < calls.size() && all.databases() != count; i++) {
-      all =
-          RedisCommands.find(new Arguments(calls.get(i)))
-              .map(command -> limitsOf(command.usage(), limits))
-              .orElse(limits);
+      all = limitsOf(RedisCommands.find(new Arguments(calls.get(i))).orElseThrow().usage(), limits);
     }
     return all;
   }

@@ -80,7 +80,7 @@ public final class StoreAccess {
     List<CommandSpec> all = new ArrayList<>();
     for (RedisCommand command : RedisCommands.all()) {
       if (!command.usage().name().contains(" ")) {
-        all.add(spec(command.usage(), call -> execute(call, command)));
+        all.add(spec(command.usage(), command));
       }
     }
     all.add(parent("script", Category.SCRIPTING, "Scripts in Lua"));
@@ -104,14 +104,14 @@ public final class StoreAccess {
       Usage usage = command.usage();
       if (usage.name().startsWith(prefix) && !command.equals(WaitingCommands.TAKE)) {
         Usage below = usage.named(usage.name().substring(prefix.length()));
-        all.add(spec(below, call -> execute(call, command)));
+        all.add(spec(below, command));
       }
     }
     return all;
   }
 
-  private static CommandSpec spec(Usage usage, Consumer<Call> handler) {
-    CommandSpec spec = new CommandSpec(usage, handler);
+  private CommandSpec spec(Usage usage, RedisCommand command) {
+    CommandSpec spec = new CommandSpec(usage, call -> execute(call, command));
     return usage.kind() == Usage.Kind.READ ? spec.with(Trait.RIDES) : spec;
   }
 

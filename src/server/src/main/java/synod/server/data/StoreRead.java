@@ -23,18 +23,14 @@ import synod.store.log.Outcome;
 public final class StoreRead {
   private final Call call;
   private final Query query;
-  private final ReplicatedStore replica;
-  private final ServerStats stats;
-  private final CacheReads cacheReads;
+  private final Starter shared;
   private final Optional<ClientTracker> tracker;
   private final Pipeline.Read read;
 
   private StoreRead(Call call, Query query, CallLimits limits, Starter starter) {
     this.call = call;
     this.query = query;
-    this.replica = starter.replica();
-    this.stats = starter.stats();
-    this.cacheReads = starter.cacheReads();
+    this.shared = starter;
     this.tracker = call.client().tracker().filter(ClientTracker::tracksReads);
     Consumer<Outcome> then = Outcomes.to(call, confirmed -> new Reply.Deferred(this::reply));
     this.read = call.connection().pipeline().read(query, limits, then);
@@ -53,9 +49,9 @@ public final class StoreRead {
     if (tracker.isPresent()) {
       tracker.get().track(query.keys());
     }
-    cacheReads.count(call, query);
+    shared.cacheReads.count(call, query);
     long began = System.nanoTime();
-    return counted(read.reply(replica.state()), System.nanoTime() - began);
+    return counted(read.reply(shared.replica.state()), System.nanoTime() - began);
   }
 
   /** Runs on another thread, so it leaves the counting to the event loop. */
@@ -74,7 +70,7 @@ public final class StoreRead {
     }
     if (reply instanceof Reply.NeedsSlot) {
       call.withdrawAnswer();
-      replica.readAfterSlot(read.again());
+      shared.replica.readAfterSlot(read.again());
     } else if (reply instanceof Reply.Array values
         && call.spec().orElseThrow().usage().keys() == Keys.ALL) {
       values.items().forEach(this::count);
@@ -86,9 +82,9 @@ public final class StoreRead {
 
   private void count(Reply value) {
     if (value instanceof Reply.Bulk) {
-      stats.hits.increment();
+      shared.stats.hits.increment();
     } else if (value.equals(Reply.NIL)) {
-      stats.misses.increment();
+      shared.stats.misses.increment();
     }
   }
 }

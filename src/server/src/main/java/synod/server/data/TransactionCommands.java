@@ -14,6 +14,7 @@ import synod.commands.table.RedisCommands;
 import synod.commands.usage.Access;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
+import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
@@ -90,10 +91,11 @@ public final class TransactionCommands {
   /** Adds a command to the open transaction, and returns its reply. */
   public Reply queue(Call call) {
     Transaction transaction = call.client().transaction();
-    Optional<Reply> refusal = refusal(call, transaction);
+    Optional<RedisCommand> ofStore = RedisCommands.find(new Arguments(call.arguments()));
+    Optional<Reply> refusal = refusal(call, ofStore, transaction);
     if (refusal.isPresent()) {
       transaction.fail();
-    } else if (isOfStore(call)) {
+    } else if (ofStore.isPresent()) {
       transaction.queue(call);
       store.databases().selectedBy(call.arguments()).ifPresent(transaction::select);
     } else {
@@ -117,18 +119,14 @@ public final class TransactionCommands {
         : refusal;
   }
 
-  private static boolean isOfStore(Call call) {
-    return RedisCommands.find(new Arguments(call.arguments())).isPresent();
-  }
-
-  private Optional<Reply> refusal(Call call, Transaction queued) {
-    if (!isOfStore(call) && NOT_QUEUEABLE.stream().anyMatch(call::has)) {
+  private Optional<Reply> refusal(Call call, Optional<RedisCommand> ofStore, Transaction queued) {
+    if (ofStore.isEmpty() && NOT_QUEUEABLE.stream().anyMatch(call::has)) {
       String name = call.spec().orElseThrow().fullName(call.arguments());
       return Optional.of(Reply.error("Command '" + name + "' not allowed inside a transaction"));
     }
     try {
       store.databases().checkQueued(call.arguments());
-      RedisCommands.find(new Arguments(call.arguments())).ifPresent(store::requireLevel);
+      ofStore.ifPresent(store::requireLevel);
     } catch (CommandError tooNew) {
       return Optional.of(tooNew.reply());
     }

@@ -1,5 +1,6 @@
 package synod.server.discovery;
 
+import java.nio.charset.StandardCharsets;
 import synod.base.Bytes;
 
 /**
@@ -15,20 +16,11 @@ final class HashSlot {
 
   static int of(Bytes key) {
     byte[] bytes = key.array();
-    int from = indexOf('{', bytes, 0) + 1;
-    int to = from == 0 ? -1 : indexOf('}', bytes, from);
+    String text = new String(bytes, StandardCharsets.ISO_8859_1);
+    int from = text.indexOf('{') + 1;
+    int to = from == 0 ? -1 : text.indexOf('}', from);
     boolean hasTag = to > from;
     return crc16(bytes, hasTag ? from : 0, hasTag ? to : bytes.length) % COUNT;
-  }
-
-  /** -1 if the byte does not occur. */
-  private static int indexOf(char wanted, byte[] bytes, int from) {
-    for (int i = from; i < bytes.length; i++) {
-      if (bytes[i] == wanted) {
-        return i;
-      }
-    }
-    return -1;
   }
 
   private static int crc16(byte[] bytes, int from, int to) {

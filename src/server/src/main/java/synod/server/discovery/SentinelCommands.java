@@ -185,9 +185,6 @@ public final class SentinelCommands {
     if (!isUsable(topology)) {
       fields.put("flags", "s_down,o_down,master");
     }
-    fields.put("info-refresh", "0");
-    fields.put("role-reported", "master");
-    fields.put("role-reported-time", "0");
     fields.put("config-epoch", String.valueOf(topology.round()));
     fields.put("num-slaves", String.valueOf(topology.nodes().size() - 1));
     fields.put("num-other-sentinels", String.valueOf(topology.nodes().size() - 1));
@@ -200,9 +197,6 @@ public final class SentinelCommands {
   /** The priority 0 stands for a replica that never becomes the master. */
   private static Reply describeReplica(Node node, Topology topology) {
     Map<String, String> fields = describe(node.host() + ":" + node.port(), node, "slave");
-    fields.put("info-refresh", "0");
-    fields.put("role-reported", "slave");
-    fields.put("role-reported-time", "0");
     fields.put("master-link-down-time", "0");
     fields.put("master-link-status", node.isUp() ? "ok" : "err");
     fields.put("master-host", topology.master().host());
@@ -236,6 +230,11 @@ public final class SentinelCommands {
     fields.put("last-ok-ping-reply", "0");
     fields.put("last-ping-reply", "0");
     fields.put("down-after-milliseconds", "0");
+    if (!role.equals("sentinel")) {
+      fields.put("info-refresh", "0");
+      fields.put("role-reported", role);
+      fields.put("role-reported-time", "0");
+    }
     return fields;
   }
 

@@ -2,6 +2,7 @@ package synod.server.general;
 
 import static synod.server.call.CommandSpec.basic;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -39,10 +40,8 @@ public final class ClientCommands {
   }
 
   public CommandSpec spec(List<CommandSpec> ofTracking) {
-    Subcommands all =
-        new Subcommands(
-            "client",
-            Category.CONNECTION,
+    List<CommandSpec> all =
+        new ArrayList<>(
             List.of(
                 basic("reply", 3, "ON, OFF or SKIP: which requests get a reply", this::reply)
                     .with(Trait.NOT_IN_TRANSACTION),
@@ -62,9 +61,9 @@ public final class ClientCommands {
                     .with(Trait.AUDITED, Trait.PASSES_PAUSE),
                 ofAll("unblock", -3, "id [TIMEOUT|ERROR]: ends the wait of a client", this::unblock)
                     .with(Trait.AUDITED)));
-    all.add(ownSpecs());
-    all.add(ofTracking);
-    return all.spec("About connections");
+    all.addAll(ownSpecs());
+    all.addAll(ofTracking);
+    return new Subcommands("client", Category.CONNECTION, all).spec("About connections");
   }
 
   /** Those that describe the connection itself. */

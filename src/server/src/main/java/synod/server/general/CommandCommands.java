@@ -1,7 +1,6 @@
 package synod.server.general;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,16 +57,14 @@ public final class CommandCommands {
     return new CommandSpec(
         new Usage("command", -1, Kind.LOCAL, Keys.NONE, "The commands of this server")
             .in(Category.CONNECTION),
-        this::command,
+        call -> {
+          if (call.size() == 1) {
+            commandInfo(call);
+          } else {
+            command.execute(call);
+          }
+        },
         Optional.of(command));
-  }
-
-  private void command(Call call) {
-    if (call.size() == 1) {
-      call.answer(infoOf(table.all()));
-    } else {
-      command.execute(call);
-    }
   }
 
   private void commandCount(Call call) {
@@ -134,21 +131,19 @@ public final class CommandCommands {
   }
 
   private void commandInfo(Call call) {
-    if (call.size() == 2) {
-      call.answer(infoOf(table.all()));
-      return;
-    }
-    List<Reply> found = new ArrayList<>();
     Map<String, CommandSpec> all = table.withSubcommands();
-    for (Bytes argument : call.from(2)) {
-      String name = Arguments.lowerCase(argument).utf8();
+    List<Reply> found = new ArrayList<>();
+    for (String name : named(call)) {
       found.add(all.containsKey(name) ? infoOf(name, all.get(name)) : Reply.NIL);
     }
     call.answer(new Reply.Array(found));
   }
 
-  private static Reply infoOf(Collection<CommandSpec> specs) {
-    return new Reply.Array(specs.stream().map(spec -> infoOf(spec.usage().name(), spec)).toList());
+  /** No name stands for all commands. */
+  private List<String> named(Call call) {
+    return call.size() <= 2
+        ? table.all().stream().map(spec -> spec.usage().name()).toList()
+        : call.from(2).stream().map(name -> Arguments.lowerCase(name).utf8()).toList();
   }
 
   /** The ten fields of Redis 7. There are no tips and no specifications of keys. */
@@ -194,12 +189,8 @@ public final class CommandCommands {
 
   private void commandDocs(Call call) {
     List<Reply> docs = new ArrayList<>();
-    if (call.size() == 2) {
-      table.all().forEach(spec -> addDocs(docs, spec.usage()));
-    } else {
-      call.from(2).stream()
-          .flatMap(name -> table.find(name).stream())
-          .forEach(spec -> addDocs(docs, spec.usage()));
+    for (String name : named(call)) {
+      table.find(Bytes.utf8(name)).ifPresent(spec -> addDocs(docs, spec.usage()));
     }
     call.answer(new Reply.Pairs(docs));
   }

@@ -101,7 +101,7 @@ public final class LoginCommands {
           login[1],
           isRight -> {
             if (isRight) {
-              greet(call, options);
+              greet(call, options, replica, Optional.of(role.name()));
             } else {
               call.answer(WRONG);
             }
@@ -109,7 +109,7 @@ public final class LoginCommands {
     } else if (call.client().user().isEmpty()) {
       call.answer(LOG_IN_FIRST);
     } else {
-      greet(call, options);
+      greet(call, options, replica, Optional.of(role.name()));
     }
   }
 
@@ -143,10 +143,6 @@ public final class LoginCommands {
   /** {@code HELLO} at the port that is only a sentinel. It ignores a password, and has no role. */
   static void ofSentinel(Call call, Diagnostics replica) {
     greet(call, options(call), replica, Optional.empty());
-  }
-
-  private void greet(Call call, Options options) {
-    greet(call, options, replica, Optional.of(role.name()));
   }
 
   /** A sentinel has no role. */

@@ -46,9 +46,7 @@ public final class Pause implements Hold {
   }
 
   private boolean isWriteOfStore(List<Bytes> request) {
-    return RedisCommands.find(new Arguments(request))
-        .filter(command -> writes(command.usage(), request))
-        .isPresent();
+    return writes(RedisCommands.find(new Arguments(request)).orElseThrow().usage(), request);
   }
 
   private boolean writes(Usage usage, List<Bytes> request) {

@@ -61,7 +61,6 @@ public final class SynodCommands {
   private final Count dropped;
   private final Costs costs;
   private final Pause pause;
-  private final Subcommands subcommands;
 
   /** {@code dropped} counts the events that slow readers have missed. */
   public SynodCommands(
@@ -71,17 +70,11 @@ public final class SynodCommands {
     this.dropped = dropped;
     this.costs = costs;
     this.pause = pause;
-    this.subcommands = new Subcommands("synod", Category.CONNECTION, readers());
-  }
-
-  /** Adds subcommands. */
-  public void add(List<CommandSpec> more) {
-    subcommands.add(more);
   }
 
   public List<CommandSpec> specs() {
     return List.of(
-        subcommands
+        new Subcommands("synod", Category.CONNECTION, readers())
             .spec("About this replica")
             .with(Trait.FOR_SUBSCRIBERS, Trait.NOT_IN_TRANSACTION));
   }

@@ -56,11 +56,8 @@ public final class ClientInfo {
     return lines;
   }
 
-  /**
-   * The memory of requests and replies. The fields {@code door_*} are the names of version 0.1.0.
-   */
-  Map<String, Object> memory() {
-    Map<String, Object> lines = new LinkedHashMap<>();
+  /** Adds the memory of clients. The fields {@code door_*} are the names of version 0.1.0. */
+  Map<String, Object> withMemory(Map<String, Object> lines) {
     lines.put("clients_memory", memory.used());
     lines.put("clients_maxmemory", memory.size());
     lines.put("door_memory", memory.used());

@@ -4,14 +4,18 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import synod.base.Bytes;
+import synod.commands.CalledCommands;
 import synod.commands.usage.Trait;
 import synod.config.LiveSettings;
 import synod.diagnostics.LatencySpikes;
 import synod.diagnostics.Subscription;
+import synod.paxos.ReplicaId;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.CommandSpec;
@@ -20,17 +24,20 @@ import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
 import synod.server.call.ServerStats;
+import synod.server.call.StoreEvents;
 import synod.server.data.DoCommand;
+import synod.store.log.SessionId;
 
 /**
- * Observes the commands of a server: their statistics, the slow log and the clients that {@code
- * MONITOR}.
+ * Observes the commands of a server's clients and of their scripts: their statistics, the slow log
+ * and the clients that {@code MONITOR}.
  */
-public final class CommandMonitor {
+public final class CommandMonitor implements StoreEvents.Listener {
   /** A command in the slow log, with truncated arguments and the time of its arrival. */
   record SlowCommand(
       long id, long unixSeconds, long micros, List<Bytes> arguments, Client client) {}
 
+  private final ReplicaId self;
   private final ServerStats totals;
   private final CommandTable commands;
   private final List<Consumer<String>> listeners = new ArrayList<>();
@@ -40,7 +47,8 @@ public final class CommandMonitor {
   private LiveSettings settings = LiveSettings.DEFAULTS;
   private long slowNanos = settings.slowerThan().toNanos();
 
-  public CommandMonitor(ServerStats totals, CommandTable commands) {
+  public CommandMonitor(ReplicaId self, ServerStats totals, CommandTable commands) {
+    this.self = self;
     this.commands = commands;
     this.totals = totals;
   }
@@ -78,23 +86,19 @@ public final class CommandMonitor {
     }
   }
 
-  boolean isWatched() {
+  private boolean isWatched() {
     return !listeners.isEmpty() && settings.monitor();
   }
 
-  void show(String line) {
+  private void show(String line) {
     listeners.forEach(listener -> listener.accept(line));
-  }
-
-  void dropped(long lines) {
-    totals.monitorDropped.add(lines);
   }
 
   /**
    * Formats a command as Redis does: {@code 1339518083.107412 [0 127.0.0.1:60866] "keys" "*"}. The
    * arguments are truncated because lines wait in memory for slow readers.
    */
-  static String line(int database, String source, List<Bytes> shown) {
+  private static String line(int database, String source, List<Bytes> shown) {
     long ms = System.currentTimeMillis();
     String arguments = shown.stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
     String time = String.format(Locale.ROOT, "%d.%03d000", ms / 1000, ms % 1000);
@@ -186,4 +190,32 @@ public final class CommandMonitor {
   LatencySpikes spikes() {
     return spikes;
   }
+
+  @Override
+  public boolean wantsScripts(OptionalLong session) {
+    return session.isEmpty() || SessionId.of(session.getAsLong()).replica().equals(self);
+  }
+
+  @Override
+  public void scriptsCalled(CalledCommands called) {
+    called.counts().forEach(this::count);
+    if (isWatched()) {
+      for (CalledCommands.Call call : called.first()) {
+        List<Bytes> shown = CommandTable.truncate(call.arguments());
+        show(line(call.database(), "lua", shown));
+      }
+      totals.monitorDropped.add(called.unlisted());
+    }
+  }
+
+  private void count(String name, CalledCommands.Count count) {
+    List<Bytes> words = Stream.of(name.split(" ")).map(Bytes::utf8).toList();
+    commands
+        .find(words.get(0))
+        .ifPresent(
+            spec -> spec.resolve(words).stats().recordScripted(count.calls(), count.failed()));
+  }
+
+  @Override
+  public void skipped() {}
 }

@@ -31,7 +31,7 @@ public final class InfoText {
       SaveCommands saves) {
     add("Server", replica::server);
     add("Clients", clients::clients);
-    sections.put("Memory", call -> joined(replica.memory(call), clients.memory()));
+    sections.put("Memory", call -> clients.withMemory(replica.memory(call)));
     add("Persistence", saves::info);
     add("Stats", clients::stats);
     add("Replication", replication);
@@ -54,12 +54,6 @@ public final class InfoText {
     List<String> names =
         call.from(1).stream().map(name -> name.utf8().toLowerCase(Locale.ROOT)).toList();
     call.answer(new Reply.Verbatim(of(names, call)));
-  }
-
-  private static Map<String, Object> joined(Map<String, Object> some, Map<String, Object> more) {
-    Map<String, Object> all = new LinkedHashMap<>(some);
-    all.putAll(more);
-    return all;
   }
 
   /** The named sections, in lower case. No name means {@code default}. */

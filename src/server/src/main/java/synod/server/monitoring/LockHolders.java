@@ -30,15 +30,7 @@ public final class LockHolders {
   private static final int MAX_OWNERS = 8;
 
   private final ReplicatedStore replica;
-  private final Map<DatabaseKey, Holder> holders =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<DatabaseKey, Holder> eldest) {
-          return size() > MAX_HOLDERS;
-        }
-      };
+  private final Map<DatabaseKey, Holder> holders = new LinkedHashMap<>();
 
   /**
    * A client that has taken a lock.
@@ -80,6 +72,9 @@ public final class LockHolders {
       // The newest is the last one to be forgotten.
       holders.remove(key);
       holders.put(key, holder);
+      if (holders.size() > MAX_HOLDERS) {
+        holders.remove(holders.keySet().iterator().next());
+      }
     }
   }
 

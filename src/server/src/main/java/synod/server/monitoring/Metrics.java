@@ -107,7 +107,7 @@ public final class Metrics {
               "synod_alive_timestamp_seconds",
               "When this replica last ran. An old time means that it has died, hangs or is paused,"
                   + " and that its other metrics are old as well",
-              now -> now.of.stats.ranAt() / MILLIS),
+              now -> System.currentTimeMillis() / MILLIS),
           gauge(
               "synod_start_timestamp_seconds",
               "When this replica was started",

@@ -117,10 +117,8 @@ public final class MonitoringCommands {
   }
 
   private List<LatencySpikes.Spike> spikes(Call call) {
-    return events().entrySet().stream()
-        .filter(event -> call.is(2, event.getKey()))
-        .flatMap(event -> event.getValue().all().stream())
-        .toList();
+    LatencySpikes named = events().get(call.text(2).toLowerCase(Locale.ROOT));
+    return named == null ? List.of() : named.all();
   }
 
   private void history(Call call) {

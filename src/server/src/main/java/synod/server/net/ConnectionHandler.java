@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.CodecException;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,8 +52,6 @@ import synod.transport.EventLoopThread;
 public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     implements Connection, Share.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
-
-  private static final Reply NOTHING = new Reply.Several(List.of());
 
   private final Channel channel;
   private final Shared shared;
@@ -214,7 +211,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof ChannelInputShutdownEvent && !input.hasEnded()) {
-      input.endAfter(NOTHING);
+      input.endAfter(Reply.NOTHING);
     }
     context.fireUserEventTriggered(event);
   }

@@ -14,7 +14,7 @@ import synod.commands.Reply;
  * allocates a buffer for every piece of a reply.
  */
 final class ReplyEncoder {
-  private static final int CRLF = '\r' << 8 | '\n';
+  static final int CRLF = '\r' << 8 | '\n';
   private static final int MAX_SHORT_NUMBER = 99_999;
 
   private ReplyEncoder() {}
@@ -34,14 +34,10 @@ final class ReplyEncoder {
       line(out, ':', integer.value());
     } else if (reply instanceof Reply.Failure failure) {
       line(out, '-', oneLine(failure.text()));
-    } else if (reply instanceof Reply.Real real && protocol == 3) {
-      line(out, ',', Reals.text(real.value(), Rules.NEWEST));
     } else if (reply instanceof Reply.Real real) {
-      string(out, '$', Bytes.utf8(Reals.text(real.value(), Rules.NEWEST)));
-    } else if (reply instanceof Reply.RealText real && protocol == 3) {
-      line(out, ',', real.digits().utf8());
+      number(out, ',', Bytes.utf8(Reals.text(real.value(), Rules.NEWEST)), protocol);
     } else if (reply instanceof Reply.RealText real) {
-      string(out, '$', real.digits());
+      number(out, ',', real.digits(), protocol);
     } else if (reply instanceof Reply.Deferred deferred) {
       write(out, deferred.read().get(), protocol);
     } else if (reply instanceof Reply.Bool bool) {
@@ -49,7 +45,7 @@ final class ReplyEncoder {
       ByteBufUtil.writeAscii(
           out, protocol == 3 ? value ? "#t\r\n" : "#f\r\n" : value ? ":1\r\n" : ":0\r\n");
     } else if (reply instanceof Reply.BigNumber number) {
-      bigNumber(out, number.digits(), protocol);
+      number(out, '(', number.digits(), protocol);
     } else {
       for (Reply item : begin(out, reply, protocol)) {
         write(out, item, protocol);
@@ -57,9 +53,10 @@ final class ReplyEncoder {
     }
   }
 
-  private static void bigNumber(ByteBuf out, Bytes digits, int protocol) {
+  /** RESP2 has no such type, and gets a string. */
+  private static void number(ByteBuf out, char type, Bytes digits, int protocol) {
     if (protocol == 3) {
-      out.writeByte('(').writeBytes(digits.array()).writeShort(CRLF);
+      out.writeByte(type).writeBytes(digits.array()).writeShort(CRLF);
     } else {
       string(out, '$', digits);
     }
@@ -107,14 +104,6 @@ final class ReplyEncoder {
     };
   }
 
-  static void beginString(ByteBuf out, int length) {
-    line(out, '$', length);
-  }
-
-  static void endString(ByteBuf out) {
-    out.writeShort(CRLF);
-  }
-
   private static void verbatim(ByteBuf out, Reply.Verbatim reply, int protocol) {
     Bytes text = reply.text();
     if (protocol == 3) {
@@ -134,7 +123,7 @@ final class ReplyEncoder {
   }
 
   /** A line with up to five digits fits in a long, which takes one write. */
-  private static void line(ByteBuf out, char type, long number) {
+  static void line(ByteBuf out, char type, long number) {
     if (number < 0 || number > MAX_SHORT_NUMBER) {
       line(out, type, Long.toString(number));
       return;

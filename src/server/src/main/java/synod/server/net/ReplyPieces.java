@@ -49,7 +49,7 @@ final class ReplyPieces {
     if (reply instanceof Reply.Bulk bulk && bulk.bytes().size() > bytes) {
       string = bulk.bytes().array();
       written = 0;
-      ReplyEncoder.beginString(out, string.length);
+      ReplyEncoder.line(out, '$', string.length);
     } else if (Reply.itemsOf(reply).isEmpty()) {
       ReplyEncoder.write(out, reply, protocol);
     } else {
@@ -62,7 +62,7 @@ final class ReplyPieces {
     out.writeBytes(string, written, part);
     written += part;
     if (written == string.length) {
-      ReplyEncoder.endString(out);
+      out.writeShort(ReplyEncoder.CRLF);
       string = NOTHING;
     }
   }

@@ -21,7 +21,6 @@ final class RequestDecoder {
   /** The limit of Redis. {@link RequestReader} enforces lower ones. */
   private static final int MAX_STRING = 512 * 1024 * 1024;
 
-  private static final int CRLF = '\r' << 8 | '\n';
   private static final int NONE = -1;
 
   /** The first byte of a TLS handshake. A hostile web server can put commands into a handshake. */
@@ -80,7 +79,7 @@ final class RequestDecoder {
       missing -= reader.readContent(in, part) ? part : 0;
       return false;
     }
-    if (in.getShort(in.readerIndex() + missing) != CRLF) {
+    if (in.getShort(in.readerIndex() + missing) != ReplyEncoder.CRLF) {
       throw new ProtocolError("a string is longer than announced");
     }
     if (!reader.readContent(in, missing)) {

@@ -13,6 +13,9 @@ import synod.heap.Account;
 import synod.heap.Share;
 import synod.server.call.Call;
 import synod.server.call.Hold;
+import synod.server.call.ServerSettings;
+import synod.server.net.Demand.Effort;
+import synod.server.net.Demand.Order;
 
 /**
  * The requests of one client that have no reply yet. Only the event loop of its connection uses it.
@@ -27,28 +30,54 @@ import synod.server.call.Hold;
  */
 final class RequestQueue {
   /** The memory of a call besides its arguments. */
-  static final int CALL_OVERHEAD = 512;
+  private static final int CALL_OVERHEAD = 512;
+
+  /** Each argument may return a value of the maximum size. */
+  private static final int MAX_ARGUMENTS = 1024;
+
+  /** A request of this size starts under any load if it is the only one of its connection. */
+  private static final int SMALL_REQUEST = 2048;
 
   private final Dispatcher executor;
   private final Hold holds;
   private final Share memory;
-  private final InFlightRequests inFlight;
+  private final ServerSettings.Limits limits;
+  private final PipelineLimits shared;
+  private final Pipeline pipeline;
+  private final LongCommands longCommands;
   private final Supplier<@Nullable Call> source;
-  private final ArrayDeque<Call> started = new ArrayDeque<>();
+  private final ArrayDeque<Started> started = new ArrayDeque<>();
 
   /** The next request is parsed only when this one has started. */
   private @Nullable Call waiting;
+
+  /**
+   * That of the waiting request. A transaction is not examined again while it waits for its turn.
+   */
+  private @Nullable Demand demand;
+
+  /** The number of started requests for each {@link Order}. */
+  private final int[] counts = new int[Order.values().length];
+
+  private long bytes;
+  private long arguments;
+
+  /** {@code expected}: the cost for {@link LongCommands}, or 0. */
+  private record Started(Call call, Demand demand, long expected) {}
 
   RequestQueue(ConnectionHandler.Shared shared, Share memory, Supplier<@Nullable Call> source) {
     this.source = source;
     this.executor = shared.executor();
     this.holds = shared.holds();
     this.memory = memory;
-    this.inFlight = new InFlightRequests(shared.settings().limits(), shared.pipelines(), memory);
+    this.limits = shared.settings().limits();
+    this.shared = shared.pipelines();
+    this.pipeline = new Pipeline(memory);
+    this.longCommands = new LongCommands(this.shared);
   }
 
   Pipeline pipeline() {
-    return inFlight.pipeline();
+    return pipeline;
   }
 
   private static long memoryOf(Call call) {
@@ -57,23 +86,41 @@ final class RequestQueue {
 
   /** Starts the requests that may start now. */
   void start() {
-    for (Call call = peek();
-        call != null && inFlight.admits(call) && holds.admits(call);
-        call = peek()) {
-      waiting = null;
-      started.add(call);
-      inFlight.add(call);
-      call.useProtocol(call.client().protocol());
-      call.useDatabase(call.client().database());
-      call.setSilent(!call.client().takesReply());
-      if (!call.answered()) {
-        executor.execute(call);
+    for (Call call = peek(); call != null; call = peek()) {
+      Demand next = demand == null ? Demand.of(call) : demand;
+      demand = next;
+      long answer = call.answered() ? 0 : longCommands.expectedAnswer(call, next);
+      if (!fits(call, next)
+          || !holds.admits(call)
+          || (answer > 0 && !memory.takeTurn(Account.ANSWERS, answer))) {
+        break;
       }
-      countReply(call);
+      if (answer > 0 && !call.answered()) {
+        awaitAnswer(call, answer);
+      }
+      start(call, next);
     }
     if (!started.isEmpty()) {
-      countReply(started.element()); // such as the element for which it has waited
+      countReply(next()); // such as the element for which it has waited
     }
+  }
+
+  private void start(Call call, Demand demand) {
+    dropWaiting();
+    long expected = longCommands.expected(demand);
+    started.add(new Started(call, demand, expected));
+    longCommands.begin(expected);
+    count(demand, 1);
+    if (demand.isForReplica()) {
+      call.countAsCommand(CALL_OVERHEAD + demand.bytes());
+    }
+    call.useProtocol(call.client().protocol());
+    call.useDatabase(call.client().database());
+    call.setSilent(!call.client().takesReply());
+    if (!call.answered()) {
+      executor.execute(call);
+    }
+    countReply(call);
   }
 
   /** Reads keep no reply, and those of writes and subscriptions are counted where they arise. */
@@ -104,27 +151,31 @@ final class RequestQueue {
   }
 
   Stream<Call> all() {
-    return Stream.concat(started.stream(), Stream.ofNullable(waiting));
+    return Stream.concat(started.stream().map(Started::call), Stream.ofNullable(waiting));
   }
 
   Optional<Call> lastStarted() {
-    return Optional.ofNullable(started.peekLast());
+    return Optional.ofNullable(started.peekLast()).map(Started::call);
   }
 
   /** Whether {@link #next} has its reply. */
   boolean isReady() {
-    return !started.isEmpty() && started.element().answered();
+    return !started.isEmpty() && next().answered();
   }
 
   /** The request whose reply comes next. */
   Call next() {
-    return started.element();
+    return started.element().call();
   }
 
   /** The reply of the request at the head has been written. */
   void finish() {
-    Call call = started.remove();
-    inFlight.remove(call);
+    Started ended = started.remove();
+    Call call = ended.call();
+    count(ended.demand(), -1);
+    if (ended.demand().effort() != Effort.PLAIN) {
+      longCommands.end(ended.demand().kind(), ended.expected(), call);
+    }
     memory.add(Account.REQUESTS, -memoryOf(call));
     executor.answered(call);
     call.runAfterAnswer();
@@ -133,12 +184,76 @@ final class RequestQueue {
   /** Forgets the requests that have not started. */
   void dropWaiting() {
     waiting = null;
-    inFlight.forgetNext();
+    demand = null;
   }
 
   void clear() {
     dropWaiting();
     started.clear();
     pipeline().close();
+  }
+
+  // ---------------------------------------------------------------- admission
+
+  private boolean fits(Call call, Demand demand) {
+    if (started.isEmpty()) {
+      return demand.bytes() <= SMALL_REQUEST
+          || !demand.isForReplica()
+          || memory.takeTurn(Account.COMMANDS, demand.bytes());
+    }
+    return bytes + demand.bytes() + memory.held(Account.ANSWERS) <= limits.maxPipelinedBytes()
+        && memory.hasTurn(Account.COMMANDS, 0)
+        && memory.accounts().hasRoom(Account.REQUESTS, 0)
+        && arguments + demand.arguments() <= MAX_ARGUMENTS
+        && longCommands.hasRoom(longCommands.expected(demand))
+        && mayOverlap(call, demand.order());
+  }
+
+  private void awaitAnswer(Call call, long expected) {
+    memory.accounts().expectAnswer(expected);
+    call.continueWith(
+        reply -> {
+          long foreseen = Math.min(expected, call.answerBytes());
+          memory.accounts().expectAnswer(-expected);
+          memory.foresee(foreseen);
+          call.afterAnswer(() -> memory.foresee(-foreseen));
+          call.answer(reply);
+        });
+  }
+
+  /**
+   * A read of the store looks at the state when its reply is written, or before the next write. So
+   * it sees the writes before it even if it has started beside them.
+   */
+  private boolean mayOverlap(Call call, Order order) {
+    int subscriptions = order == Order.SUBSCRIPTION ? 0 : count(Order.SUBSCRIPTION);
+    if (count(Order.EXCLUSIVE) + subscriptions > 0) {
+      return false;
+    }
+    return switch (order) {
+      case LOCAL, RIDING_READ -> true;
+      case READ -> count(Order.WRITE) == 0;
+      case WRITE -> count(Order.READ) == 0 && mayPassReads(call);
+      case SUBSCRIPTION, EXCLUSIVE ->
+          count(Order.RIDING_READ) + count(Order.READ) + count(Order.WRITE) == 0;
+    };
+  }
+
+  /** A client with a cache relies on the order of replies and invalidations: see the tracker. */
+  private boolean mayPassReads(Call write) {
+    return count(Order.RIDING_READ) == 0
+        || (write.client().tracker().isEmpty() && pipeline.admitsWrite(shared.state()));
+  }
+
+  @SuppressWarnings("EnumOrdinal") // the order is not stored
+  private int count(Order order) {
+    return counts[order.ordinal()];
+  }
+
+  @SuppressWarnings("EnumOrdinal")
+  private void count(Demand demand, int sign) {
+    bytes += sign * demand.bytes();
+    arguments += sign * demand.arguments();
+    counts[demand.order().ordinal()] += sign;
   }
 }

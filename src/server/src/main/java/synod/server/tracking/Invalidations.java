@@ -21,7 +21,6 @@ final class Invalidations implements Feed {
   private static final Reply INVALIDATE = Reply.text("invalidate");
   private static final Reply MESSAGE = Reply.text("message");
   private static final Reply CHANNEL = Reply.text("__redis__:invalidate");
-  private static final Reply NOTHING = new Reply.Several(List.of());
 
   private final Connection connection;
   private final Share memory;
@@ -89,7 +88,7 @@ final class Invalidations implements Feed {
       List<Reply> items =
           List.of(Reply.text("tracking-redir-broken"), new Reply.Int(brokenRedirect));
       brokenRedirect = 0;
-      return connection.client().protocol() == 3 ? new Reply.Message(items) : NOTHING;
+      return connection.client().protocol() == 3 ? new Reply.Message(items) : Reply.NOTHING;
     }
     Bytes key = keys.iterator().next();
     keys.remove(key);
@@ -107,7 +106,7 @@ final class Invalidations implements Feed {
     }
     return connection.isSubscriber()
         ? new Reply.Message(List.of(MESSAGE, CHANNEL, names))
-        : NOTHING;
+        : Reply.NOTHING;
   }
 
   /** A hash table that is merely cleared keeps its size. */

@@ -9,7 +9,6 @@ import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Category;
-import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Usage;
 import synod.server.call.Call;
 import synod.store.log.Command;
@@ -48,12 +47,7 @@ final class TrackedWrite {
   }
 
   private void addKeys(Arguments arguments) {
-    RedisCommands.find(arguments)
-        .map(RedisCommand::usage)
-        .ifPresent(usage -> addKeys(usage, arguments));
-  }
-
-  private void addKeys(Usage usage, Arguments arguments) {
+    Usage usage = RedisCommands.find(arguments).orElseThrow().usage();
     List<Bytes> named = usage.keys().of(arguments);
     keys.addAll(named);
     if (usage.kind() == Usage.Kind.READ
