@@ -73,6 +73,7 @@ import synod.server.settings.RunningSettings;
 import synod.server.tracking.Tracking;
 import synod.server.tracking.TrackingCommands;
 import synod.transport.EventLoopThread;
+import synod.transport.Turns;
 
 /**
  * Makes the parts of a server that all connections share, and gives each the others that it needs.
@@ -152,6 +153,7 @@ final class ServerParts implements AutoCloseable {
             stats,
             store::requestLimits,
             new Worker("slow-reads"),
+            Turns.of(loop),
             new PipelineLimits(replica),
             memory);
     List.of(users, blocked, pubSub, tracking).forEach(events::add);

@@ -39,6 +39,7 @@ import synod.server.pubsub.PubSub;
 import synod.server.pubsub.Subscriptions;
 import synod.server.tracking.Tracking;
 import synod.transport.EventLoopThread;
+import synod.transport.Turns;
 
 /**
  * Reacts to the events of one client's channel: passes its bytes to the {@link ConnectionReader},
@@ -62,6 +63,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private final ConnectionWriter writer;
   private final ConnectionTimeouts timeouts;
   private final KeepAlive keepAlive;
+  private final Runnable turn = this::resume;
   private boolean wakeupPending;
   private @Nullable Subscriptions subscriptions;
   private @Nullable Feed feed;
@@ -86,6 +88,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       ServerStats stats,
       Supplier<RequestLimits> requestLimits,
       Executor slowReads,
+      Turns turns,
       PipelineLimits pipelines,
       Accounts accounts) {}
 
@@ -191,7 +194,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     if (input.hasEnded()) {
       bytes.release();
     } else {
-      input.add(bytes, parses());
+      input.add(bytes, parses() && !shared.turns().areOver());
       startRequests();
       updateAutoRead();
     }
@@ -204,7 +207,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    process();
+    shared.turns().take(turn);
   }
 
   /** A client that has closed its side still gets its answers. */
@@ -261,7 +264,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     loop().check();
     if (!inBatch && !wakeupPending) {
       wakeupPending = true;
-      post(this::process);
+      loop().post(() -> shared.turns().take(turn));
     }
   }
 
@@ -312,7 +315,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       Runnable task =
           () -> {
             isScheduled = false;
-            guard(this::process);
+            shared.turns().take(turn);
           };
       channel.eventLoop().schedule(task, 0, TimeUnit.MILLISECONDS);
     }

@@ -1,0 +1,73 @@
+package synod.transport;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps a crowd of connections from holding up the timers and links of their event loop. Netty
+ * serves all ready sockets and tasks in one round, and ten thousand of them take long enough for an
+ * election. Once a round has lasted too long, further turns wait for later rounds, in their order.
+ */
+public final class Turns {
+  private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+  /** Only after so many turns is the rest of a round measured, so most turns read no clock. */
+  static final int UNMEASURED = 256;
+
+  private final Executor nextRound;
+  private final LongSupplier clock;
+  private final Set<Runnable> waiting = new LinkedHashSet<>();
+  private int turns;
+  private long measuredFrom;
+
+  /** {@code nextRound} runs a task after the timers and sockets. {@code clock}: in ns. */
+  Turns(Executor nextRound, LongSupplier clock) {
+    this.nextRound = nextRound;
+    this.clock = clock;
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // a round is never cancelled
+  public static Turns of(EventLoopThread loop) {
+    return new Turns(
+        task -> loop.group().schedule(task, 0, TimeUnit.MILLISECONDS), System::nanoTime);
+  }
+
+  /** Whether a turn would have to wait. */
+  public boolean areOver() {
+    return turns >= UNMEASURED && clock.getAsLong() - measuredFrom > ROUND_NANOS;
+  }
+
+  /** Runs the turn now or in a later round. It must not throw. Equal turns wait only once. */
+  public void take(Runnable turn) {
+    if (areOver()) {
+      waiting.add(turn);
+      return;
+    }
+    if (++turns == UNMEASURED) {
+      measure();
+    }
+    turn.run();
+  }
+
+  private void measure() {
+    measuredFrom = clock.getAsLong();
+    nextRound.execute(this::beginRound);
+  }
+
+  private void beginRound() {
+    measuredFrom = clock.getAsLong();
+    while (!waiting.isEmpty() && !areOver()) {
+      Runnable first = waiting.iterator().next();
+      waiting.remove(first);
+      first.run();
+    }
+    if (waiting.isEmpty()) {
+      turns = 0;
+    } else {
+      measure();
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package synod.transport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class TurnsTest {
+  private final Queue<Runnable> rounds = new ArrayDeque<>();
+  private final List<Integer> served = new ArrayList<>();
+  private final List<Integer> crowd = IntStream.range(0, 1000).boxed().toList();
+
+  @Test
+  void quickTurnsNeverWait() {
+    Turns turns = new Turns(rounds::add, served::size);
+
+    crowd.forEach(each -> turns.take(() -> served.add(each)));
+
+    assertEquals(crowd, served);
+  }
+
+  @Test
+  void turnsOfAMillisecondAreSpreadOverRoundsInTheirOrder() {
+    Turns turns = new Turns(rounds::add, () -> served.size() * 1_000_000L);
+
+    crowd.forEach(each -> turns.take(() -> served.add(each)));
+
+    assertTrue(served.size() < Turns.UNMEASURED + 30);
+    while (!rounds.isEmpty()) {
+      int before = served.size();
+      rounds.remove().run();
+      assertTrue(served.size() - before < 30);
+    }
+    assertEquals(crowd, served);
+    assertFalse(turns.areOver());
+  }
+}
