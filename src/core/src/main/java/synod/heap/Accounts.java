@@ -166,7 +166,9 @@ public final class Accounts {
       return hasRoom(account, bytes);
     }
     long before = used(account) + expected;
-    return before < own(account) || before + bytes + margin() < capacity(account);
+    // Each large answer takes a slot, for which the later writes of the gateway wait.
+    return expected < ceiling
+        && (before < own(account) || before + bytes + margin() < capacity(account));
   }
 
   /** Whether a client holds an equal string already: see {@link Share#send}. */

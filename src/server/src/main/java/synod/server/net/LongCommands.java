@@ -71,12 +71,13 @@ final class LongCommands {
 
   /** Nothing is known of the kind. The first argument may name a long string. */
   private long guess(Call call) {
-    if (hasAnswers || System.nanoTime() - call.arrivedAt() > RequestReader.PATIENCE_NANOS) {
+    if (hasAnswers) {
       return 0;
     }
     Query get = Query.of(List.of(Bytes.utf8("get"), call.argument(Math.min(1, call.size() - 1))));
     long string = shared.state().bytesOfKeys(call.client().database(), get);
-    return Math.max(USUAL * ANSWER_BYTES_PER_STEP, string);
+    boolean hasWaited = System.nanoTime() - call.arrivedAt() > RequestReader.PATIENCE_NANOS;
+    return Math.max(hasWaited ? 0 : USUAL * ANSWER_BYTES_PER_STEP, string);
   }
 
   boolean hasRoom(long expected) {

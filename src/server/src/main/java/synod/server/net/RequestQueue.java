@@ -96,7 +96,7 @@ final class RequestQueue {
         break;
       }
       if (answer > 0 && !call.answered()) {
-        awaitAnswer(call, answer);
+        awaitAnswer(call, next.kind(), answer);
       }
       start(call, next);
     }
@@ -209,12 +209,15 @@ final class RequestQueue {
         && mayOverlap(call, demand.order());
   }
 
-  private void awaitAnswer(Call call, long expected) {
+  private void awaitAnswer(Call call, int kind, long expected) {
     memory.accounts().expectAnswer(expected);
     call.continueWith(
         reply -> {
           long foreseen = Math.min(expected, call.answerBytes());
           memory.accounts().expectAnswer(-expected);
+          if (call.answerBytes() > expected) { // its client may not take it for a long time
+            shared.remember(kind, call.cost(), call.answerBytes());
+          }
           memory.foresee(foreseen);
           call.afterAnswer(() -> memory.foresee(-foreseen));
           call.answer(reply);
