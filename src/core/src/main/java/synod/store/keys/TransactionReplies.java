@@ -2,11 +2,13 @@ package synod.store.keys;
 
 import java.util.AbstractList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.store.log.ReplyCodec;
 
 /**
  * The replies of a transaction that only reads. On a frozen state they need not fit into memory. A
@@ -16,6 +18,9 @@ import synod.commands.Reply;
 final class TransactionReplies extends AbstractList<Reply> implements Reply.LazyItems {
   /** A reply is read again on the event loop if that takes at most so many steps a byte. */
   private static final int STEPS_PER_BYTE = 4;
+
+  /** And at most so many in all, unless it only copies a string. */
+  private static final int MOST_STEPS_AGAIN = 150_000;
 
   /** So the replies of a brief read take about a MiB. */
   private static final int BYTES_PER_STEP = 8;
@@ -52,11 +57,12 @@ final class TransactionReplies extends AbstractList<Reply> implements Reply.Lazy
       long work = keys.work() - before;
       // The tables count neither a search, nor a key that an earlier command has read.
       keys.tables().spend(keys.prices().steps().call() + work + bytes / BYTES_PER_STEP);
-      if (keys.isFrozen() && work <= STEPS_PER_BYTE * bytes) {
+      boolean isBrief = work <= MOST_STEPS_AGAIN || reply instanceof Reply.Bulk;
+      if (keys.isFrozen() && isBrief && work <= STEPS_PER_BYTE * bytes) {
         largestOther = Math.max(largestOther, bytes);
       } else {
         kept[i] = reply;
-        keptBytes += bytes;
+        keptBytes += keys.isFrozen() ? bytes : ReplyCodec.size(reply);
       }
       if (keptBytes > keys.limits().maxReply()) {
         return RefusalCode.TRANSACTION_REPLIES.error(keys.limits().maxReply()).reply(keys.rules());
@@ -79,13 +85,16 @@ final class TransactionReplies extends AbstractList<Reply> implements Reply.Lazy
     Arguments arguments = command.arguments();
     try {
       command.usage().check(arguments, keys.maxKeyBytes());
+      Optional<Reply> denial = keys.rights().refusalOfQueued(arguments.all(), keys.rules());
+      if (denial.isPresent()) {
+        return denial.get();
+      }
+      keys.rights().check(command.usage(), arguments); // the only check below level 8
     } catch (CommandError mistake) {
       return mistake.reply(keys.rules());
     }
     keys.useSeed(seed + index); // with other numbers, the second pass could meet a key that is due
-    return keys.rights()
-        .refusalOfQueued(arguments.all(), keys.rules())
-        .orElseGet(() -> command.run(keys));
+    return command.run(keys);
   }
 
   @Override

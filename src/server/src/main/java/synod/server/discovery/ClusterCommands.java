@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +25,7 @@ import synod.server.call.ServerSettings;
 import synod.server.call.Subcommands;
 import synod.server.data.StoreAccess;
 import synod.server.discovery.Topology.Node;
+import synod.store.StoreReader;
 import synod.store.log.Command.CallLimits;
 
 /**
@@ -39,8 +40,10 @@ public final class ClusterCommands {
 
   private static final String SHARD = "0".repeat(40);
 
+  /** So many keys a count of the keys in a slot visits in one step. */
+  private static final int PAGE = 1000;
+
   private static final List<Bytes> COUNT = List.of(Bytes.utf8("DBSIZE"));
-  private static final List<Bytes> ALL = List.of(Bytes.utf8("KEYS"), Bytes.utf8("*"));
 
   /** Keys with one hash tag share a slot, however many they are. */
   private static final int MAX_KEYS = 10_000;
@@ -271,14 +274,41 @@ public final class ClusterCommands {
     CallLimits limits = store.limits(call);
     Supplier<Reply> search =
         () -> {
-          Reply all = data.state().read(ALL, limits);
-          Predicate<Reply> isInSlot = key -> HashSlot.of(((Reply.Bulk) key).bytes()) == slot;
-          return all instanceof Reply.Array keys
-              ? answer.apply(keys.items().stream().filter(isInSlot))
-              : all;
+          try {
+            return answer.apply(
+                allKeys(data.state(), limits)
+                    .filter(key -> HashSlot.of(((Reply.Bulk) key).bytes()) == slot));
+          } catch (CommandError refused) {
+            return refused.reply();
+          }
         };
     data.read(
         time -> data.state().read(COUNT, limits, time) instanceof Reply.NeedsSlot,
         Outcomes.ifDone(call, read -> call.answerAsync(search)));
+  }
+
+  private record Page(Bytes cursor, List<Reply> keys) {}
+
+  private static Stream<Reply> allKeys(StoreReader state, CallLimits limits) {
+    Bytes start = Bytes.utf8("0");
+    return Stream.iterate(
+            Optional.of(page(start, state, limits)),
+            Optional::isPresent,
+            last ->
+                last.map(Page::cursor)
+                    .filter(cursor -> !cursor.equals(start))
+                    .map(cursor -> page(cursor, state, limits)))
+        .flatMap(page -> page.orElseThrow().keys().stream());
+  }
+
+  private static Page page(Bytes cursor, StoreReader state, CallLimits limits) {
+    List<Bytes> scan =
+        List.of(Bytes.utf8("SCAN"), cursor, Bytes.utf8("COUNT"), Bytes.utf8(String.valueOf(PAGE)));
+    Reply reply = state.read(scan, limits);
+    if (reply instanceof Reply.Failure failure) {
+      throw new CommandError(failure.text());
+    }
+    List<Reply> parts = ((Reply.Array) reply).items();
+    return new Page(((Reply.Bulk) parts.get(0)).bytes(), ((Reply.Array) parts.get(1)).items());
   }
 }
