@@ -86,6 +86,7 @@ public final class CutOffHold implements Hold {
   private static void sendAway(Call call) {
     if (getsError(call)) {
       call.afterAnswer(() -> call.connection().endInput().run());
+      call.client().transaction().fail();
       call.reject(NOT_DONE);
     } else {
       call.connection().close();
