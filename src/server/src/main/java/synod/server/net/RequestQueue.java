@@ -59,6 +59,7 @@ final class RequestQueue {
   /** The number of started requests for each {@link Order}. */
   private final int[] counts = new int[Order.values().length];
 
+  private @Nullable Long inLineSince;
   private long bytes;
   private long arguments;
 
@@ -89,10 +90,12 @@ final class RequestQueue {
     for (Call call = peek(); call != null; call = peek()) {
       Demand next = demand == null ? Demand.of(call) : demand;
       demand = next;
-      long answer = call.answered() ? 0 : longCommands.expectedAnswer(call, next);
-      if (!fits(call, next)
-          || !holds.admits(call)
-          || (answer > 0 && !memory.takeTurn(Account.ANSWERS, answer))) {
+      long answer = call.answered() || isOverdue() ? 0 : longCommands.expectedAnswer(call, next);
+      if (!fits(call, next) || !holds.admits(call)) {
+        break;
+      }
+      if (answer > 0 && !memory.takeTurn(Account.ANSWERS, answer)) {
+        inLineSince = inLineSince == null ? System.nanoTime() : inLineSince;
         break;
       }
       if (answer > 0 && !call.answered()) {
@@ -103,6 +106,12 @@ final class RequestQueue {
     if (!started.isEmpty()) {
       countReply(next()); // such as the element for which it has waited
     }
+  }
+
+  /** Without a quorum, the line for answers would move up only once in each command timeout. */
+  private boolean isOverdue() {
+    return inLineSince != null
+        && System.nanoTime() - inLineSince > 3 * RequestReader.PATIENCE_NANOS;
   }
 
   private void start(Call call, Demand demand) {
@@ -185,6 +194,7 @@ final class RequestQueue {
   void dropWaiting() {
     waiting = null;
     demand = null;
+    inLineSince = null;
   }
 
   void clear() {
