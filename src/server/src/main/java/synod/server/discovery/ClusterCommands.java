@@ -5,10 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
@@ -25,7 +22,6 @@ import synod.server.call.ServerSettings;
 import synod.server.call.Subcommands;
 import synod.server.data.StoreAccess;
 import synod.server.discovery.Topology.Node;
-import synod.store.StoreReader;
 import synod.store.log.Command.CallLimits;
 
 /**
@@ -40,9 +36,7 @@ public final class ClusterCommands {
 
   private static final String SHARD = "0".repeat(40);
 
-  /** So many keys a count of the keys in a slot visits in one step. */
-  private static final int PAGE = 1000;
-
+  private static final long ONLY_THEIR_NUMBER = -1;
   private static final List<Bytes> COUNT = List.of(Bytes.utf8("DBSIZE"));
 
   /** Keys with one hash tag share a slot, however many they are. */
@@ -256,7 +250,7 @@ public final class ClusterCommands {
     if (slot < 0 || slot > LAST_SLOT) {
       throw CommandError.of("Invalid slot");
     }
-    answerFromKeys(call, slot, keys -> new Reply.Int(keys.count()));
+    answerFromKeys(call, slot, ONLY_THEIR_NUMBER);
   }
 
   private void keys(Call call) {
@@ -265,50 +259,34 @@ public final class ClusterCommands {
     if (slot < 0 || slot > LAST_SLOT || count < 0) {
       throw CommandError.of("Invalid slot or number of keys");
     }
-    answerFromKeys(
-        call, slot, keys -> new Reply.Array(keys.limit(Math.min(count, MAX_KEYS)).toList()));
+    answerFromKeys(call, slot, Math.min(count, MAX_KEYS));
   }
 
-  /** {@code answer} gets the keys of the slot that the user may read. */
-  private void answerFromKeys(Call call, long slot, Function<Stream<Reply>, Reply> answer) {
+  private void answerFromKeys(Call call, long slot, long wanted) {
     CallLimits limits = store.limits(call);
-    Supplier<Reply> search =
-        () -> {
-          try {
-            return answer.apply(
-                allKeys(data.state(), limits)
-                    .filter(key -> HashSlot.of(((Reply.Bulk) key).bytes()) == slot));
-          } catch (CommandError refused) {
-            return refused.reply();
-          }
-        };
     data.read(
         time -> data.state().read(COUNT, limits, time) instanceof Reply.NeedsSlot,
-        Outcomes.ifDone(call, read -> call.answerAsync(search)));
+        Outcomes.ifDone(call, read -> call.answerAsync(() -> search(slot, wanted, limits))));
   }
 
-  private record Page(Bytes cursor, List<Reply> keys) {}
-
-  private static Stream<Reply> allKeys(StoreReader state, CallLimits limits) {
-    Bytes start = Bytes.utf8("0");
-    return Stream.iterate(
-            Optional.of(page(start, state, limits)),
-            Optional::isPresent,
-            last ->
-                last.map(Page::cursor)
-                    .filter(cursor -> !cursor.equals(start))
-                    .map(cursor -> page(cursor, state, limits)))
-        .flatMap(page -> page.orElseThrow().keys().stream());
-  }
-
-  private static Page page(Bytes cursor, StoreReader state, CallLimits limits) {
-    List<Bytes> scan =
-        List.of(Bytes.utf8("SCAN"), cursor, Bytes.utf8("COUNT"), Bytes.utf8(String.valueOf(PAGE)));
-    Reply reply = state.read(scan, limits);
-    if (reply instanceof Reply.Failure failure) {
-      throw new CommandError(failure.text());
-    }
-    List<Reply> parts = ((Reply.Array) reply).items();
-    return new Page(((Reply.Bulk) parts.get(0)).bytes(), ((Reply.Array) parts.get(1)).items());
+  /** Finds the keys of the slot that the user may read. KEYS has no pages below level 8. */
+  private Reply search(long slot, long wanted, CallLimits limits) {
+    List<Reply> keys = new ArrayList<>();
+    long found = 0;
+    String cursor = "0";
+    do {
+      List<Bytes> scan = Stream.of("SCAN", cursor, "COUNT", "1000").map(Bytes::utf8).toList();
+      Reply page = data.state().read(scan, limits);
+      if (!(page instanceof Reply.Array parts)) {
+        return page;
+      }
+      cursor = ((Reply.Bulk) parts.items().get(0)).bytes().utf8();
+      for (Reply key : Reply.itemsOf(parts.items().get(1))) {
+        if (HashSlot.of(((Reply.Bulk) key).bytes()) == slot && found++ < wanted) {
+          keys.add(key);
+        }
+      }
+    } while (!cursor.equals("0") && keys.size() != wanted);
+    return wanted == ONLY_THEIR_NUMBER ? new Reply.Int(found) : new Reply.Array(keys);
   }
 }

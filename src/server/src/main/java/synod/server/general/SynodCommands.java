@@ -223,7 +223,7 @@ public final class SynodCommands {
   }
 
   private static long slotArgument(Call call, int index) {
-    long number = Decimal.parse(call.argument(index)).orElse(-1);
+    long number = Decimal.parseUnsigned(call.argument(index)).orElse(-1);
     if (number < 0) {
       throw badSlots(call);
     }

@@ -88,10 +88,7 @@ public final class CacheCommands {
     fields.put("keys", new Reply.Int(cache.keys()));
     fields.put("evicted", new Reply.Int(cache.evicted()));
     fields.put("counting", Reply.of(cache.isCounting()));
-    return new Reply.Pairs(
-        fields.entrySet().stream()
-            .flatMap(field -> List.of(Reply.text(field.getKey()), field.getValue()).stream())
-            .toList());
+    return Reply.pairs(fields, value -> value);
   }
 
   // ---------------------------------------------------------------- changing
