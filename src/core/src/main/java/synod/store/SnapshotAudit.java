@@ -5,6 +5,7 @@ import synod.base.Bytes;
 import synod.paxos.Snapshot;
 import synod.store.tables.Records;
 import synod.store.tables.StateSummary;
+import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
 /**
@@ -28,9 +29,15 @@ public final class SnapshotAudit {
   /** Keeps the sessions, which can only be verified together. */
   private void add(Records records) {
     counter.add(records);
-    if (!records.table().isOfKeys()) {
+    // The index of the caches can be nearly half of the state.
+    if (!records.table().isOfKeys() && records.table() != Table.CACHES) {
       besideKeys.put(records);
     }
+  }
+
+  /** The bytes of the records that it keeps. */
+  public long memory() {
+    return besideKeys.footprint();
   }
 
   /** Returns whether the whole snapshot has been read. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.argumentsOf;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Imports;
+import synod.store.SnapshotAudit;
+import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -294,6 +297,21 @@ class EvictionTest {
 
     assertEquals(1, rest.size(Table.CACHES));
     assertEquals(EvictionPolicy.ALLKEYS_LFU, Caches.read(rest).policyOf(1));
+  }
+
+  @Test
+  void theAuditOfASnapshotKeepsNoCopyOfTheIndex() {
+    fillCache();
+    SnapshotAudit audit = new SnapshotAudit();
+
+    try (SnapshotWriter writer = new SnapshotWriter(state.store.tables())) {
+      for (var piece = writer.next(); piece.isPresent(); piece = writer.next()) {
+        audit.accept(piece.get());
+      }
+    }
+
+    assertEquals(Optional.empty(), audit.flaw());
+    assertTrue(audit.memory() <= state.store.tables().withoutKeys().footprint());
   }
 
   @Test
