@@ -294,9 +294,10 @@ final class DurableState implements KvStateMachine.Storage {
       loading = Optional.of(loaded);
       tables = tables.withoutKeys();
       snapshots.hurry(
-          () ->
-              loaded.complete(
-                  records(received, "loads a snapshot", background::isClosed).tables()));
+          () -> {
+            Heap.awaitRoomFor(received.name().bytes(), background::isClosed);
+            loaded.complete(records(received, "loads a snapshot", background::isClosed).tables());
+          });
     }
     return loading.orElseThrow().isDone();
   }

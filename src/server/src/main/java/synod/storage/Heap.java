@@ -2,6 +2,8 @@ package synod.storage;
 
 import java.lang.ref.WeakReference;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import synod.base.StoreException;
 
 /**
@@ -13,6 +15,10 @@ final class Heap {
 
   /** For what is allocated between two questions, and for the work of the collector. */
   private static final long MARGIN = Math.max(16L << 20, BYTES / 12);
+
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final int POLLS_PER_COLLECTION = 50;
+  private static final int MOST_POLLS = 1200;
 
   private Heap() {}
 
@@ -26,7 +32,20 @@ final class Heap {
     return garbage.get() != null || isFree(bytes);
   }
 
-  /** A state takes more than its snapshot, and should leave more than half of the heap. */
+  /**
+   * Waits for about two minutes at most until the heap has room. An audit or a slow read may still
+   * hold a state that the replica has dropped.
+   */
+  static void awaitRoomFor(long bytes, Job job) {
+    for (int polls = 0; polls < MOST_POLLS && !job.isCancelled(); polls++) {
+      if (bytes + MARGIN > BYTES || (polls % POLLS_PER_COLLECTION == 0 && hasRoomFor(bytes))) {
+        return;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  /** A state takes more than its snapshot, and must leave room for the other parts of the heap. */
   static void requireRoomForSnapshot(long bytes) {
     if (!hasRoomFor(bytes)) {
       throw new StoreException(
@@ -36,7 +55,7 @@ final class Heap {
                   + " this replica with SYNOD_JAVA_OPTS=-Xmx%dm",
               bytes >> 20,
               BYTES >> 20,
-              3 * (bytes >> 20) + 256));
+              Math.min(3 * (bytes >> 20) + 256, 2 * (bytes >> 20) + 768)));
     }
   }
 
