@@ -223,7 +223,7 @@ final class Log implements Journal, AutoCloseable {
   public void sync() {
     synchronized (disk) {
       context.latch().write(this::writeGroup);
-      release(RELEASED_PER_SYNC);
+      release();
     }
   }
 
@@ -265,21 +265,24 @@ final class Log implements Journal, AutoCloseable {
     context.onWritten().accept(bytes);
   }
 
-  private void release(long bytes) {
-    context.latch().run(() -> hasUnreleased = segments.releaseBefore(stateOnDisk.oldest(), bytes));
+  private void release() {
+    context
+        .latch()
+        .run(() -> hasUnreleased = segments.releaseBefore(stateOnDisk.oldest(), RELEASED_PER_SYNC));
   }
 
   private synchronized long oldestNeeded() {
     return segments.oldestNeeded(Math.min(snapshotSlot, state.truncated()));
   }
 
-  /** Releases all segments that it can, and syncs for that. Without a leader no slot does. */
+  /** Releases as much as a sync does, and may sync for that. Without a leader no slot does. */
   void releaseSegments() {
     synchronized (disk) {
       if (oldestNeeded() > stateOnDisk.oldest()) {
         sync();
+      } else {
+        release();
       }
-      release(Long.MAX_VALUE);
     }
   }
 

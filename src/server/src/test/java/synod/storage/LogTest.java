@@ -349,6 +349,8 @@ class LogTest extends JournalContractTest {
     assertEquals(4, files());
     assertEquals(7, open(killed("meanwhile"), 7).applied());
     log.releaseSegments();
+    assertEquals(2, files(), "also when the disk is short");
+    log.releaseSegments();
     assertEquals(1, files());
   }
 
