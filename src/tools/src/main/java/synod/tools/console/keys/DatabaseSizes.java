@@ -18,10 +18,18 @@ public final class DatabaseSizes {
 
   /** The server must be in database 0, and is there afterwards. */
   static List<Integer> used(Pipeline server) throws Command.Failed {
-    // A replica answers INFO from its own state. A read makes sure that this is recent.
-    server.callOne("DBSIZE");
-    Optional<SortedMap<Integer, Long>> told = fromInfo(server);
+    Optional<SortedMap<Integer, Long>> told = recent(server);
+    if (told.filter(SortedMap::isEmpty).isPresent()) {
+      // After a failover, INFO may have reached a replica that loads a snapshot and has no keys.
+      told = recent(server);
+    }
     return told.isPresent() ? List.copyOf(told.get().keySet()) : oneByOne(server);
+  }
+
+  /** A replica answers INFO from its own state. A read makes sure that this is recent. */
+  private static Optional<SortedMap<Integer, Long>> recent(Pipeline server) throws Command.Failed {
+    server.callOne("DBSIZE");
+    return fromInfo(server);
   }
 
   /** The numbers of keys; empty if the server refuses {@code INFO}. */
