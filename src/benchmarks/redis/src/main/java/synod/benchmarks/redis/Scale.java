@@ -62,7 +62,7 @@ final class Scale implements Benchmark {
     write(synod, keys, table);
     requireBallot(synod, 0, ballot);
     table.row("ms for the longest pause of the collector", List.of(longestPauseMs(synod)));
-    int follower = (synod.leader() + 1) % replicas;
+    int follower = replicas == 1 ? 0 : followerOf(synod.leader());
     table.row("seconds until it serves after kill -9", List.of(restart(synod, follower)));
     if (replicas > 1) {
       synod.cluster().kill(follower);
@@ -72,6 +72,11 @@ final class Scale implements Benchmark {
       table.row("ms for the longest wait at the leader meanwhile", List.of(loss.longestMs()));
     }
     synod.cluster().kill();
+  }
+
+  /** Never the first replica, which is asked for the leader. */
+  private static int followerOf(int leader) {
+    return leader == 1 ? 2 : 1;
   }
 
   /** Writes each key, and then replaces half as many at random. */
@@ -92,7 +97,7 @@ final class Scale implements Benchmark {
   private static void full(SynodStore synod) throws Exception {
     Table table = Table.print(LIMIT_MB + " MiB for each process", List.of("Synod, replicas: 3"));
     int leader = synod.leader();
-    int follower = (leader + 1) % 3;
+    int follower = followerOf(leader);
     String ballot = status(synod, leader, "ballot");
     int keys = fillUp(synod, leader);
     table.row("MiB of data", List.of(Long.parseLong(status(synod, leader, "memory")) >> 20));
