@@ -83,6 +83,9 @@ launch() {
   [ -w "$archive" ] || archive=${SYNOD_RUN:-$here/run}/archives
   [ ! -d "$here/lib/archives" ] || archive=$here/lib/archives
   archive=$archive/console.jsa
+  case "${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
+    *-Xshare* | *SharedArchiveFile*) [ "$version" -lt 25 ] || archive= ;; # it would refuse both
+  esac
   if [ -s "$archive" ]; then
     if [ "$version" -lt 25 ]; then set -- "-XX:SharedArchiveFile=$archive" "$@"; else set -- "-XX:AOTCache=$archive" "$@"; fi
   fi

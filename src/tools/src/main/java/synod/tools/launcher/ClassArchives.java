@@ -13,15 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Class-data archives hold the classes that a short life of one of two replicas has loaded, so that
  * five replicas do not parse and verify them five times. Synod starts without them as well.
  *
- * <p>An archive fits one JDK, one build and one place. The JVM ignores any other without a word,
- * and starts at half the speed. Therefore the file {@code fits} says what they were made for.
- * {@code run-cluster.sh} starts the launcher itself with the archive {@code console.jsa}.
+ * <p>An archive fits one JDK, one build, one place and one layout of objects. The JVM ignores any
+ * other without a word, and starts at half the speed. Therefore the file {@code fits} says what
+ * they were made for. {@code run-cluster.sh} starts the launcher itself with the archive {@code
+ * console.jsa}.
  */
 final class ClassArchives {
   /** Since JDK 25 an archive also holds what a run has called most (JEP 514, JEP 515). */
@@ -29,6 +31,8 @@ final class ClassArchives {
 
   private static final Duration LOAD_OF_A_ROLE = Duration.ofSeconds(HAS_PROFILES ? 4 : 0);
   private static final String USES = HAS_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
+  private static final Pattern OWN_ARCHIVE = Pattern.compile("-Xshare|SharedArchiveFile|AOTCache");
+  private static final long TRAINING_HEAP = 3L << 30;
   private static final int POLL_MS = 100;
 
   private final Installation installation;
@@ -40,7 +44,11 @@ final class ClassArchives {
   /** The processes of a training. */
   private final List<Process> trained = new CopyOnWriteArrayList<>();
 
-  ClassArchives(Installation installation) {
+  /** See {@link HeapOptions#layout}. */
+  private final List<String> layout;
+
+  ClassArchives(Installation installation, HeapOptions.Share share) {
+    this.layout = HeapOptions.onThisMachine(Jvm.given(installation)).layout(share);
     this.installation = installation;
     Path target = installation.home().resolve("target");
     // Of a checkout that belongs to another user, each user has archives of its own.
@@ -50,10 +58,14 @@ final class ClassArchives {
     this.directory = areShipped ? shipped : own;
   }
 
-  /** The option that uses the replicas' archive, if there is one that fits. */
+  /** The options that use the replicas' archive, if there is one that fits. */
   List<String> option() throws IOException {
     Path archive = directory.resolve("replica.jsa");
-    return doFit() && Files.exists(archive) ? List.of(USES + archive) : List.of();
+    // The JVM refuses to start with both kinds of option.
+    boolean hasOwn = OWN_ARCHIVE.matcher(Jvm.given(installation)).find();
+    return !hasOwn && doFit() && Files.exists(archive)
+        ? Stream.concat(layout.stream(), Stream.of(USES + archive)).toList()
+        : List.of();
   }
 
   private String wanted() throws IOException {
@@ -66,19 +78,23 @@ final class ClassArchives {
         + " "
         + System.getProperty("java.home")
         + " "
-        + System.getProperty("java.vm.version");
+        + System.getProperty("java.vm.version")
+        + " "
+        + layout;
   }
 
   private boolean doFit() throws IOException {
     Path fits = directory.resolve("fits");
     return areShipped
-        || (Files.isReadable(fits)
-            && new String(Files.readAllBytes(fits), UTF_8).strip().equals(wanted()));
+        ? layout.isEmpty()
+        : Files.isReadable(fits)
+            && new String(Files.readAllBytes(fits), UTF_8).strip().equals(wanted());
   }
 
   /** Makes the archives anew if they are missing or do not fit. */
   void prepare(Serving serving) throws IOException, Refused {
-    if (doFit()
+    if (areShipped
+        || doFit()
         || !installation.variable("SYNOD_NO_ARCHIVE").isEmpty()
         || !Installation.canWrite(directory)) {
       return;
@@ -181,7 +197,8 @@ final class ClassArchives {
 
   private Process replica(Path training, String id, List<String> more) throws IOException {
     List<String> options =
-        new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.halfAmong(1)));
+        new ArrayList<>(Jvm.replica(installation, memory -> Math.min(memory / 2, TRAINING_HEAP)));
+    options.addAll(layout);
     options.addAll(more);
     options.addAll(List.of("-Dsynod.logs=" + training, "-Dsynod.stdout=OFF", "-Dsynod.id=" + id));
     return start(training, id, options, "synod.Main", training.resolve("two.conf").toString(), id);

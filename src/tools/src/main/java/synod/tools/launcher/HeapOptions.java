@@ -29,6 +29,13 @@ record HeapOptions(String given, LongSupplier machine) {
    */
   private static final long LARGEST_SERIAL = 2L << 30;
 
+  /** References of 32 bits reach a little less than 32 GiB. */
+  private static final long LARGEST_COMPRESSED = (32L << 30) - (64 << 20);
+
+  private static final Pattern LAYOUT =
+      Pattern.compile("-XX:[+-]Use(CompressedOops|CompactObjectHeaders)\\b");
+  private static final Pattern FIXED_GENERATIONS = Pattern.compile("-XX:\\+Use(Serial|Parallel)GC");
+  private static final Pattern YOUNG = Pattern.compile("-Xmn|NewSize=|NewRatio=");
   private static final String SIZE = "(\\d{1,15})([kKmMgGtT]?)\\b";
   private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
   private static final Pattern HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)" + SIZE);
@@ -72,7 +79,25 @@ record HeapOptions(String given, LongSupplier machine) {
     long heap = size(HEAP).orElseGet(() -> addSize(share, options));
     if (!COLLECTOR.matcher(given).find()) {
       options.addAll(heap <= LARGEST_SERIAL ? serial() : garbageFirst());
+    } else if (heap > LARGEST_SERIAL && hasLargeYoungGeneration()) {
+      options.add("-Xmn64m");
     }
+    return options;
+  }
+
+  /** These collectors keep a third of the heap for new objects, and a full state needs that. */
+  private boolean hasLargeYoungGeneration() {
+    return last(FIXED_GENERATIONS).isPresent() && last(YOUNG).isEmpty();
+  }
+
+  /** Options for an unusual layout of objects. A class-data archive fits only one layout. */
+  List<String> layout(Share share) {
+    List<String> options = new ArrayList<>();
+    long heap = size(HEAP).orElseGet(() -> addSize(share, new ArrayList<>()));
+    if (heap > LARGEST_COMPRESSED || given.contains("-XX:+UseZGC")) {
+      options.add("-XX:-UseCompressedOops");
+    }
+    LAYOUT.matcher(given).results().map(MatchResult::group).forEach(options::add);
     return options;
   }
 

@@ -28,8 +28,8 @@ final class Jvm {
 
   /** The options of a replica: its heap, small stacks, no files in /tmp. */
   static List<String> replica(Installation installation, HeapOptions.Share share) {
-    String given = inherited(installation) + " " + String.join(" ", userOptions(installation));
-    List<String> options = new ArrayList<>(HeapOptions.onThisMachine(given).options(share));
+    List<String> options =
+        new ArrayList<>(HeapOptions.onThisMachine(given(installation)).options(share));
     options.addAll(
         List.of(
             "-Xss512k",
@@ -99,11 +99,13 @@ final class Jvm {
     return Installation.arguments(installation.variable("SYNOD_JAVA_OPTS"));
   }
 
-  /** Options that each JVM takes from its environment. Two collectors would stop it. */
-  private static String inherited(Installation installation) {
-    return installation.variable("JAVA_TOOL_OPTIONS")
-        + " "
-        + installation.variable("JDK_JAVA_OPTIONS");
+  /** All options of the user, with those that each JVM takes from its environment. */
+  static String given(Installation installation) {
+    return String.join(
+        " ",
+        installation.variable("JAVA_TOOL_OPTIONS"),
+        installation.variable("JDK_JAVA_OPTIONS"),
+        String.join(" ", userOptions(installation)));
   }
 
   /** A JVM in the background; its process id is that of the program. */

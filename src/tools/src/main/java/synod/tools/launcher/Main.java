@@ -110,7 +110,7 @@ public final class Main {
       case "help", "-h", "--help" -> help();
       case "version", "--version" -> System.out.println(installation.version());
       // For the build of the container image.
-      case "archives" -> new ClassArchives(installation).prepare(serving);
+      case "archives" -> new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(serving);
       // For run-cluster.sh, which builds only while nothing runs.
       case "runs" -> {
         return processes.all().isEmpty() ? 1 : 0;
@@ -165,7 +165,7 @@ public final class Main {
         if (arguments.size() != 1) {
           throw usage("which replica? usage: %s replica N");
         }
-        new ClassArchives(installation).prepare(serving);
+        new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(serving);
         yield programs.replica(arguments.get(0), out);
       }
       case "restore" -> {
@@ -266,8 +266,9 @@ public final class Main {
     for (String id : wanted) {
       replicas.member(id);
     }
-    new ClassArchives(installation).prepare(serving);
-    replicas.start(wanted.isEmpty() ? replicas.ids() : wanted, !arguments.contains(NO_WAIT));
+    List<String> ids = wanted.isEmpty() ? replicas.ids() : wanted;
+    new ClassArchives(installation, replicas.share(ids.get(0))).prepare(serving);
+    replicas.start(ids, !arguments.contains(NO_WAIT));
   }
 
   private void join(List<String> arguments) throws Refused, IOException {

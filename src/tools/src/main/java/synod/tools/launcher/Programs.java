@@ -32,7 +32,7 @@ record Programs(Installation installation) {
               + " is not writable");
     }
     List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
-    options.addAll(new ClassArchives(installation).option());
+    options.addAll(new ClassArchives(installation, HeapOptions.Share.ALONE).option());
     options.addAll(Jvm.userOptions(installation));
     options.add("-Dsynod.id=" + id);
     options.addAll(

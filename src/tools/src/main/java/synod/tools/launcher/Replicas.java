@@ -128,10 +128,13 @@ final class Replicas {
     }
   }
 
+  HeapOptions.Share share(String id) throws Refused {
+    return HeapOptions.Share.of(settings, member(id));
+  }
+
   private Started launch(String id) throws Refused, IOException {
-    List<String> options =
-        new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.of(settings, member(id))));
-    options.addAll(new ClassArchives(installation).option());
+    List<String> options = new ArrayList<>(Jvm.replica(installation, share(id)));
+    options.addAll(new ClassArchives(installation, share(id)).option());
     options.addAll(Jvm.userOptions(installation));
     options.add("-Dsynod.stdout=OFF");
     options.addAll(processes.marks(id));
@@ -156,7 +159,11 @@ final class Replicas {
     String served = "";
     boolean allServe = true;
     boolean hasDiverged = false;
-    while (!open.isEmpty() && !serving.isTooLate(began)) {
+    long progressAt = began;
+    while (!open.isEmpty() && !serving.isTooLate(progressAt)) {
+      if (!Logs.starts(installation.run().resolve("logs")).isEmpty()) {
+        progressAt = System.nanoTime();
+      }
       for (Map.Entry<String, Started> entry : List.copyOf(open.entrySet())) {
         String id = entry.getKey();
         Listen at = member(id).listen();

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
@@ -60,16 +61,20 @@ final class TrainingLoad {
    * @return the number of replies that were errors
    */
   static int run(int port, Duration length) throws IOException {
-    try (Socket socket = new Socket("127.0.0.1", port)) {
+    try (Socket socket = connect(port)) {
       return new TrainingLoad(socket).repeat(length);
     }
   }
 
   /** Asks a replica to lead. A refusal only makes the archive less complete. */
   static void lead(int port) throws IOException {
-    try (Socket socket = new Socket("127.0.0.1", port)) {
+    try (Socket socket = connect(port)) {
       var unused = new TrainingLoad(socket).send("SYNOD|LEAD", 1);
     }
+  }
+
+  private static Socket connect(int port) throws IOException {
+    return new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port);
   }
 
   private int repeat(Duration length) throws IOException {

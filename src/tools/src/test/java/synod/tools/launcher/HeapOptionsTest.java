@@ -46,6 +46,33 @@ class HeapOptionsTest {
         options.stream().filter(one -> one.matches(".*(RAM.*|GC)")).toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "-XX:+UseParallelGC, true",
+    "-XX:+UseSerialGC, true",
+    "-XX:+UseSerialGC -XX:NewRatio=9, false",
+    "-XX:+UseSerialGC -Xmx1g, false",
+    "-XX:+UseZGC, false"
+  })
+  void theOldGenerationOfAChosenCollectorHoldsAFullState(String given, boolean shrinksTheYoung) {
+    List<String> options = new HeapOptions(given, () -> 32L << 30).options(Share.ALONE);
+
+    assertEquals(shrinksTheYoung, options.contains("-Xmn64m"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "32, '', ''",
+    "48, '', -XX:-UseCompressedOops",
+    "48, -Xmx31g, ''",
+    "8, -Xss1m -XX:+UseCompactObjectHeaders, -XX:+UseCompactObjectHeaders"
+  })
+  void anArchiveIsRecordedWithTheLayoutOfTheReplica(long gibibytes, String given, String layout) {
+    List<String> options = new HeapOptions(given, () -> gibibytes << 30).layout(Share.ALONE);
+
+    assertEquals(layout, String.join(" ", options));
+  }
+
   @Test
   void replicasOnOneHostShareIt(@TempDir Path directory) throws IOException, BadSettings {
     String ports = "artery-port = 255%1$d, link-port = 256%1$d, client-port = 700%1$d";
