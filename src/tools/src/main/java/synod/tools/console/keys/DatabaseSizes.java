@@ -19,7 +19,7 @@ public final class DatabaseSizes {
   /** The server must be in database 0, and is there afterwards. */
   static List<Integer> used(Pipeline server) throws Command.Failed {
     Optional<SortedMap<Integer, Long>> told = recent(server);
-    if (told.filter(SortedMap::isEmpty).isPresent()) {
+    if (told.isPresent() && told.get().isEmpty()) {
       // After a failover, INFO may have reached a replica that loads a snapshot and has no keys.
       told = recent(server);
     }
