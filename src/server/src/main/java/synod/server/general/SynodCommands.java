@@ -211,27 +211,15 @@ public final class SynodCommands {
   }
 
   /** Parses {@code [from] [count]}. Without {@code from} it answers the newest slots. */
-  private void answerSlots(Call call, int defaultCount, SlotReader slots) {
-    long from = call.size() > 2 ? slotArgument(call, 2) : 0;
-    long asked = call.size() > 3 ? slotArgument(call, 3) : defaultCount;
-    if (call.size() > 4) {
-      throw badSlots(call);
+  private void answerSlots(Call call, int byDefault, SlotReader slots) {
+    long from = call.size() > 2 ? Decimal.parseUnsigned(call.argument(2)).orElse(-1) : 0;
+    long asked = call.size() > 3 ? Decimal.parseUnsigned(call.argument(3)).orElse(-1) : byDefault;
+    if (call.size() > 4 || from < 0 || asked < 0) {
+      throw CommandError.of("SYNOD " + call.text(1) + " [from] [count] takes a slot and a number");
     }
     int count = (int) Math.min(asked, Integer.MAX_VALUE);
     long first = call.size() > 2 ? from : replica.status().applied() - count + 1;
     call.answerAsync(() -> Reply.texts(slots.lines(Math.max(1, first), count).toList()));
-  }
-
-  private static long slotArgument(Call call, int index) {
-    long number = Decimal.parseUnsigned(call.argument(index)).orElse(-1);
-    if (number < 0) {
-      throw badSlots(call);
-    }
-    return number;
-  }
-
-  private static CommandError badSlots(Call call) {
-    return CommandError.of("SYNOD " + call.text(1) + " [from] [count] takes a slot and a number");
   }
 
   private void audit(Call call) {

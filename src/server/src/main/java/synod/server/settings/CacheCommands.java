@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -22,7 +21,6 @@ import synod.store.caches.Cache;
 import synod.store.caches.Caches;
 import synod.store.log.Command.OfCaches;
 import synod.store.log.EvictionPolicy;
-import synod.store.log.Outcome;
 
 /**
  * Shows and changes the caches. Unlike other settings they are in the log, so one command changes
@@ -140,28 +138,25 @@ public final class CacheCommands {
     write(call, new OfCaches.SetPolicy(policy), done);
   }
 
-  /** The error while the version before may still return, which cannot read these commands. */
-  Optional<CommandError> refusal() {
-    int level = replica.level();
-    return level == 0 || level >= Level.CACHES ? Optional.empty() : Optional.of(tooNew());
+  /** Whether the version before may still return, which cannot read these commands. */
+  boolean awaitsUpgrade() {
+    return replica.level() != 0 && replica.level() < Level.CACHES;
   }
 
-  private static CommandError tooNew() {
+  static CommandError tooNew() {
     return CommandError.of(
         "eviction is new in this version: 'upgrade finish' in the console permits it");
   }
 
   /** Only a replica that has caught up knows the level. */
   private void write(Call call, OfCaches command, UnaryOperator<Reply> done) {
-    replica.read(
-        read -> {
-          if (read instanceof Outcome.NotDone refusal) {
-            call.answer(Outcomes.notDone(refusal));
-          } else if (replica.level() < Level.CACHES) {
-            call.answer(tooNew().reply());
-          } else {
-            replica.write(command, Outcomes.to(call, done));
-          }
-        });
+    replica.read(Outcomes.ifDone(call, read -> writeAtLevel(call, command, done)));
+  }
+
+  private void writeAtLevel(Call call, OfCaches command, UnaryOperator<Reply> done) {
+    if (replica.level() < Level.CACHES) {
+      throw tooNew();
+    }
+    replica.write(command, Outcomes.to(call, done));
   }
 }

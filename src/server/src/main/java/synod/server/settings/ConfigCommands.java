@@ -206,11 +206,10 @@ public final class ConfigCommands {
 
   /** A level without caches has no other policy than {@code noeviction}, so that needs no slot. */
   private Optional<EvictionPolicy> policyToWrite(Call call) {
-    Optional<CommandError> refusal = caches.refusal();
-    if (refusal.isPresent() && changesPolicy(call)) {
-      throw refusal.get();
+    if (caches.awaitsUpgrade() && changesPolicy(call)) {
+      throw CacheCommands.tooNew();
     }
-    return policy(call).filter(policy -> refusal.isEmpty());
+    return policy(call).filter(policy -> !caches.awaitsUpgrade());
   }
 
   /** In Redis, notifications are off unless the flags name one of their two kinds of channels. */
