@@ -2,8 +2,11 @@ package synod.server.monitoring;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -40,6 +43,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
   private final ReplicaId self;
   private final ServerStats totals;
   private final CommandTable commands;
+  private final Map<String, Optional<CommandSpec>> scripted = new HashMap<>();
   private final List<Consumer<String>> listeners = new ArrayList<>();
   private final ArrayDeque<SlowCommand> slow = new ArrayDeque<>();
   private final LatencySpikes spikes = new LatencySpikes();
@@ -209,11 +213,13 @@ public final class CommandMonitor implements StoreEvents.Listener {
   }
 
   private void count(String name, CalledCommands.Count count) {
+    Optional<CommandSpec> spec = scripted.computeIfAbsent(name, this::find);
+    spec.ifPresent(known -> known.stats().recordScripted(count.calls(), count.failed()));
+  }
+
+  private Optional<CommandSpec> find(String name) {
     List<Bytes> words = Stream.of(name.split(" ")).map(Bytes::utf8).toList();
-    commands
-        .find(words.get(0))
-        .ifPresent(
-            spec -> spec.resolve(words).stats().recordScripted(count.calls(), count.failed()));
+    return commands.find(words.get(0)).map(spec -> spec.resolve(words));
   }
 
   @Override

@@ -11,6 +11,7 @@ import synod.commands.Database;
 import synod.commands.Database.DataType;
 import synod.commands.Reply;
 import synod.commands.usage.LockClaim;
+import synod.commands.usage.Usage;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Client;
@@ -52,15 +53,12 @@ public final class LockHolders {
     if (call.written().isEmpty() || reply instanceof Reply.Failure) {
       return;
     }
-    Optional<LockClaim.Finder> claims =
-        call.spec().orElseThrow().resolve(call.arguments()).usage().claim();
-    if (claims.isPresent()) {
-      claims
-          .get()
-          .find(new Arguments(call.arguments()), reply)
-          .filter(claim -> claim.key().size() <= MAX_BYTES)
-          .ifPresent(claim -> remember(call.database(), claim, call.client()));
-    }
+    Usage usage = call.spec().orElseThrow().resolve(call.arguments()).usage();
+    usage
+        .claim()
+        .flatMap(claims -> claims.find(new Arguments(call.arguments()), reply))
+        .filter(claim -> claim.key().size() <= MAX_BYTES && !claim.owners().isEmpty())
+        .ifPresent(claim -> remember(call.database(), claim, call.client()));
   }
 
   private void remember(int database, LockClaim claim, Client client) {
