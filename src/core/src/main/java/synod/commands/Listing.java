@@ -1,6 +1,5 @@
 package synod.commands;
 
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +15,7 @@ import synod.base.Rules;
  * the items and notes where each page begins, and the page is read again when it is needed.
  * Otherwise all items are one page, within the limit of a reply. Not safe for several threads.
  */
-public final class Listing extends AbstractList<Reply> implements Reply.LazyItems {
+public final class Listing extends Reply.LazyItems {
   /** A page ends after so many elements, wanted or not, or so many bytes. */
   private static final int PAGE_ELEMENTS = 2048;
 

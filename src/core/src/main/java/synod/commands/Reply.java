@@ -1,5 +1,6 @@
 package synod.commands;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,10 +158,13 @@ public sealed interface Reply {
     return new Pairs(flat);
   }
 
-  /** Items of an aggregate that are read when they are asked for. */
-  interface LazyItems {
+  /**
+   * Items of an aggregate that are read when they are asked for. Each reply is tested for this
+   * type, and a test for an interface that fails is slow on JDK 17.
+   */
+  abstract class LazyItems extends AbstractList<Reply> {
     /** The most bytes that are in memory at a time. */
-    long memory();
+    public abstract long memory();
   }
 
   /** The items of an aggregate; none for other replies. */

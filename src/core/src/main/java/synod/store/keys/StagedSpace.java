@@ -36,7 +36,7 @@ final class StagedSpace {
   /** The slot has deleted all keys. It then pays for each key that it looks at. */
   private final boolean isCleared;
 
-  private final Map<Bytes, StagedKey> keys = new LinkedHashMap<>();
+  private final Map<Bytes, StagedKey> keys;
 
   /** Those of them that may differ from their records in the tables. */
   private final List<StagedKey> unwritten = new ArrayList<>(4);
@@ -52,6 +52,7 @@ final class StagedSpace {
     this.space = space;
     this.owner = owner;
     this.isCleared = isCleared;
+    this.keys = slot.isReadOnly() ? new LinkedHashMap<>(2) : new LinkedHashMap<>();
   }
 
   Keyspace slot() {

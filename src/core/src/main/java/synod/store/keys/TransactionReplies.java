@@ -1,6 +1,5 @@
 package synod.store.keys;
 
-import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,7 @@ import synod.store.log.ReplyCodec;
  * first pass finds out whether a command needs a slot, and keeps only the replies that took much
  * work for their size. The others are read again when the client takes them.
  */
-final class TransactionReplies extends AbstractList<Reply> implements Reply.LazyItems {
+final class TransactionReplies extends Reply.LazyItems {
   /** A reply is read again on the event loop if that takes at most so many steps a byte. */
   private static final int STEPS_PER_BYTE = 4;
 

@@ -51,7 +51,7 @@ final class ConnectionReader {
     this.shared = shared;
     this.allocator = allocator;
     this.memory = connection.client().memory();
-    this.reader = new RequestReader(shared.requestLimits(), memory);
+    this.reader = new RequestReader(shared.requestLimits().get(), memory);
     this.decoder = new RequestDecoder(reader);
   }
 
@@ -108,6 +108,7 @@ final class ConnectionReader {
   }
 
   private void append(ByteBuf bytes) {
+    reader.setLimits(shared.requestLimits().get());
     current =
         ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(
             allocator, current.discardSomeReadBytes(), bytes);

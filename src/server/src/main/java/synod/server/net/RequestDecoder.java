@@ -94,18 +94,17 @@ final class RequestDecoder {
   /** Returns whether the line has arrived whole. */
   private boolean decodeLine(ByteBuf in) {
     byte type = in.getByte(in.readerIndex());
-    boolean hasLength = type == '*' || type == '$';
-    int max = hasLength ? MAX_NUMBER : MAX_INLINE;
-    int length = in.bytesBefore(Math.min(max, in.readableBytes()), (byte) '\n');
+    if (type == '*' || type == '$') {
+      return decodeLength(in, type);
+    }
+    int length = in.bytesBefore(Math.min(MAX_INLINE, in.readableBytes()), (byte) '\n');
     if (length < 0) {
-      if (in.readableBytes() >= max) {
-        throw new ProtocolError(hasLength ? invalid(type) : "too big inline request");
+      if (in.readableBytes() >= MAX_INLINE) {
+        throw new ProtocolError("too big inline request");
       }
       return false;
     }
     switch (type) {
-      case '*' -> reader.beginRequest(number(in, length));
-      case '$' -> beginString(number(in, length));
       case '+', '-', ':' -> throw new ProtocolError("expected '*' or an inline command");
       case TLS -> throw new ProtocolError("this port does not speak TLS");
       default -> reader.readInline(text(in, length));
@@ -114,39 +113,37 @@ final class RequestDecoder {
     return true;
   }
 
-  private void beginString(long length) {
-    if (length < 0 || length > MAX_STRING) {
-      throw new ProtocolError(invalid((byte) '$'));
-    }
-    missing = (int) length;
-    reader.beginArgument(missing);
-  }
-
   private static String text(ByteBuf in, int length) {
     String line = in.toString(in.readerIndex(), length, StandardCharsets.UTF_8);
     return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
   }
 
-  /** Parses the number between the type and CR in a line of this length, without its LF. */
-  private static long number(ByteBuf in, int length) {
+  /** Reads a type and a number in one pass. Returns whether their line has arrived whole. */
+  private boolean decodeLength(ByteBuf in, byte type) {
     int start = in.readerIndex();
-    int end = start + length - 1;
-    boolean negative = length > 2 && in.getByte(start + 1) == '-';
+    int end = Math.min(start + MAX_NUMBER, in.writerIndex());
+    boolean negative = type == '*' && start + 1 < end && in.getByte(start + 1) == '-';
     int from = start + (negative ? 2 : 1);
-    boolean isValid = end > from && in.getByte(end) == '\r';
+    int at = from;
     long number = 0;
-    for (int i = from; i < end && isValid; i++) {
-      int digit = in.getByte(i) - '0';
-      isValid = digit >= 0 && digit <= 9;
+    for (int digit; at < end && (digit = in.getByte(at) - '0') >= 0 && digit <= 9; at++) {
       number = number * 10 + digit;
     }
-    if (!isValid) {
-      throw new ProtocolError(invalid(in.getByte(start)));
+    boolean isWhole = at + 2 <= end;
+    if (!isWhole && end - start < MAX_NUMBER && (at == end || in.getByte(at) == '\r')) {
+      return false;
     }
-    return negative ? -number : number;
-  }
-
-  private static String invalid(byte type) {
-    return type == '*' ? "invalid multibulk length" : "invalid bulk length";
+    boolean isInRange = type == '*' || (number >= 0 && number <= MAX_STRING);
+    if (!isWhole || at == from || in.getShort(at) != ReplyEncoder.CRLF || !isInRange) {
+      throw new ProtocolError(type == '*' ? "invalid multibulk length" : "invalid bulk length");
+    }
+    in.readerIndex(at + 2);
+    if (type == '*') {
+      reader.beginRequest(negative ? -number : number);
+    } else {
+      missing = (int) number;
+      reader.beginArgument(missing);
+    }
+    return true;
   }
 }

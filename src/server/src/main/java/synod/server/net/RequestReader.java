@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.heap.Account;
@@ -40,7 +39,6 @@ final class RequestReader {
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final byte[] NOTHING = {};
 
-  private final Supplier<RequestLimits> presentLimits;
   private final Share memory;
   private RequestLimits limits;
   private List<Bytes> arguments = new ArrayList<>();
@@ -58,10 +56,13 @@ final class RequestReader {
   private boolean isWaiting;
   private long waitsSince;
 
-  RequestReader(Supplier<RequestLimits> limits, Share memory) {
-    this.presentLimits = limits;
-    this.limits = limits.get();
+  RequestReader(RequestLimits limits, Share memory) {
+    this.limits = limits;
     this.memory = memory;
+  }
+
+  void setLimits(RequestLimits present) {
+    limits = present;
   }
 
   /** Of the arguments that have arrived. */
@@ -76,7 +77,6 @@ final class RequestReader {
     if (length > Integer.MAX_VALUE) {
       throw new ProtocolError("invalid multibulk length");
     }
-    limits = presentLimits.get();
     refuse(limits.refusalOfCount(length));
     missingArguments = (int) Math.max(0, length);
   }
