@@ -311,7 +311,7 @@ class EvictionTest {
     }
 
     assertEquals(Optional.empty(), audit.flaw());
-    assertTrue(audit.memory() <= state.store.tables().withoutKeys().footprint());
+    assertTrue(audit.memory() <= state.store.tables().withoutKeys().copy().footprint());
   }
 
   @Test
