@@ -16,8 +16,13 @@ import synod.diagnostics.RoleName;
 class MembersIT {
   private static final int ENOUGH = 50;
 
-  /** In ms. An election takes longer. */
-  private static final long LONGEST_GAP = 1_000;
+  /**
+   * An election takes longer. A change that needed one would need it each time, whereas a busy
+   * machine delays single changes. So this bounds the median.
+   */
+  private static final long USUAL_GAP_MS = 1_000;
+
+  private static final long LONGEST_GAP_MS = 5_000;
 
   private static void awaitPuts(Writers writers, Processes processes) {
     long now = System.nanoTime();
@@ -69,6 +74,7 @@ class MembersIT {
       Away away = new Away(processes);
       try (Writers writers = new Writers(processes, "replace")) {
         awaitPuts(writers, processes);
+        List<Long> gaps = new ArrayList<>();
         for (int id : Processes.ALL) {
           away.wipe(id);
           processes.start(id);
@@ -86,8 +92,12 @@ class MembersIT {
           awaitPuts(writers, processes);
           long gap = writers.longestGapMsSince(began);
           System.out.println("replica " + id + " replaced, longest gap " + gap + " ms");
-          assertTrue(gap < LONGEST_GAP, () -> "a gap of " + gap + " ms\n" + processes.lastLines());
+          assertTrue(
+              gap < LONGEST_GAP_MS, () -> "a gap of " + gap + " ms\n" + processes.lastLines());
+          gaps.add(gap);
         }
+        long median = gaps.stream().sorted().toList().get(gaps.size() / 2);
+        assertTrue(median < USUAL_GAP_MS, () -> "gaps of " + gaps + "\n" + processes.lastLines());
         away.endEqual(writers);
       }
     }

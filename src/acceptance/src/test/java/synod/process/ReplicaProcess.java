@@ -91,6 +91,8 @@ final class ReplicaProcess implements AutoCloseable {
     command.add("-XX:+UseSerialGC");
     command.add("-XX:TieredStopAtLevel=1");
     command.add("-XX:+ExitOnOutOfMemoryError");
+    // As the launcher does. The counters are a mapped file, so a busy disk could stop the JVM.
+    command.add("-XX:-UsePerfData");
     // As the launcher does, for a quick start.
     command.add("-XX:MetaspaceSize=128m");
     command.add("-XX:C1MaxInlineSize=8");
