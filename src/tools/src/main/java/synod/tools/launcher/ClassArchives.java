@@ -84,11 +84,16 @@ final class ClassArchives {
   }
 
   private boolean doFit() throws IOException {
-    Path fits = directory.resolve("fits");
-    return areShipped
-        ? layout.isEmpty()
-        : Files.isReadable(fits)
-            && new String(Files.readAllBytes(fits), UTF_8).strip().equals(wanted());
+    return areShipped ? layout.isEmpty() : madeFor().equals(wanted());
+  }
+
+  /** Empty if that is unknown. Another start may delete the file at any moment. */
+  private String madeFor() {
+    try {
+      return new String(Files.readAllBytes(directory.resolve("fits")), UTF_8).strip();
+    } catch (IOException missingOrUnreadable) {
+      return "";
+    }
   }
 
   /** Makes the archives anew if they are missing or do not fit. */
