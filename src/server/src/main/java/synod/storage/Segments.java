@@ -88,7 +88,7 @@ final class Segments implements AutoCloseable {
     while (inUse.getFirst().number() < number && released < bytes) {
       Segment old = inUse.removeFirst();
       released += old.size();
-      if (spare.isEmpty() && old.size() <= segmentBytes && !old.hasGrownAtOnce) {
+      if (spare.isEmpty() && old.size() <= segmentBytes) {
         spare = Optional.of(old.renumber(inUse.getLast().number() + 1));
       } else {
         old.delete();
@@ -111,8 +111,7 @@ final class Segments implements AutoCloseable {
    *
    * <p>The file grows page by page. Since Linux 6.16, ext4 keeps a larger write together in the
    * page cache, and each later sync of a few bytes there would write all of it again: 1 MiB for a
-   * group of 100 bytes. Only a large group adds all its full pages with one write. Nothing writes
-   * these again, since such a file is not reused.
+   * group of 100 bytes.
    */
   static final class Segment implements AutoCloseable {
     private static final int ZEROS = 1 << 20;
@@ -130,7 +129,6 @@ final class Segments implements AutoCloseable {
     private long length;
     private long highest;
     private boolean isReopened;
-    private boolean hasGrownAtOnce;
     private volatile boolean released;
 
     private Segment(long number, Path path, FileChannel file, long length) {
@@ -215,11 +213,10 @@ final class Segments implements AutoCloseable {
         if (isReopened) {
           cutTail();
         }
-        hasGrownAtOnce |= !isSmall && offset + group.remaining() > length;
-        extend(write(group, offset, isSmall), slot);
+        extend(write(group, offset), slot);
         if (end > length) {
           long zeros = isSmall ? Math.min(ZEROS, segmentBytes - end) : 0;
-          length = zeros > 0 ? write(ByteBuffer.allocate((int) zeros), end, true) : end;
+          length = zeros > 0 ? write(ByteBuffer.allocate((int) zeros), end) : end;
         }
         return offset;
       } catch (IOException e) {
@@ -235,13 +232,11 @@ final class Segments implements AutoCloseable {
     }
 
     /** Returns the offset after the bytes. */
-    private long write(ByteBuffer bytes, long offset, boolean byPages) throws IOException {
+    private long write(ByteBuffer bytes, long offset) throws IOException {
       int limit = bytes.limit();
       long next = offset;
-      long fullPages = (offset + bytes.remaining()) / PAGE * PAGE;
-      long together = byPages ? length : Math.max(length, fullPages);
       while (bytes.position() < limit) {
-        long atOnce = next < together ? together - next : PAGE - next % PAGE;
+        long atOnce = next < length ? length - next : PAGE - next % PAGE;
         bytes.limit((int) Math.min(limit, bytes.position() + atOnce));
         next += file.write(bytes, next);
       }
