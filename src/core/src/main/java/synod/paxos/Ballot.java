@@ -48,6 +48,17 @@ public record Ballot(long round, ReplicaId replica) implements Comparable<Ballot
     return byRound != 0 ? byRound : replica.compareTo(that.replica);
   }
 
+  // Written out for the same reason as those of ReplicaId.
+  @Override
+  public boolean equals(Object that) {
+    return that instanceof Ballot ballot && round == ballot.round && replica.equals(ballot.replica);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * Long.hashCode(round) + replica.hashCode();
+  }
+
   public boolean isAbove(Ballot that) {
     return compareTo(that) > 0;
   }

@@ -14,9 +14,9 @@ public final class EpochGate {
   private volatile Inside inside;
   private Optional<Envelope<?>> early = Optional.empty();
 
-  private record Inside(Epoch epoch, long mark, List<ReplicaId> members) {
+  private record Inside(Epoch epoch, long mark, List<ReplicaId> members, Members voters) {
     static Inside of(Epoch epoch) {
-      return new Inside(epoch, epoch.mark(), epoch.ids());
+      return new Inside(epoch, epoch.mark(), epoch.ids(), epoch.voters());
     }
   }
 
@@ -38,6 +38,11 @@ public final class EpochGate {
 
   public Epoch epoch() {
     return inside.epoch();
+  }
+
+  /** See {@link Epoch#voters}, which sorts them with each call. */
+  public Members voters() {
+    return inside.voters();
   }
 
   /** See {@link Epoch#mark}. */

@@ -23,7 +23,7 @@ final class CutOffWatch {
       implements Isolation.View {
     @Override
     public Members voters() {
-      return parts.membership().epoch().voters();
+      return parts.membership().gate().voters();
     }
 
     @Override

@@ -64,7 +64,11 @@ final class Isolation {
     long passed = Math.min(now - checkedAt.orElse(now), suspectMs / LEAST_CHECKS);
     checkedAt = OptionalLong.of(now);
     List<ReplicaId> voters = view.voters().replicas();
-    voters.stream().filter(view::reaches).forEach(running::add);
+    for (ReplicaId voter : voters) {
+      if (view.reaches(voter)) {
+        running.add(voter);
+      }
+    }
     running.removeIf(peer -> peer.equals(self) || !voters.contains(peer) || view.hasEnded(peer));
     inDoubtMs = isInDoubt() ? inDoubtMs + passed : 0;
     if (isServed() || !othersMayServe()) {
@@ -82,13 +86,13 @@ final class Isolation {
 
   /** A leader in reach ends a cut at once, also between two checks. */
   Contact contact() {
+    if (isServed()) {
+      return Contact.IN_TOUCH;
+    }
     boolean isInDoubt = isInDoubt();
     boolean hasLasted =
         (isInDoubt && inDoubtMs >= suspectMs)
             || withLeaderOutOfReachMs >= PATIENCE_WITH_LEADER * suspectMs;
-    if (isServed()) {
-      return Contact.IN_TOUCH;
-    }
     return hasLasted ? Contact.CUT_OFF : isInDoubt ? Contact.IN_DOUBT : Contact.IN_TOUCH;
   }
 
@@ -103,8 +107,12 @@ final class Isolation {
     return reached() < Math.max(quorums.phase1(), quorums.phase2()) && othersMayServe();
   }
 
-  private long reached() {
-    return view.voters().replicas().stream().filter(view::reaches).count();
+  private int reached() {
+    int reached = 0;
+    for (ReplicaId voter : view.voters().replicas()) {
+      reached += view.reaches(voter) ? 1 : 0;
+    }
+    return reached;
   }
 
   private boolean othersMayServe() {
