@@ -40,6 +40,14 @@ final class Hooks {
     return isWanted;
   }
 
+  boolean wantCommands() {
+    boolean isWanted = false;
+    for (Follower follower : followers) {
+      isWanted |= follower.wantsCommands();
+    }
+    return isWanted;
+  }
+
   void ran(Command command, long version) {
     for (Follower follower : followers) {
       follower.ran(command, version);

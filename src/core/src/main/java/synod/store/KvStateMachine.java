@@ -131,6 +131,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     /** A command has run, and its changes will have this version. Its slot is not applied yet. */
     default void ran(Command command, long version) {}
 
+    /** Whether the next slot must call {@link #ran}. */
+    default boolean wantsCommands() {
+      return false;
+    }
+
     /** Whether the events of the next slot must have its keyspace notifications. */
     default boolean wantsNotifications() {
       return false;

@@ -21,6 +21,7 @@ final class SlotCommands {
   private final Hooks hooks;
   private final InterimState interim;
   private final SlotWork work;
+  private final boolean tellsCommands;
 
   SlotCommands(StagedSlot slot, Hooks hooks, TableReader reader) {
     this.slot = slot;
@@ -28,6 +29,7 @@ final class SlotCommands {
     this.hooks = hooks;
     this.interim = new InterimState(keys, reader);
     this.work = new SlotWork(keys.rules());
+    this.tellsCommands = hooks.wantCommands();
   }
 
   /** Ends a command that is deferred. It is an exception, so that no session saves an answer. */
@@ -85,7 +87,9 @@ final class SlotCommands {
     if (called != null) {
       hooks.scriptsCalled(OptionalLong.of(id.session()), called);
     }
-    hooks.ran(command, keys.nextVersion());
+    if (tellsCommands) {
+      hooks.ran(command, keys.nextVersion());
+    }
     slot.makeRoom();
     return answer;
   }

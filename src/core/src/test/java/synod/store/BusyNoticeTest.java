@@ -40,6 +40,11 @@ final class BusyNoticeTest {
               }
 
               @Override
+              public boolean wantsCommands() {
+                return true;
+              }
+
+              @Override
               public void ran(Command command, long version) {
                 EVENTS.add("ran");
               }

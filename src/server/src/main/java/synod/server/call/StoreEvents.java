@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -122,10 +121,13 @@ public final class StoreEvents implements KvStateMachine.Follower {
   // ---------------------------------------------------------------- during apply
 
   @Override
+  public boolean wantsCommands() {
+    return any(Listener::wantsCommands);
+  }
+
+  @Override
   public void ran(Command command, long version) {
-    if (any(Listener::wantsCommands)) {
-      post(() -> tell(listener -> listener.ran(command, version)));
-    }
+    post(() -> tell(listener -> listener.ran(command, version)));
   }
 
   @Override
@@ -156,9 +158,10 @@ public final class StoreEvents implements KvStateMachine.Follower {
       return;
     }
     if (queuedBytes <= MAX_VALUE_BYTES) {
-      post(events, Listener::applied);
+      post(events.memory(), listener -> listener.applied(events));
     } else if (accounts.hasRoom(Account.RESULTS, 0)) {
-      post(events.withoutValues(), Listener::appliedWithoutValues);
+      SlotEvents bare = events.withoutValues();
+      post(bare.memory(), listener -> listener.appliedWithoutValues(bare));
     } else if (!hasOverflowed) {
       hasOverflowed = true;
       post(
@@ -191,10 +194,6 @@ public final class StoreEvents implements KvStateMachine.Follower {
       }
     }
     return false;
-  }
-
-  private void post(SlotEvents events, BiConsumer<Listener, SlotEvents> how) {
-    post(events.memory(), listener -> how.accept(listener, events));
   }
 
   private void post(long bytes, Consumer<Listener> event) {

@@ -42,6 +42,11 @@ final class SlotMatcher implements KvStateMachine.Follower {
   }
 
   @Override
+  public boolean wantsCommands() {
+    return true;
+  }
+
+  @Override
   public void ran(Command command, long version) {
     commands.add(new RanCommand(command, version, trace.take()));
   }
