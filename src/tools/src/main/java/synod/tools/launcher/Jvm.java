@@ -52,6 +52,11 @@ final class Jvm {
             "-XX:FreqInlineSize=120",
             // The first compiler inlines less, too, which saves a twentieth of a start.
             "-XX:C1MaxInlineSize=8",
+            // New objects miss the processor's cache. Fetching their memory earlier, and for
+            // writing, saves about a thirtieth of a replica's time.
+            "-XX:AllocatePrefetchDistance=512",
+            "-XX:AllocatePrefetchInstr=3",
+            "-XX:AllocateInstancePrefetchLines=2",
             // Flight recorder events of libraries cost each start a third of a second.
             "-Dakka.java-flight-recorder.enabled=false",
             "-Dio.netty.jfr.enabled=false",
