@@ -51,7 +51,9 @@ final class ReplicaHealth {
             () ->
                 machine.fixedMemory()
                     + waste(machine.regionWaste() - machine.caches().wasteBytes()),
-            () -> capacities.least().maxMemory(),
+            () ->
+                Math.min(
+                    capacities.own().maxMemory(), capacities.stored().get().agreed().maxMemory()),
             disk);
     this.leaderless =
         new LeaderlessWarning(parts.settings().liveness().suspect(), millis(), LOG::warn);

@@ -4,7 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,10 +48,8 @@ public final class ChangeHistory {
   /** A later change has this version at least. */
   private long next;
 
-  /** The event of the last change, as text and encoded. */
-  private String name = "";
-
-  private Bytes event = Bytes.EMPTY;
+  /** The encoded names of the events so far. The commands have some dozens. */
+  private final Map<String, Bytes> events = new LinkedHashMap<>();
 
   private static final class Segment {
     private final byte[] array;
@@ -106,10 +106,7 @@ public final class ChangeHistory {
       if (change.isSuperseded()) {
         continue;
       }
-      if (!change.event().equals(name)) {
-        name = change.event();
-        event = Bytes.utf8(name);
-      }
+      Bytes event = events.computeIfAbsent(change.event(), Bytes::utf8);
       int size = sizeOf(change, event);
       Segment segment = withRoom(size);
       encode(change, event, new ByteWriter(segment.array, segment.end));

@@ -300,7 +300,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       writer.writeEvents(subscriptions, client.protocol());
     }
     inBatch = false;
-    channel.flush();
+    if (writer.unsentBytes() > 0 || writer.hasEnded()) {
+      channel.flush();
+    }
     updateAutoRead();
     boolean hasMoreInput = input.hasBacklog() && parses();
     if (hasMoreInput || (writer.hasHadTurn() && requests.isReady())) {

@@ -96,6 +96,6 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
 
   /** The first argument is the script, the function or the key. */
   private static int kindOfLong(List<Bytes> call) {
-    return call.subList(0, Math.min(2, call.size())).hashCode();
+    return 31 * call.get(0).hashCode() + (call.size() > 1 ? call.get(1).hashCode() : 0);
   }
 }
