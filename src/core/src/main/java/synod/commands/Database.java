@@ -217,6 +217,9 @@ public interface Database {
     /** Whether the store has room for a script that adds data. */
     boolean hasRoom();
 
+    /** Ends a script that lacks the memory, or else the steps, for its global variables. */
+    RuntimeException cannotBegin(boolean lacksMemory);
+
     /** The bytes that the state takes, as all replicas count them. */
     long usedMemory();
 

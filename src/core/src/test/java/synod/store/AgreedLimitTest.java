@@ -353,4 +353,33 @@ class AgreedLimitTest {
     assertTrue(inLog.contains(CommandLimits.MEMORY), inLog);
     assertTrue(asRead.contains(CommandLimits.MEMORY), asRead);
   }
+
+  @Test
+  void aLibraryWithoutTheMemoryToBeginIsRefusedByItsLimit() {
+    var limits = new CommandLimits(1_000_000, MIB, 10);
+    String load = "function load #!lua~name=l\nredis.register_function('f',function()end)";
+
+    String answer = answerAt(Level.NEWEST, limits, load);
+
+    assertTrue(answer.contains(CommandLimits.MEMORY), answer);
+    assertEquals(FAULT, answerAt(8, limits, load));
+  }
+
+  @Test
+  void aScriptWithoutTheStepsToBeginIsRefusedByItsLimit() {
+    var limits = new CommandLimits(1, MIB, MIB);
+
+    String answer = answerAt(Level.NEWEST, limits, "eval return~1 0");
+
+    assertTrue(answer.contains(CommandLimits.STEPS), answer);
+  }
+
+  private static final String FAULT = "ERR a fault of Synod, see its log file; nothing has changed";
+
+  private static String answerAt(int level, CommandLimits limits, String request) {
+    StateMachineFixture log = new StateMachineFixture();
+    Capacity capacity = new Capacity(MIB, 1L << 30, MIB, limits);
+    log.applyAt(level, new Command.Announce(new ReplicaId(1), capacity));
+    return StateMachineFixture.shown(log.applyAt(level, 0, StateMachineFixture.command(request)));
+  }
 }

@@ -71,16 +71,20 @@ final class ScriptRun {
 
   private ScriptRun(Database database, boolean isReadOnly, long steps, TableTemplate globals) {
     this.database = database;
-    this.run =
-        new LuaRun(
-            new LuaRun.Limits(Math.max(0, steps), database.workingMemory(), DEPTH),
-            database.random(Integer.MAX_VALUE),
-            database.rules(),
-            globals);
+    this.run = begin(database, steps, globals);
     run.reportTo(database::expectWork);
     this.values = new ScriptValues(run, database);
     this.calls = new ScriptCalls(database, run, isReadOnly);
     this.redis = new RedisTable(database, run, values, calls);
+  }
+
+  private static LuaRun begin(Database database, long steps, TableTemplate globals) {
+    LuaRun.Limits limits = new LuaRun.Limits(Math.max(0, steps), database.workingMemory(), DEPTH);
+    try {
+      return new LuaRun(limits, database.random(Integer.MAX_VALUE), database.rules(), globals);
+    } catch (BudgetExceeded limit) {
+      throw database.scripts().cannotBegin(limit.isOfMemory());
+    }
   }
 
   /** Throws a {@link CommandError} if the script exceeds its limits. */

@@ -36,8 +36,6 @@ import synod.store.tables.TooLongForLock;
 
 /** Runs commands that come as arguments: single ones, transactions, and those that scripts call. */
 public final class Calls {
-  /** In bytes. With less, a script may fail while it gets its global variables. */
-  private static final int LEAST_OF_SCRIPT = 8192;
 
   private Calls() {}
 
@@ -194,23 +192,11 @@ public final class Calls {
     if (command.usage().kind().isWrite() && keys.side().hasImports()) {
       ImportCommands.checkWrite(command, arguments, keys);
     }
-    if (keys.workingMemory() < LEAST_OF_SCRIPT && command.usage().has(Trait.RUNS_SCRIPT)) {
-      refuseScript(keys);
-    }
     keys.beginCall(command);
     Reply reply = command.function().run(arguments, keys);
     keys.endCall(command);
     keys.ran(command, arguments);
     return reply;
-  }
-
-  /** A slot of an older level goes on, and may answer with a fault. */
-  private static void refuseScript(Keyspace keys) {
-    if (keys.rules().codesRefusals() || keys.isReadOnly()) {
-      throw keys.workingMemory() < keys.limits().maxMemory()
-          ? LimitExceeded.ofHeap(keys.budget().room())
-          : keys.undo().tooLarge();
-    }
   }
 
   private static CommandError unknown(Arguments arguments) {

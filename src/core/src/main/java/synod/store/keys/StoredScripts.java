@@ -13,11 +13,13 @@ import synod.commands.CommandLimits;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Libraries;
+import synod.commands.RefusalCode;
 import synod.commands.script.ServerInScripts;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
+import synod.store.tables.LimitExceeded;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
@@ -193,6 +195,20 @@ public final class StoredScripts implements Database.Scripts {
   @Override
   public boolean hasRoom() {
     return keys.rights().mayGrow();
+  }
+
+  @Override
+  public RuntimeException cannotBegin(boolean lacksMemory) {
+    if (!keys.rules().codesRefusals() && !keys.isReadOnly()) {
+      // A slot of an older level answers with a fault.
+      return new IllegalStateException("the limits are too small for a script to begin");
+    }
+    if (!lacksMemory) {
+      return RefusalCode.COMMAND_STEPS.error(keys.limits().maxSteps());
+    }
+    return keys.workingMemory() < keys.limits().maxMemory()
+        ? LimitExceeded.ofHeap(keys.budget().room())
+        : keys.undo().tooLarge();
   }
 
   @Override
