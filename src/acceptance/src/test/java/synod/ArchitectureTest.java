@@ -232,6 +232,7 @@ class ArchitectureTest {
   void thePackagesOfTheCommandsHaveAnOrder() {
     inOrder(
         "synod.commands",
+        "legacy",
         "table",
         "script",
         "dump",

@@ -36,6 +36,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param answerBytes after so many bytes of answers, a large one is the last of its gateway
    * @param stepsOfPatterns steps after which a message is compared with no more patterns
    * @param stepsOfClaim steps of {@code XCLAIM}, unless the limit of a command is higher
+   * @param itemsAtOnce a command with more items runs in parts
    * @param missingKeys missing keys whose watching the state remembers
    * @param cursors cursors of scripts and transactions whose names the state remembers
    * @param cursorNameBytes it remembers no longer name
@@ -60,6 +61,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       int answerBytes,
       long stepsOfPatterns,
       long stepsOfClaim,
+      int itemsAtOnce,
       int missingKeys,
       int cursors,
       int cursorNameBytes,
@@ -84,6 +86,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* answerBytes= */ since(level, 9, 2 << 20, 0),
           /* stepsOfPatterns= */ 1_000_000,
           /* stepsOfClaim= */ 10_000_000,
+          /* itemsAtOnce= */ since(level, 8, 4096, Integer.MAX_VALUE),
           /* missingKeys= */ 16_384,
           /* cursors= */ since(level, 9, 16_384, 0),
           /* cursorNameBytes= */ since(level, 9, 256, 0),
@@ -286,7 +289,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* libraryBytesPerStep= */ 8,
           /* comparedPerStep= */ 8,
           /* matchedPerStep= */ 2,
-          /* addedMember= */ 150,
+          /* addedMember= */ since(level, 5, 150, 0),
           /* gatheredMember= */ 10,
           /* randomMember= */ 6,
           /* comparison= */ 2,

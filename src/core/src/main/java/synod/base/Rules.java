@@ -66,11 +66,6 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /** A command is refused if its pattern compares too much. */
-  public boolean boundsPatterns() {
-    return level >= Level.ARGUMENTS;
-  }
-
   /** {@code RANDOMKEY} also tells keys apart that begin alike. */
   public boolean spreadsRandomKeys() {
     return level >= Level.ARGUMENTS;

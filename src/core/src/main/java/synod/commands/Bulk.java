@@ -16,9 +16,6 @@ public final class Bulk {
   /** The items of one part. */
   public static final int PART = 512;
 
-  /** Fewer items run at once, and in the order of the request. */
-  private static final int MANY = 4096;
-
   private Bulk() {}
 
   /** For items whose order matters. Returns the sum of the amounts. */
@@ -55,9 +52,9 @@ public final class Bulk {
         });
   }
 
-  /** Whether a command should run so many items in parts. */
+  /** Whether a command should run so many items in parts. Fewer run in the order of the request. */
   public static boolean areMany(long items, Database database) {
-    return items > MANY && database.rules().takesLargeCommands();
+    return items > database.prices().quotas().itemsAtOnce();
   }
 
   /** The same for names whose records may be large. Returns for how many the effect was true. */

@@ -2,7 +2,6 @@ package synod.commands;
 
 import java.util.Locale;
 import java.util.Optional;
-import synod.base.Rules;
 
 /** A command that cannot be done. Nothing has changed. */
 public final class CommandError extends RuntimeException {
@@ -71,8 +70,8 @@ public final class CommandError extends RuntimeException {
   }
 
   /** The reply within a slot. */
-  public Reply.Failure reply(Rules rules) {
-    return refusal.map(known -> known.reply(rules)).orElseGet(() -> new Reply.Failure(text));
+  public Reply.Failure reply(Dialect dialect) {
+    return refusal.map(dialect::reply).orElseGet(() -> new Reply.Failure(text));
   }
 
   public boolean is(RefusalCode code) {

@@ -115,8 +115,10 @@ public interface Database {
    */
   void expectWork(long steps);
 
-  /** The rules of the log at this slot. */
+  /** The rules of the log at this slot, for the interpreter. A command asks for none of them. */
   Rules rules();
+
+  Dialect dialect();
 
   default Prices prices() {
     return rules().prices();

@@ -3,7 +3,6 @@ package synod.commands;
 import java.util.Arrays;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.Rules;
 
 /**
  * Patterns as in {@code KEYS}: {@code *} stands for any bytes, {@code ?} for one, {@code [a-c]} and
@@ -14,19 +13,19 @@ public final class Glob {
   private static final int EACH = 64;
 
   /** A longer text counts as this long for {@link #EACH}, and gets one pass over the rest. */
-  private static final int LONG_TEXT = 1 << 20;
+  static final int LONG_TEXT = 1 << 20;
 
   /**
    * How many bytes all matches of one pattern may compare besides. Texts of many KB that nearly
    * match would keep a replica busy for minutes, and it does nothing else meanwhile.
    */
-  private static final long MOST = 50_000_000;
+  public static final long MOST = 50_000_000;
 
   /** The bytes that begin an item with a meaning of its own. */
   private static final byte[] SPECIAL = {'*', '?', '[', '\\'};
 
   private final byte[] pattern;
-  private final Rules rules;
+  private final int longText;
   private long left;
   private long compared;
 
@@ -37,21 +36,19 @@ public final class Glob {
   private int offered;
 
   public Glob(Bytes pattern) {
-    this(pattern, MOST, Rules.NEWEST);
+    this(pattern, MOST, LONG_TEXT);
   }
 
-  private Glob(Bytes pattern, long most, Rules rules) {
-    this.rules = rules;
+  /** With other bounds than {@link #MOST} and {@link #LONG_TEXT}. */
+  public Glob(Bytes pattern, long most, int longText) {
+    this.longText = longText;
     this.pattern = pattern.array();
     this.left = most;
   }
 
   /** For a command, which must call {@link #check} after the last match. */
   public static Glob of(Bytes pattern, Database database) {
-    Rules rules = database.rules();
-    long perStep = rules.prices().steps().matchedPerStep();
-    long most = rules.takesLargeCommands() ? perStep * database.limits().maxSteps() : MOST;
-    return new Glob(pattern, rules.boundsPatterns() ? most : Long.MAX_VALUE, rules);
+    return database.dialect().glob(pattern, database);
   }
 
   /** How many bytes all matches so far have compared. */
@@ -77,7 +74,7 @@ public final class Glob {
     int star = -1;
     int retry = 0;
     reached = -1;
-    int often = rules.takesLargeCommands() ? Math.min(bytes.length, LONG_TEXT) : bytes.length;
+    int often = Math.min(bytes.length, longText);
     long free = (long) EACH * often + (bytes.length - often);
     while (in < bytes.length) {
       int step = at < pattern.length && pattern[at] == '[' ? endOfSet(at) - at : 1;

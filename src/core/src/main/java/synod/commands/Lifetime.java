@@ -41,20 +41,15 @@ public sealed interface Lifetime {
 
   private static Expiry expiryAfter(long ms, Database database) {
     Expiry expiry = Expiry.inLog(after(ms, database.now()));
-    return database.rules().keepsTimesOfDay() && database.timeOfDay().orElse(0) > 0
-        ? dated(expiry.at(), expiry.timeOfDay(database))
+    return database.timeOfDay().orElse(0) > 0
+        ? database.dialect().expiry(expiry.at(), expiry.timeOfDay(database))
         : expiry;
   }
 
   private static Expiry expiryAt(long timeOfDay, Database database) {
     long today = database.timeOfDay().orElseThrow(CommandError::noTimeOfDay);
     long at = after(Math.min(timeOfDay, NEVER - 1) - today, database.now());
-    return database.rules().keepsTimesOfDay() ? dated(at, timeOfDay) : Expiry.inLog(at);
-  }
-
-  /** The latest time of day is still an expiry, even if the log is ahead of the wall clocks. */
-  private static Expiry dated(long at, long timeOfDay) {
-    return new Expiry(Math.min(at, NEVER - 1), timeOfDay);
+    return database.dialect().expiry(at, timeOfDay);
   }
 
   /** Refuses a lifetime that ends at a time of day while that is unknown. */

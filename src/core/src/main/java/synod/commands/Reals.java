@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.lua.Lua;
 
 /**
@@ -20,13 +19,10 @@ public final class Reals {
   private static final int LONGEST = 400;
 
   /** So many digits tell any two doubles apart. */
-  private static final int DIGITS = 17;
+  public static final int DIGITS = 17;
 
   /** Redis writes all digits of an integer up to this size. */
   private static final double LARGEST_INTEGER = 0x1p62;
-
-  /** Before {@link Rules#sharesEdgeCases}, decimal digits have stood for {@link LongDouble}. */
-  private static final MathContext LONG_DOUBLE = new MathContext(19, RoundingMode.HALF_EVEN);
 
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?([0-9]+[.]?[0-9]*|[.][0-9]+)(e[+-]?[0-9]{1,3})?");
@@ -89,29 +85,31 @@ public final class Reals {
   }
 
   /** The shortest text that reads as the same number. */
-  public static String text(double number, Rules rules) {
+  public static String text(double number) {
     if (Double.isNaN(number)) {
       return "-nan";
     }
     if (Double.isInfinite(number)) {
       return number > 0 ? "inf" : "-inf";
     }
-    double size = Math.abs(number);
-    if (number == Math.rint(number)
-        && (rules.sharesEdgeCases() ? size <= LARGEST_INTEGER : size < 1e17)) {
+    if (number == Math.rint(number) && Math.abs(number) <= LARGEST_INTEGER) {
       return number == 0 && 1 / number < 0 ? "-0" : Long.toString((long) number);
     }
+    return compact(shortest(number));
+  }
+
+  /** The fewest digits that read as the same finite number. */
+  public static BigDecimal shortest(double number) {
     BigDecimal exact = new BigDecimal(number);
     BigDecimal rounded = exact;
-    int fewest = size < Double.MIN_NORMAL ? 1 : DIGITS - 2;
+    int fewest = Math.abs(number) < Double.MIN_NORMAL ? 1 : DIGITS - 2;
     for (int digits = fewest; digits <= DIGITS; digits++) {
       rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
       if (rounded.doubleValue() == number) {
         break;
       }
     }
-    BigDecimal shortest = rounded.stripTrailingZeros();
-    return rules.sharesEdgeCases() ? compact(shortest) : general(shortest);
+    return rounded.stripTrailingZeros();
   }
 
   /**
@@ -124,17 +122,11 @@ public final class Reals {
     return isPlain ? number.toPlainString() : scientific(number, "%d");
   }
 
-  /** Writes a number like {@code %g} of C. */
-  private static String general(BigDecimal number) {
-    boolean isPlain = exponent(number) >= -5 && exponent(number) < DIGITS;
-    return isPlain ? number.toPlainString() : scientific(number, "%02d");
-  }
-
-  private static int exponent(BigDecimal number) {
+  public static int exponent(BigDecimal number) {
     return number.precision() - number.scale() - 1;
   }
 
-  private static String scientific(BigDecimal number, String formatOfExponent) {
+  public static String scientific(BigDecimal number, String formatOfExponent) {
     int exponent = exponent(number);
     String digits = number.unscaledValue().abs().toString();
     String fraction = digits.length() > 1 ? "." + digits.substring(1) : "";
@@ -161,17 +153,8 @@ public final class Reals {
                     parse(amount).isPresent() ? infinite : "value is not a valid float"));
   }
 
-  /** Adds and writes as Redis does: with at most 17 digits after the point, and no exponent. */
-  public static Bytes sum(BigDecimal number, BigDecimal amount, Database database) {
-    if (database.rules().sharesEdgeCases()) {
-      database.addWork(LongDouble.costOf(number) + LongDouble.costOf(amount));
-    }
-    return sum(number, amount, database.rules());
-  }
-
-  static Bytes sum(BigDecimal number, BigDecimal amount, Rules rules) {
-    BigDecimal exact =
-        rules.sharesEdgeCases() ? LongDouble.add(number, amount) : number.add(amount, LONG_DOUBLE);
+  /** Writes a sum as Redis does: with at most 17 digits after the point, and no exponent. */
+  public static Bytes plain(BigDecimal exact) {
     BigDecimal sum = exact.setScale(DIGITS, RoundingMode.HALF_EVEN);
     return Bytes.utf8(sum.signum() == 0 ? "0" : sum.stripTrailingZeros().toPlainString());
   }

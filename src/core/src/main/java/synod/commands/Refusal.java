@@ -2,16 +2,13 @@ package synod.commands;
 
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import synod.base.Rules;
 
 /**
- * A command has reached a limit, or brings data that the store cannot take. Where the level
- * {@linkplain Rules#codesRefusals codes refusals}, sessions and scripts get the code and the
+ * A command has reached a limit, or brings data that the store cannot take. Sessions and scripts get the code and the
  * fields, and only clients get a sentence. So a replica may word it differently from the others.
  *
  * @param place where the refusal has ended a script, as the error tells it; else empty
@@ -36,28 +33,24 @@ public record Refusal(RefusalCode code, List<String> fields, String place) {
 
   /** The error for a client. */
   public String sentence() {
-    return sentence(Rules.NEWEST);
+    return problem() + code.advice() + setting() + place;
   }
 
-  private String sentence(Rules rules) {
+  /** The beginning of the sentence, with the fields. */
+  public String problem() {
     Iterator<String> next = fields.iterator();
-    String text =
-        PLACEHOLDER
-            .matcher(code.sentence)
-            .replaceAll(found -> Matcher.quoteReplacement(shown(found.group(), next.next())));
-    boolean namesSetting = rules.takesLargeCommands() && !code.setting.isEmpty();
-    String advice = rules.codesRefusals() ? code.advice() : "";
-    return text + advice + (namesSetting ? " (" + code.setting + ")" : "") + place;
+    return PLACEHOLDER
+        .matcher(code.sentence)
+        .replaceAll(found -> Matcher.quoteReplacement(shown(found.group(), next.next())));
+  }
+
+  /** The part of the sentence that names the setting of the limit; empty if it has none. */
+  public String setting() {
+    return code.setting.isEmpty() ? "" : " (" + code.setting + ")";
   }
 
   private static String shown(String placeholder, String field) {
     return placeholder.equals("%b") ? CommandLimits.size(Long.parseLong(field)) : field;
-  }
-
-  /** The reply within a slot. Below level 9 it has only the sentence, which is then stored. */
-  public Reply.Failure reply(Rules rules) {
-    return new Reply.Failure(
-        sentence(rules), Optional.of(this).filter(any -> rules.codesRefusals()));
   }
 
   /** The error for a script, which may store it: {@code ERR LONG_KEY 2000 1024}. */

@@ -2,7 +2,6 @@ package synod.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.math.BigDecimal;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -11,6 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
+import synod.commands.legacy.ByLevel;
+import synod.store.StateMachineFixture;
 
 /** Numbers have the same text on every JVM. */
 class RealsTest {
@@ -36,13 +37,13 @@ class RealsTest {
     "-Infinity, -inf"
   })
   void writesTheShortestText(String number, String text) {
-    assertEquals(text, Reals.text(Reals.parse(Bytes.utf8(number)).orElseThrow(), Rules.NEWEST));
+    assertEquals(text, Reals.text(Reals.parse(Bytes.utf8(number)).orElseThrow()));
   }
 
   @ParameterizedTest
   @CsvSource({"1e17, 1e+17", "1.25e-7, 1.25e-07", "0.00001234, 0.00001234"})
   void olderLevelsKeepTheirText(double number, String text) {
-    assertEquals(text, Reals.text(number, Rules.of(Level.EDGE_CASES - 1)));
+    assertEquals(text, ByLevel.dialect(Rules.of(Level.EDGE_CASES - 1)).text(number));
   }
 
   @ParameterizedTest
@@ -52,9 +53,16 @@ class RealsTest {
     "9223372036854775807, 0.5, 9223372036854775807.5, 9223372036854775808",
     "0, 1e30, 1000000000000000000024696061952, 1000000000000000000000000000000"
   })
-  void addsAsRedisDoesOnX86(BigDecimal number, BigDecimal amount, String sum, String oldSum) {
-    assertEquals(sum, Reals.sum(number, amount, Rules.NEWEST).utf8());
-    assertEquals(oldSum, Reals.sum(number, amount, Rules.of(Level.EDGE_CASES - 1)).utf8());
+  void addsAsRedisDoesOnX86(String number, String amount, String sum, String oldSum) {
+    assertEquals(sum, sumAt(Level.NEWEST, number, amount));
+    assertEquals(oldSum, sumAt(Level.EDGE_CASES - 1, number, amount));
+  }
+
+  private static String sumAt(int level, String number, String amount) {
+    StateMachineFixture state = new StateMachineFixture();
+    state.applyAt(level, StateMachineFixture.put("k", number));
+    return StateMachineFixture.shown(
+        state.applyAt(level, 0, StateMachineFixture.arguments("incrbyfloat", "k", amount)));
   }
 
   @ParameterizedTest
@@ -70,7 +78,7 @@ class RealsTest {
       double number = Double.longBitsToDouble(random.nextLong());
       if (!Double.isNaN(number)) {
         assertEquals(
-            OptionalDouble.of(number), Reals.parse(Bytes.utf8(Reals.text(number, Rules.NEWEST))));
+            OptionalDouble.of(number), Reals.parse(Bytes.utf8(Reals.text(number))));
       }
     }
   }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
+import synod.commands.legacy.ByLevel;
 import synod.store.StateMachineFixture;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
@@ -42,7 +43,7 @@ class RefusalTest {
   void adviceLeavesTheStoredSentenceOfLevel8AsItIs() {
     assertEquals(
         "ERR the replies are larger than 64 MiB, so nothing has changed (commands.max-reply)",
-        RefusalCode.TRANSACTION_REPLIES.with(64 << 20).reply(Rules.of(8)).text());
+        ByLevel.dialect(Rules.of(8)).reply(RefusalCode.TRANSACTION_REPLIES.with(64 << 20)).text());
   }
 
   private static Command eval(String script) {
@@ -108,7 +109,7 @@ class RefusalTest {
 
   @Test
   void anUnknownCodeOrAMissingFieldIsDamage() {
-    Reply.Failure error = RefusalCode.LONG_KEY.with(4, 2).reply(Rules.NEWEST);
+    Reply.Failure error = Dialect.PRESENT.reply(RefusalCode.LONG_KEY.with(4, 2));
     String stored = AnswerCodec.refused(error).utf8();
 
     assertFalse(stored.contains("taken"));

@@ -9,6 +9,7 @@ import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
 import synod.commands.Database;
+import synod.commands.Dialect;
 import synod.commands.RefusalCode;
 import synod.commands.stream.StreamEntry;
 
@@ -32,13 +33,15 @@ final class Input extends ValueInput {
     private final LongConsumer work;
     private final CommandLimits limits;
     private final Rules rules;
+    private final Dialect dialect;
     private long left;
     private int elements;
 
     /** {@code work} counts what reading has cost, also if the payload turns out to be damaged. */
-    Budget(int maxValueBytes, CommandLimits limits, Rules rules, LongConsumer work) {
+    Budget(int maxValueBytes, CommandLimits limits, LongConsumer work) {
+      this.dialect = Dialect.PRESENT;
       this.limits = limits;
-      this.rules = rules;
+      this.rules = Rules.NEWEST;
       this.left = limits.maxMemory();
       this.maxValueBytes = maxValueBytes;
       this.work = work;
@@ -46,12 +49,17 @@ final class Input extends ValueInput {
 
     /** With the default limits of a command. */
     Budget(int maxValueBytes, LongConsumer work) {
-      this(maxValueBytes, CommandLimits.DEFAULTS, Rules.NEWEST, work);
+      this(maxValueBytes, CommandLimits.DEFAULTS, work);
     }
 
-    static Budget of(Database database) {
-      return new Budget(
-          database.maxValueBytes(), database.limits(), database.rules(), database::addWork);
+    /** With the limits of a command, which pays. */
+    Budget(Database database) {
+      this.dialect = database.dialect();
+      this.limits = database.limits();
+      this.rules = database.rules();
+      this.left = limits.maxMemory();
+      this.maxValueBytes = database.maxValueBytes();
+      this.work = database::addWork;
     }
 
     /** Before that many bytes are unpacked. */
@@ -64,7 +72,7 @@ final class Input extends ValueInput {
     }
 
     void check(StreamEntry entry) {
-      entry.checkSize(limits, rules);
+      entry.checkSize(dialect.maxEntryBytes(limits, rules.prices()));
     }
 
     /** An element of the value, or a string. */

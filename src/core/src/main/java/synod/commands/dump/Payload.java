@@ -53,7 +53,7 @@ public final class Payload {
 
   /** Reads a value within the limits of a command, which pays for it. */
   static Dumped read(Bytes payload, Database database) {
-    return read(payload, Input.Budget.of(database));
+    return read(payload, new Input.Budget(database));
   }
 
   private static Dumped read(Bytes payload, Input.Budget budget) {

@@ -139,7 +139,7 @@ final class RdbInput extends ValueInput {
   /** A block that is too large has no elements. */
   @Override
   <T> List<T> unpacked(Function<Input, List<T>> elements) {
-    Input.Budget budget = new Input.Budget(maxElementBytes, OF_PACKED, rules(), work -> {});
+    Input.Budget budget = new Input.Budget(maxElementBytes, OF_PACKED, work -> {});
     Optional<Bytes> block = block();
     try {
       return block

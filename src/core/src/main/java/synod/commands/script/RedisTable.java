@@ -205,7 +205,7 @@ final class RedisTable {
   private Bytes text(Object value) {
     return isLikeValkey
         ? Lua.text(run, value).orElse(Bytes.EMPTY)
-        : ScriptValues.text(value, database.rules());
+        : ScriptValues.text(value, database.dialect());
   }
 
   private Object log(Object[] passed) {

@@ -107,7 +107,7 @@ final class ScriptCalls {
       database.scripts().checkRights(arguments);
       return command.function().run(arguments, database);
     } catch (CommandError error) {
-      return error.reply(database.rules());
+      return error.reply(database.dialect());
     }
   }
 
@@ -156,7 +156,7 @@ final class ScriptCalls {
     List<Bytes> arguments = new ArrayList<>(passed.length);
     for (Object value : passed) {
       boolean isZero = isLikeValkey && value instanceof Double number && number == 0;
-      arguments.add(ScriptValues.text(isZero ? 0.0 : value, database.rules())); // never "-0"
+      arguments.add(ScriptValues.text(isZero ? 0.0 : value, database.dialect())); // never "-0"
     }
     return new Arguments(arguments);
   }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.Level;
-import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.Database;
+import synod.commands.Dialect;
 import synod.commands.Reals;
 import synod.commands.Refusal;
 import synod.commands.RefusalCode;
@@ -27,7 +27,7 @@ final class ScriptValues {
   private static final int MAX_DEPTH = 128;
 
   private final LuaRun run;
-  private final Rules rules;
+  private final Dialect dialect;
   private final long maxReplyBytes;
   private final boolean hasAllTypes;
   private boolean isResp3;
@@ -37,10 +37,10 @@ final class ScriptValues {
   private Optional<Refusal> shown = Optional.empty();
 
   ScriptValues(LuaRun run, Database database) {
-    this.rules = database.rules();
+    this.dialect = database.dialect();
     this.maxReplyBytes = database.limits().maxReply();
     this.run = run;
-    this.hasAllTypes = rules.returnsAllTypes();
+    this.hasAllTypes = database.rules().returnsAllTypes();
   }
 
   /** {@code redis.setresp} */
@@ -57,9 +57,9 @@ final class ScriptValues {
   }
 
   /** A number or a string as an argument of a command. */
-  static Bytes text(Object value, Rules rules) {
+  static Bytes text(Object value, Dialect dialect) {
     if (value instanceof Double number) {
-      return Bytes.utf8(Reals.text(number, rules));
+      return Bytes.utf8(dialect.text(number));
     }
     return value instanceof Bytes text ? text : Bytes.utf8(Lua.typeName(value));
   }
@@ -98,9 +98,9 @@ final class ScriptValues {
   /** The reply for an error that a script returns, or that ends it at a place. */
   Reply failure(String text, String place) {
     return Stream.concat(shown.stream(), Stream.of(RefusalCode.NO_ROOM.with()))
-        .filter(refusal -> rules.codesRefusals() && refusal.forScript().equals(text))
+        .filter(refusal -> refusal.forScript().equals(text))
         .findFirst()
-        .map(refusal -> refusal.at(place).reply(rules))
+        .map(refusal -> dialect.reply(refusal.at(place)))
         .orElseGet(() -> new Reply.Failure(text + place));
   }
 
@@ -138,7 +138,7 @@ final class ScriptValues {
     }
     if (reply instanceof Reply.Real real) {
       run.charge(isResp3 ? 0 : Reals.costOf(real.value()));
-      return isResp3 ? field("double", real.value()) : Bytes.utf8(Reals.text(real.value(), rules));
+      return isResp3 ? field("double", real.value()) : Bytes.utf8(dialect.text(real.value()));
     }
     return reply instanceof Reply.Verbatim text ? verbatim(text) : aggregate(reply);
   }

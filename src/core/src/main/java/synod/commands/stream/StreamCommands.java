@@ -117,7 +117,7 @@ public final class StreamCommands {
     }
     StreamEntry entry =
         new StreamEntry(choose(wanted, stream.past().last()), arguments.from(at + 1));
-    entry.checkSize(database.limits(), database.rules());
+    entry.checkSize(database.dialect().maxEntryBytes(database.limits(), database.prices()));
     stream.add(entry);
     stream.emit("xadd");
     if (trim.apply(stream, database) > 0) {

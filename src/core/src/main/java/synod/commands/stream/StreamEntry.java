@@ -4,9 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
+import synod.commands.Dialect;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
 
@@ -22,15 +21,8 @@ public record StreamEntry(EntryId id, List<Bytes> fields) {
   /** What an argument takes in a reply besides its bytes. */
   private static final int OVERHEAD = 8;
 
-  /** The largest entry below level 8. From that level on, the limit of a reply applies. */
-  private static final int OLD_MAX_BYTES = 4 << 20;
-
-  /** Throws a {@link CommandError} if no stream may have this entry. */
-  public void checkSize(CommandLimits limits, Rules rules) {
-    long most =
-        rules.takesLargeCommands()
-            ? limits.maxReply() - rules.prices().heap().replyItem()
-            : OLD_MAX_BYTES;
+  /** Throws a {@link CommandError} if the entry exceeds {@link Dialect#maxEntryBytes}. */
+  public void checkSize(long most) {
     if (replyBytes() > most) {
       throw RefusalCode.LARGE_ENTRY.error(most);
     }

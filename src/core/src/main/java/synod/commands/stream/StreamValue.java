@@ -20,8 +20,6 @@ public final class StreamValue {
   private static final Bytes HEADER = Bytes.utf8("h");
   private static final int HEADER_BYTES = 4 * Long.BYTES + 3 * EntryId.BYTES;
 
-  private static final int OLD_MAX_NAME_BYTES = 1024;
-
   private final Database database;
   private final Database.Key key;
   private final Section all;
@@ -251,7 +249,7 @@ public final class StreamValue {
 
   /** Checks the name of a group or consumer. Each pending entry repeats that of its consumer. */
   void checkName(Bytes name) {
-    int most = database.rules().takesLargeCommands() ? database.maxKeyBytes() : OLD_MAX_NAME_BYTES;
+    int most = database.dialect().maxNameBytes(database);
     if (name.size() > most) {
       throw RefusalCode.LONG_GROUP_NAME.error(most);
     }

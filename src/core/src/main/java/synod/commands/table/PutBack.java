@@ -3,7 +3,6 @@ package synod.commands.table;
 import java.util.ArrayList;
 import java.util.List;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.Database.Items.End;
 import synod.commands.Reals;
@@ -52,7 +51,7 @@ final class PutBack {
   private static List<Bytes> add(Reply key, List<Reply> pairs) {
     List<Bytes> command = new ArrayList<>(List.of(Bytes.utf8("zadd"), bytes(key), IF_NEW));
     for (Reply pair : pairs) {
-      command.add(Bytes.utf8(Reals.text(((Reply.Real) parts(pair).get(1)).value(), Rules.NEWEST)));
+      command.add(Bytes.utf8(Reals.text(((Reply.Real) parts(pair).get(1)).value())));
       command.add(bytes(parts(pair).get(0)));
     }
     return command;

@@ -218,7 +218,7 @@ public final class HashCommands {
     HashFields hash = hash(arguments, database);
     Bytes before = hash.get(arguments.get(2)).orElse(Decimal.write(0));
     Bytes sum =
-        Reals.sum(
+        database.dialect().sum(
             Reals.finite(before).orElseThrow(() -> CommandError.of("hash value is not a float")),
             amount,
             database);

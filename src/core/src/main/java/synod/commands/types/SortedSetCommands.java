@@ -22,7 +22,6 @@ import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Database.SortedSet;
 import synod.commands.MemoryLimit;
-import synod.commands.Reals;
 import synod.commands.Reply;
 import synod.commands.WorkLimit;
 import synod.commands.usage.Category;
@@ -164,10 +163,8 @@ public final class SortedSetCommands {
   }
 
   private static Bytes text(double score, Database database) {
-    if (database.rules().chargesForCopies()) {
-      database.addWork(Reals.costOf(score));
-    }
-    return Bytes.utf8(Reals.text(score, database.rules()));
+    database.addWork(database.dialect().costOfText(score));
+    return Bytes.utf8(database.dialect().text(score));
   }
 
   // ---------------------------------------------------------------- ZADD
@@ -193,9 +190,7 @@ public final class SortedSetCommands {
 
   /** Adds members as {@code ZADD} does with these options, which are in capitals. */
   public static Reply add(Bytes key, List<Scored> members, Set<String> options, Database database) {
-    if (database.rules().hasEvenCosts()) {
-      database.addWork((long) database.prices().steps().addedMember() * members.size());
-    }
+    database.addWork((long) database.prices().steps().addedMember() * members.size());
     if (Bulk.areMany(members.size(), database)) {
       return new Reply.Int(
           database.inParts(

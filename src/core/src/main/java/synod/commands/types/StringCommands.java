@@ -249,7 +249,7 @@ public final class StringCommands {
     BigDecimal before =
         Reals.finite(key.string().orElse(Decimal.write(0)), "value is not a valid float");
     BigDecimal amount = Reals.finite(arguments.get(2), "increment would produce NaN or Infinity");
-    Bytes sum = Reals.sum(before, amount, database);
+    Bytes sum = database.dialect().sum(before, amount, database);
     key.set(sum, new Lifetime.Unchanged());
     return new Reply.Bulk(sum);
   }

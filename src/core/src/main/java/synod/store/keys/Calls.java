@@ -150,9 +150,9 @@ public final class Calls {
       keys.endRead();
       return reply;
     } catch (CommandError error) {
-      return new Reply.Failure(error.reply(keys.rules()).text());
+      return new Reply.Failure(error.reply(keys.dialect()).text());
     } catch (LimitExceeded limit) {
-      return new Reply.Failure(limit.refusal().reply(keys.rules()).text());
+      return new Reply.Failure(keys.dialect().reply(limit.refusal()).text());
     } catch (SlotNeeded due) {
       return Reply.NEEDS_SLOT;
     } catch (ChangeInRead change) {
@@ -258,8 +258,8 @@ public final class Calls {
   }
 
   private static boolean isNoRoom(Reply reply, Keyspace keys) {
-    return reply instanceof Reply.Failure
-        && reply.equals(RefusalCode.NO_ROOM.with().reply(keys.rules()));
+    return reply instanceof Reply.Failure error
+        && keys.dialect().isReply(error, RefusalCode.NO_ROOM.with());
   }
 
   /** Runs any command of the store within another one. An error is a reply too. */
@@ -268,7 +268,7 @@ public final class Calls {
     try {
       return keys.atomically(() -> runNested(arguments, readOnly, keys));
     } catch (CommandError error) {
-      return error.reply(keys.rules());
+      return error.reply(keys.dialect());
     }
   }
 

@@ -10,8 +10,10 @@ import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandLimits;
 import synod.commands.Database;
+import synod.commands.Dialect;
 import synod.commands.Reply;
 import synod.commands.Topic;
+import synod.commands.legacy.ByLevel;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.paxos.Batch;
@@ -84,6 +86,11 @@ public abstract sealed class SlotContext implements Database permits Keyspace {
   @Override
   public Rules rules() {
     return rules;
+  }
+
+  @Override
+  public Dialect dialect() {
+    return ByLevel.dialect(rules);
   }
 
   @Override

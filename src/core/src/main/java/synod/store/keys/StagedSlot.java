@@ -141,12 +141,12 @@ public final class StagedSlot {
           error.is(RefusalCode.SCRIPT_MEMORY)
               && keys.workingMemory() < keys.limits().maxMemory()
               && cachesGiveWay(RefusalCode.SMALL_HEAP);
-      return AnswerCodec.refused(error.reply(keys.rules()));
+      return AnswerCodec.refused(error.reply(keys.dialect()));
     } catch (LimitExceeded limit) {
       wasCrowdedOut =
           (limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory())
               || cachesGiveWay(limit.refusal().code());
-      return AnswerCodec.refused(limit.refusal().reply(keys.rules()));
+      return AnswerCodec.refused(keys.dialect().reply(limit.refusal()));
     }
   }
 

@@ -64,10 +64,10 @@ final class TransactionReplies extends Reply.LazyItems {
         keptBytes += keys.isFrozen() ? bytes : ReplyCodec.size(reply);
       }
       if (keptBytes > keys.limits().maxReply()) {
-        return RefusalCode.TRANSACTION_REPLIES.error(keys.limits().maxReply()).reply(keys.rules());
+        return RefusalCode.TRANSACTION_REPLIES.error(keys.limits().maxReply()).reply(keys.dialect());
       }
       if (keys.work() / MOST_WORK > keys.limits().maxSteps()) {
-        return RefusalCode.TRANSACTION_STEPS.error().reply(keys.rules());
+        return RefusalCode.TRANSACTION_STEPS.error().reply(keys.dialect());
       }
     }
     return new Reply.Array(keys.isFrozen() ? this : List.copyOf(this));
@@ -90,7 +90,7 @@ final class TransactionReplies extends Reply.LazyItems {
       }
       keys.rights().check(command.usage(), arguments); // the only check below level 8
     } catch (CommandError mistake) {
-      return mistake.reply(keys.rules());
+      return mistake.reply(keys.dialect());
     }
     keys.useSeed(seed + index); // with other numbers, the second pass could meet a key that is due
     return command.run(keys);

@@ -15,6 +15,7 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
+import synod.commands.Dialect;
 import synod.commands.Reply;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
@@ -180,7 +181,7 @@ class StreamsTest {
 
     assertThrows(
         CommandError.class,
-        () -> new StreamEntry(EntryId.MAX, fields).checkSize(CommandLimits.DEFAULTS, Rules.NEWEST));
+        () -> new StreamEntry(EntryId.MAX, fields).checkSize(Dialect.PRESENT.maxEntryBytes(CommandLimits.DEFAULTS, Rules.NEWEST.prices())));
   }
 
   @Test

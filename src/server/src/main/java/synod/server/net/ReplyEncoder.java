@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufUtil;
 import java.util.AbstractList;
 import java.util.List;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Reals;
 import synod.commands.Reply;
 
@@ -35,7 +34,7 @@ final class ReplyEncoder {
     } else if (reply instanceof Reply.Failure failure) {
       line(out, '-', oneLine(failure.text()));
     } else if (reply instanceof Reply.Real real) {
-      number(out, ',', Bytes.utf8(Reals.text(real.value(), Rules.NEWEST)), protocol);
+      number(out, ',', Bytes.utf8(Reals.text(real.value())), protocol);
     } else if (reply instanceof Reply.RealText real) {
       number(out, ',', real.digits(), protocol);
     } else if (reply instanceof Reply.Deferred deferred) {

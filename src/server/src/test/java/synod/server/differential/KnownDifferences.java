@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import synod.base.Rules;
 import synod.commands.Reals;
 
 /**
@@ -165,7 +164,7 @@ final class KnownDifferences {
             && List.of(16, 17).contains(new BigDecimal(text).stripTrailingZeros().precision());
     boolean hasSmallExponent = text.matches("-?\\d\\.\\d+e(-[45]|\\+[4-9])");
     return isLong || hasSmallExponent
-        ? Answer.of(reply.type(), Reals.text(Double.parseDouble(reply.text()), Rules.NEWEST))
+        ? Answer.of(reply.type(), Reals.text(Double.parseDouble(reply.text())))
         : reply.with(reply.items().stream().map(KnownDifferences::shortened).toList());
   }
 

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Reals;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.Payload;
@@ -241,7 +240,7 @@ final class RdbValue implements AutoCloseable {
           .scores()
           .forEach(
               (member, one) ->
-                  elements.addAll(List.of(Reals.text(one, Rules.NEWEST), raw(member))));
+                  elements.addAll(List.of(Reals.text(one), raw(member))));
     }
     KeyReader.write(command, to, elements, commands);
   }

@@ -1,0 +1,22 @@
+package synod.commands.legacy;
+
+import synod.base.Rules;
+import synod.commands.Dialect;
+
+/** The one place that chooses between the present commands and those of an older level. */
+public final class ByLevel {
+  private static final Dialect OF_LEVEL_8 = new DialectOfLevel8();
+  private static final Dialect OF_LEVEL_7 = new DialectOfLevel7();
+  private static final Dialect OF_LEVEL_1 = new DialectOfLevel1();
+
+  private ByLevel() {}
+
+  public static Dialect dialect(Rules rules) {
+    return switch (rules.level()) {
+      case 1, 2, 3, 4 -> OF_LEVEL_1;
+      case 5, 6, 7 -> OF_LEVEL_7;
+      case 8 -> OF_LEVEL_8;
+      default -> Dialect.PRESENT;
+    };
+  }
+}
