@@ -37,6 +37,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param stepsOfPatterns steps after which a message is compared with no more patterns
    * @param stepsOfClaim steps of {@code XCLAIM}, unless the limit of a command is higher
    * @param itemsAtOnce a command with more items runs in parts
+   * @param nearBits fields of {@code BITFIELD} that are so near on average share one copy
    * @param missingKeys missing keys whose watching the state remembers
    * @param cursors cursors of scripts and transactions whose names the state remembers
    * @param cursorNameBytes it remembers no longer name
@@ -62,6 +63,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       long stepsOfPatterns,
       long stepsOfClaim,
       int itemsAtOnce,
+      long nearBits,
       int missingKeys,
       int cursors,
       int cursorNameBytes,
@@ -87,6 +89,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* stepsOfPatterns= */ 1_000_000,
           /* stepsOfClaim= */ 10_000_000,
           /* itemsAtOnce= */ since(level, 8, 4096, Integer.MAX_VALUE),
+          /* nearBits= */ level >= 9 ? 8192 : 1L << 33,
           /* missingKeys= */ 16_384,
           /* cursors= */ since(level, 9, 16_384, 0),
           /* cursorNameBytes= */ since(level, 9, 256, 0),

@@ -25,11 +25,6 @@ public record Rules(int level, Prices prices) {
     return BY_LEVEL.get(Math.max(Level.FIRST, Math.min(level, Level.NEWEST)) - Level.FIRST);
   }
 
-  /** Whether the log knows the commands that were added at the given level. */
-  public boolean knowsCommandsOf(int firstLevel) {
-    return level >= firstLevel;
-  }
-
   /**
    * A saved outcome first ends the expired session with its id, so the checksum over all sessions
    * is exact.
@@ -63,11 +58,6 @@ public record Rules(int level, Prices prices) {
    * loadstring}.
    */
   public boolean hasFullScriptApi() {
-    return level >= Level.ARGUMENTS;
-  }
-
-  /** {@code RANDOMKEY} also tells keys apart that begin alike. */
-  public boolean spreadsRandomKeys() {
     return level >= Level.ARGUMENTS;
   }
 
@@ -135,11 +125,6 @@ public record Rules(int level, Prices prices) {
     return level >= Level.DATABASES;
   }
 
-  /** {@code PUBLISH} answers how many subscribers all replicas have. */
-  public boolean countsSubscribers() {
-    return level >= Level.SUBSCRIBERS;
-  }
-
   /** Commands find elements by rank, and remove ranges whole. */
   public boolean usesRanks() {
     return level >= Level.RANKS;
@@ -174,39 +159,14 @@ public record Rules(int level, Prices prices) {
     return level >= Level.REDIS_8;
   }
 
-  /** A command that needs a part of a string reads and pays for that part. */
-  public boolean readsPartsOfStrings() {
-    return level >= Level.DATA_COMMANDS;
-  }
-
   /** A string that a slot changes again is changed in place, at the cost of the part. */
   public boolean changesStringsInPlace() {
     return level >= Level.DRAFTS;
   }
 
-  /** {@code BITOP} reads long strings block by block, and pays only for the copies. */
-  public boolean combinesBitsInBlocks() {
-    return level >= Level.DRAFTS;
-  }
-
-  /** A cursor tells where its scan continues. */
-  public boolean cursorsHaveBlocks() {
-    return level >= Level.RANKS;
-  }
-
   /** A scan never begins anew more than once, and gains on names that are added ahead of it. */
   public boolean scansAlwaysEnd() {
     return level >= Level.ENDING_SCANS;
-  }
-
-  /** A range of a list is empty if it ends before its start, even if the difference overflows. */
-  public boolean handlesExtremeIndexes() {
-    return level >= Level.RANKS;
-  }
-
-  /** An expiry is stored with its time of day, which {@code EXPIRETIME} rounds. */
-  public boolean keepsTimesOfDay() {
-    return level >= Level.TIMES_OF_DAY;
   }
 
   /** Scripts have the table {@code coroutine}. */

@@ -101,9 +101,13 @@ public final class BitCommands {
   }
 
   private static Reply combine(Arguments arguments, Database database) {
-    BitOperation operation = BitOperation.read(arguments, database.rules());
+    BitOperation operation = BitOperation.read(arguments);
     byte[] result = operation.of(arguments.map(3, database::string), database);
-    Database.Key target = database.key(arguments.get(2));
+    return store(result, database.key(arguments.get(2)));
+  }
+
+  /** Stores the result of {@code BITOP}, and answers its length. */
+  public static Reply store(byte[] result, Database.Key target) {
     if (result.length == 0) {
       target.delete();
     } else {

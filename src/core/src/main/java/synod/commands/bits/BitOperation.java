@@ -3,7 +3,6 @@ package synod.commands.bits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -15,7 +14,7 @@ import synod.commands.WorkLimit;
  * memory at a time. Each operation has a loop of its own, which the compiler turns into vector
  * instructions.
  */
-enum BitOperation {
+public enum BitOperation {
   AND,
   OR,
   XOR,
@@ -33,12 +32,9 @@ enum BitOperation {
   private static final int BLOCK = 64 << 10;
 
   /** Reads the operation of a request, and checks the number of its strings. */
-  static BitOperation read(Arguments arguments, Rules rules) {
+  public static BitOperation read(Arguments arguments) {
     BitOperation operation =
-        arguments
-            .choice(1, values())
-            .filter(found -> found.compareTo(NOT) <= 0 || rules.hasOptionsOfRedis8())
-            .orElseThrow(CommandError::syntax);
+        arguments.choice(1, values()).orElseThrow(CommandError::syntax);
     if (operation == NOT && arguments.size() > 4) {
       throw CommandError.of("BITOP NOT must be called with a single source key.");
     }
@@ -55,12 +51,11 @@ enum BitOperation {
 
   /** The result is as long as the longest string. */
   byte[] of(List<StringParts> sources, Database database) {
-    WorkLimit work = new WorkLimit(database);
     int longest = sources.stream().mapToInt(StringParts::length).max().orElseThrow();
-    if (longest <= BLOCK || !database.rules().combinesBitsInBlocks()) {
-      int bytesPerStep = work.prices().steps().bitmapBytesPerStep();
-      return combine(sources, length -> work.spend(length / bytesPerStep));
+    if (longest <= BLOCK) {
+      return atOnce(sources, database);
     }
+    WorkLimit work = new WorkLimit(database);
     byte[] result = new byte[longest];
     for (int from = 0; from < longest; from += BLOCK) {
       int start = from;
@@ -71,6 +66,13 @@ enum BitOperation {
       System.arraycopy(block, 0, result, from, block.length);
     }
     return result;
+  }
+
+  /** The same without blocks. */
+  public byte[] atOnce(List<StringParts> sources, Database database) {
+    WorkLimit work = new WorkLimit(database);
+    int bytesPerStep = work.prices().steps().bitmapBytesPerStep();
+    return combine(sources, length -> work.spend(length / bytesPerStep));
   }
 
   /** The part of a string from an offset on, up to the size of a block. */

@@ -46,9 +46,6 @@ public final class BitfieldCommands {
                   BitfieldCommands::read)
               .fast());
 
-  /** Fields that are so near to each other on average share one copy, and are written at once. */
-  private static final long NEAR_BITS = 8192;
-
   private enum Verb {
     GET,
     SET,
@@ -140,7 +137,7 @@ public final class BitfieldCommands {
             .max()
             .orElseThrow();
     boolean areFarApart =
-        database.rules().changesStringsInPlace() && to - from > NEAR_BITS * operations.size();
+        to - from > database.prices().quotas().nearBits() * operations.size();
     Bits shared = Bits.toChange(database.string(key), areFarApart ? to - 1 : from, to, database);
     if (areFarApart) {
       shared.save(key, database);

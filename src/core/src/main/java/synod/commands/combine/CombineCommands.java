@@ -142,11 +142,7 @@ public final class CombineCommands {
           }
         } else if (isWeighed && arguments.isOption(at, "AGGREGATE")) {
           aggregate =
-              arguments
-                  .choice(++at, Aggregate.values())
-                  .filter(
-                      found -> found != Aggregate.COUNT || database.rules().hasOptionsOfRedis8())
-                  .orElseThrow(CommandError::syntax);
+              arguments.choice(++at, Aggregate.values()).orElseThrow(CommandError::syntax);
         } else if (index == 1 && arguments.is(at, "WITHSCORES")) {
           withScores = true;
         } else {

@@ -65,8 +65,8 @@ public final class FieldExpiryCommands {
   }
 
   private static Reply expire(Arguments arguments, Lifetime.Option unit, Database database) {
-    FieldList.Among request = FieldList.Among.find(arguments, 3, 1, database.rules());
-    ExpiryCondition condition = ExpiryCondition.of(request.options(), database.rules());
+    FieldList.Among request = FieldList.Among.find(arguments, 3, 1);
+    ExpiryCondition condition = ExpiryCondition.of(request.options());
     FieldList fields = request.list();
     Lifetime lifetime = ExpiryChange.lifetime(unit, arguments.get(2), arguments.name());
     ExpiryChange change = new ExpiryChange(database.key(arguments.get(1)), lifetime, database);

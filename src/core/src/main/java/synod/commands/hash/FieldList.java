@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
@@ -45,13 +44,13 @@ record FieldList(List<Bytes> items) {
         List.of("EX PX EXAT PXAT KEEPTTL PERSIST NX XX GT LT FNX FXX".split(" ", -1));
 
     /** The options begin at {@code from}. As in Redis 8, they may go on after the list. */
-    static Among find(Arguments arguments, int from, int each, Rules rules) {
+    static Among find(Arguments arguments, int from, int each) {
       int start =
           IntStream.range(from, arguments.size() - 1)
               .filter(at -> arguments.is(at, "FIELDS"))
               .findFirst()
               .orElseThrow(() -> CommandError.of(WRONG_COUNT));
-      int end = rules.hasOptionsOfRedis8() ? end(arguments, start, each) : arguments.size();
+      int end = end(arguments, start, each);
       List<Bytes> options = new ArrayList<>(arguments.all().subList(from, start));
       options.addAll(arguments.from(end));
       return new Among(arguments, options, start, end, each);

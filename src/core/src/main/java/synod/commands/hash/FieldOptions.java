@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Lifetime;
@@ -50,12 +49,12 @@ final class FieldOptions {
     }
   }
 
-  static FieldOptions ofSet(Arguments arguments, Rules rules) {
-    return new FieldOptions(FieldList.Among.find(arguments, 2, 2, rules), OF_SET);
+  static FieldOptions ofSet(Arguments arguments) {
+    return new FieldOptions(FieldList.Among.find(arguments, 2, 2), OF_SET);
   }
 
-  static FieldOptions ofGet(Arguments arguments, Rules rules) {
-    return new FieldOptions(FieldList.Among.find(arguments, 2, 1, rules), OF_GET);
+  static FieldOptions ofGet(Arguments arguments) {
+    return new FieldOptions(FieldList.Among.find(arguments, 2, 1), OF_GET);
   }
 
   private void add(String option, List<List<String>> groups) {

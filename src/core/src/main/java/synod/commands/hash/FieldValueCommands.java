@@ -60,7 +60,7 @@ public final class FieldValueCommands {
   private FieldValueCommands() {}
 
   private static Reply set(Arguments arguments, Database database) {
-    FieldOptions options = FieldOptions.ofSet(arguments, database.rules());
+    FieldOptions options = FieldOptions.ofSet(arguments);
     List<Bytes> items = options.fields().items();
     Database.Key key = database.key(arguments.get(1));
     HashFields hash = key.fields();
@@ -106,7 +106,7 @@ public final class FieldValueCommands {
   }
 
   private static Reply get(Arguments arguments, Database database) {
-    FieldOptions options = FieldOptions.ofGet(arguments, database.rules());
+    FieldOptions options = FieldOptions.ofGet(arguments);
     FieldList fields = options.fields();
     Database.Key key = database.key(arguments.get(1));
     HashFields hash = key.fields();

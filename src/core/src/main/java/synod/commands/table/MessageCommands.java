@@ -68,8 +68,7 @@ public final class MessageCommands {
   private static Reply publish(Topic.Kind kind, Arguments arguments, Database database) {
     Topic channel = new Topic(kind, arguments.get(1));
     database.publish(channel, arguments.get(2));
-    return new Reply.Int(
-        database.rules().countsSubscribers() ? receivers(channel, database.subscribers()) : 0);
+    return new Reply.Int(receivers(channel, database.subscribers()));
   }
 
   /** How many subscriptions receive a message that a client publishes. */

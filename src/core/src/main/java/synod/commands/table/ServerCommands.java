@@ -56,7 +56,7 @@ final class ServerCommands {
   private ServerCommands() {}
 
   private static Reply ping(Arguments arguments, Database database) {
-    if (arguments.size() > 2 && database.rules().sharesEdgeCases()) {
+    if (arguments.size() > 2) {
       throw arguments.wrongArity();
     }
     return arguments.size() == 1 ? new Reply.Simple("PONG") : echo(arguments, database);

@@ -138,7 +138,7 @@ public final class WaitingCommands {
   private WaitingCommands() {}
 
   /** A wrong timeout is an error also where the command does not wait. */
-  private static void checkTimeout(Arguments arguments) {
+  public static void checkTimeout(Arguments arguments) {
     RedisCommands.find(arguments)
         .orElseThrow()
         .usage()
@@ -191,7 +191,7 @@ public final class WaitingCommands {
       SortedSet set = database.key(key).sortedSet();
       if (set.size() > 0) {
         List<Reply> reply = new ArrayList<>(List.of(new Reply.Bulk(key)));
-        SortedSetCommands.pop(set, 1, highest, database).get(0).addTo(reply);
+        SortedSetCommands.popOne(set, highest, database).addTo(reply);
         return new Reply.Array(reply);
       }
     }
@@ -200,7 +200,7 @@ public final class WaitingCommands {
 
   private static Reply popMembers(Arguments arguments, Database database) {
     checkTimeout(arguments);
-    return SortedSetCommands.popOfSeveral(arguments, 2, database);
+    return SortedSetCommands.popOfSeveral(arguments, 2, SortedSetCommands.Removal.BY_RANK, database);
   }
 
   // ---------------------------------------------------------------- for a client that waits

@@ -71,9 +71,6 @@ public final class DatabaseCommands {
   private DatabaseCommands() {}
 
   private static Reply select(Arguments arguments, Database database) {
-    if (!database.rules().hasDatabases()) {
-      return arguments.integer(1) == 0 ? Reply.OK : Reply.error("DB index is out of range");
-    }
     database.databases().select(number(arguments.get(1), database));
     return Reply.OK;
   }

@@ -7,7 +7,6 @@ import static synod.commands.usage.RedisCommand.removes;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import synod.commands.Arguments;
-import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Expiry;
 import synod.commands.Lifetime;
@@ -68,7 +67,7 @@ public final class ExpiryCommands {
             O_1,
             summary,
             (arguments, database) -> {
-              ExpiryCondition condition = ExpiryCondition.of(arguments.from(3), database.rules());
+              ExpiryCondition condition = ExpiryCondition.of(arguments.from(3));
               return expire(arguments, unit.read(arguments.get(2), name), condition, database);
             })
         .fast()
@@ -122,11 +121,7 @@ public final class ExpiryCommands {
       if (expiry.isNever()) {
         return new Reply.Int(key.timeToLive());
       }
-      if (database.rules().keepsTimesOfDay()) {
-        return new Reply.Int(Expiry.rounded(expiry.timeOfDay(database), unitMs));
-      }
-      long today = database.timeOfDay().orElseThrow(CommandError::noTimeOfDay);
-      return new Reply.Int((today + expiry.at() - database.now()) / unitMs);
+      return new Reply.Int(Expiry.rounded(expiry.timeOfDay(database), unitMs));
     };
   }
 }

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Expiry;
@@ -21,17 +20,13 @@ public enum ExpiryCondition {
   HAS_EXPIRY_AND_EARLIER;
 
   /** Reads the options NX, XX, GT and LT. */
-  public static ExpiryCondition of(List<Bytes> options, Rules rules) {
+  public static ExpiryCondition of(List<Bytes> options) {
     if (options.isEmpty()) {
       return ALWAYS;
     }
     Set<String> given = new TreeSet<>();
     options.forEach(option -> given.add(option.utf8().toUpperCase(Locale.ROOT)));
-    if (given.contains("") && rules.sharesEdgeCases()) {
-      throw invalid(options, given);
-    }
     return switch (String.join(" ", given)) {
-      case "" -> ALWAYS;
       case "NX" -> HAS_NO_EXPIRY;
       case "XX" -> HAS_EXPIRY;
       case "GT", "GT XX" -> LATER;

@@ -52,7 +52,7 @@ public final class HashCommands {
               Keys.FIRST,
               O_M,
               "key cursor [MATCH pattern] [COUNT n] [NOVALUES]: some fields and values",
-              HashCommands::scan),
+              scan(Scan.PAGING)),
           reads(
                   "hrandfield",
                   -2,
@@ -148,12 +148,14 @@ public final class HashCommands {
         hash(arguments, database).get(arguments.get(2)).map(Bytes::size).orElse(0));
   }
 
-  private static Reply scan(Arguments arguments, Database database) {
-    Scan.checkCursor(arguments, database);
-    HashFields hash = hash(arguments, database);
-    return Scan.ofElements(arguments, hash.size(), database)
-        .without(hash::hasExpired)
-        .runWithValues(hash.storedNames(), field -> hash.get(field).orElseThrow());
+  public static RedisCommand.Function scan(Scan.Paging paging) {
+    return (arguments, database) -> {
+      Scan.checkCursor(arguments);
+      HashFields hash = hash(arguments, database);
+      return Scan.ofElements(arguments, hash.size(), database)
+          .without(hash::hasExpired)
+          .runWithValues(paging, hash.storedNames(), field -> hash.get(field).orElseThrow());
+    };
   }
 
   private static Reply some(Arguments arguments, Database database) {

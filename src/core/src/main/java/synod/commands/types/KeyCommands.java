@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.Bulk;
 import synod.commands.CommandError;
@@ -55,7 +54,7 @@ public final class KeyCommands {
               Keys.NONE,
               O_M,
               "cursor [MATCH pattern] [COUNT n] [TYPE type]: some of the keys",
-              KeyCommands::scan),
+              scan(Scan.PAGING)),
           reads("randomkey", 1, Keys.NONE, O_LOG_N, "Any key", KeyCommands::randomKey),
           adds("rename", 3, Keys.FIRST_TWO, O_1, "Renames a key", KeyCommands::rename)
               .accesses(Access.MOVES),
@@ -135,17 +134,20 @@ public final class KeyCommands {
     pattern.check();
   }
 
-  private static Reply scan(Arguments arguments, Database database) {
-    Scan scan = new Scan(arguments, 1, true, database);
-    Optional<String> type = scan.type().map(Bytes::utf8);
-    return scan.run(
-        database.names(),
-        (name, items) -> {
-          boolean isOfType = type.isEmpty() || hasType(database.key(name), type.get());
-          if (isOfType && database.mayRead(name)) {
-            items.accept(name);
-          }
-        });
+  public static RedisCommand.Function scan(Scan.Paging paging) {
+    return (arguments, database) -> {
+      Scan scan = new Scan(arguments, 1, true, database);
+      Optional<String> type = scan.type().map(Bytes::utf8);
+      return scan.run(
+          paging,
+          database.names(),
+          (name, items) -> {
+            boolean isOfType = type.isEmpty() || hasType(database.key(name), type.get());
+            if (isOfType && database.mayRead(name)) {
+              items.accept(name);
+            }
+          });
+    };
   }
 
   private static boolean hasType(Database.Key key, String type) {
@@ -153,19 +155,13 @@ public final class KeyCommands {
   }
 
   private static Reply randomKey(Arguments arguments, Database database) {
-    Bytes place =
-        database.rules().spreadsRandomKeys() ? database.randomPlace() : oldRandomPlace(database);
-    Optional<Reply> found = firstFrom(place, database);
-    return found.or(() -> firstFrom(Bytes.EMPTY, database)).orElse(Reply.NIL);
+    return keyFrom(database.randomPlace(), database);
   }
 
-  /** Before {@link Level#ARGUMENTS}. Keys that begin alike are all after the same places. */
-  private static Bytes oldRandomPlace(Database database) {
-    byte[] place = new byte[4];
-    for (int i = 0; i < place.length; i++) {
-      place[i] = (byte) database.random(1 << Byte.SIZE);
-    }
-    return Bytes.of(place);
+  /** The first key from a place on, or else the first of all. */
+  public static Reply keyFrom(Bytes place, Database database) {
+    Optional<Reply> found = firstFrom(place, database);
+    return found.or(() -> firstFrom(Bytes.EMPTY, database)).orElse(Reply.NIL);
   }
 
   private static Optional<Reply> firstFrom(Bytes place, Database database) {

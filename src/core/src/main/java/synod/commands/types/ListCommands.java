@@ -9,11 +9,9 @@ import static synod.commands.usage.RedisCommand.removes;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Level;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.Bulk;
 import synod.commands.CommandError;
@@ -90,9 +88,6 @@ public final class ListCommands {
               .returningData()
               .accesses(Access.MOVES));
 
-  /** Before {@link Level#RANKS}, more would have held up all other commands. */
-  private static final long MOST_TRIMMED = 50_000;
-
   private ListCommands() {}
 
   static Items list(Arguments arguments, Database database) {
@@ -117,14 +112,12 @@ public final class ListCommands {
 
   /** Both ends belong to the range. Negative indexes count from the end of the list. */
   private record Range(long from, long count) {
-    static Range of(Arguments arguments, long size, Rules rules) {
+    static Range of(Arguments arguments, long size) {
       long from = arguments.integer(2);
       long to = arguments.integer(3);
       long first = Math.max(0, from < 0 ? size + from : from);
       long last = Math.min(size - 1, to < 0 ? size + to : to);
-      // For extreme indexes the difference overflows. Older levels keep that result.
-      boolean isEmpty = last < first && rules.handlesExtremeIndexes();
-      return new Range(first, isEmpty ? 0 : Math.max(0, last - first + 1));
+      return new Range(first, last < first ? 0 : last - first + 1);
     }
   }
 
@@ -132,7 +125,7 @@ public final class ListCommands {
     arguments.integer(2);
     arguments.integer(3);
     Items list = list(arguments, database);
-    Range range = Range.of(arguments, list.size(), database.rules());
+    Range range = Range.of(arguments, list.size());
     return new Reply.Array(Listing.of(database, page -> scan(list, range, page)));
   }
 
@@ -151,7 +144,7 @@ public final class ListCommands {
 
   private static Reply at(Arguments arguments, Database database) {
     Items list = list(arguments, database);
-    if (list.size() == 0 && database.rules().sharesEdgeCases()) {
+    if (list.size() == 0) {
       return Reply.NIL;
     }
     List<Reply> found = new ArrayList<>();
@@ -235,7 +228,7 @@ public final class ListCommands {
   public static Reply popOfSeveral(Arguments arguments, int index, Database database) {
     Several several = Several.of(arguments, index);
     End end = end(arguments, several.end());
-    long count = several.count(arguments, database.rules());
+    long count = several.count(arguments);
     for (Bytes key : several.keys(arguments)) {
       Items list = database.key(key).items();
       if (list.size() > 0) {
@@ -284,7 +277,7 @@ public final class ListCommands {
     arguments.integer(2);
     arguments.integer(3);
     Items list = list(arguments, database);
-    Range range = Range.of(arguments, list.size(), database.rules());
+    Range range = Range.of(arguments, list.size());
     Database.Key key = database.key(arguments.get(1));
     if (list.size() > 0) {
       key.emit("ltrim");
@@ -294,14 +287,6 @@ public final class ListCommands {
         key.emit("del");
       }
     } else if (range.count() < list.size()) {
-      long handled = Math.min(range.count(), list.size() - range.count());
-      if (!database.rules().usesRanks() && handled > MOST_TRIMMED) {
-        throw CommandError.of(
-            String.format(
-                Locale.ROOT,
-                "LTRIM keeps or removes %d items at once: do it in parts",
-                MOST_TRIMMED));
-      }
       list.keep(range.from(), range.count());
     }
     return Reply.OK;

@@ -93,7 +93,10 @@ public final class ListSearchCommands {
     }
   }
 
-  private static Reply positions(Arguments arguments, Database database) {
+  /** The options of {@code LPOS}. {@code count} is -1 if the request has none. */
+  public record Options(long rank, long count, long length) {}
+
+  public static Options options(Arguments arguments) {
     long rank = 1;
     long count = -1;
     long length = 0;
@@ -102,7 +105,7 @@ public final class ListSearchCommands {
         throw CommandError.syntax();
       }
       if (arguments.is(i, "RANK")) {
-        rank = rank(invertible(arguments, i + 1, database));
+        rank = rank(invertible(arguments, i + 1));
       } else if (arguments.is(i, "COUNT")) {
         count = notNegative("COUNT", arguments.get(i + 1));
       } else if (arguments.is(i, "MAXLEN")) {
@@ -111,8 +114,15 @@ public final class ListSearchCommands {
         throw CommandError.syntax();
       }
     }
+    return new Options(rank, count, length);
+  }
+
+  private static Reply positions(Arguments arguments, Database database) {
+    Options options = options(arguments);
+    long rank = options.rank();
+    long count = options.count();
     Items list = ListCommands.list(arguments, database);
-    Search search = new Search(arguments.get(2), count < 0 ? 1 : count, Math.abs(rank) - 1, length);
+    Search search = new Search(arguments.get(2), count < 0 ? 1 : count, Math.abs(rank) - 1, options.length());
     List<Long> found = search.run(list, rank > 0 ? End.FIRST : End.LAST, database).indexes;
     boolean isUp = rank > 0;
     List<Reply> indexes =
@@ -125,9 +135,9 @@ public final class ListSearchCommands {
     return indexes.isEmpty() ? Reply.NIL : indexes.get(0);
   }
 
-  private static long invertible(Arguments arguments, int index, Database database) {
+  private static long invertible(Arguments arguments, int index) {
     long number = arguments.integer(index);
-    if (number == Long.MIN_VALUE && database.rules().sharesEdgeCases()) {
+    if (number == Long.MIN_VALUE) {
       throw CommandError.of(
           "value is out of range, value must between "
               + -Long.MAX_VALUE
@@ -142,9 +152,6 @@ public final class ListSearchCommands {
       throw CommandError.of(
           "RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use"
               + " negative to start from the end of the list");
-    }
-    if (rank == Long.MIN_VALUE) {
-      throw CommandError.of("value is out of range");
     }
     return rank;
   }
@@ -175,12 +182,10 @@ public final class ListSearchCommands {
   }
 
   private static Reply remove(Arguments arguments, Database database) {
-    long count = invertible(arguments, 2, database);
+    long count = invertible(arguments, 2);
     Items list = ListCommands.list(arguments, database);
-    // The absolute value of the lowest number is negative.
-    long most = count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
     List<Long> places =
-        new Search(arguments.get(3), most, 0, 0)
+        new Search(arguments.get(3), Math.abs(count), 0, 0)
             .run(list, count < 0 ? End.LAST : End.FIRST, database)
             .places;
     list.removeAll(places);

@@ -79,7 +79,7 @@ public final class LockCommands {
     } else {
       return new Reply.Array(List.of(Reply.of(owner), new Reply.Int(key.timeToLive())));
     }
-    return held(key, database);
+    return held(key);
   }
 
   private static Reply renew(Arguments arguments, Database database) {
@@ -89,13 +89,11 @@ public final class LockCommands {
       return Reply.NIL;
     }
     ExpiryCommands.change(key, lifetime);
-    return held(key, database);
+    return held(key);
   }
 
-  private static Reply held(Database.Key key, Database database) {
-    if (database.rules().evicts()) {
-      key.markAsLock();
-    }
+  private static Reply held(Database.Key key) {
+    key.markAsLock();
     return new Reply.Int(key.token());
   }
 

@@ -5,13 +5,12 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reals;
 
 /** The limits of a range in a sorted set, as a client has given them. */
-sealed interface MemberRange {
+public sealed interface MemberRange {
   /** What the limits of a range are. */
   enum By {
     RANK,
@@ -21,11 +20,11 @@ sealed interface MemberRange {
 
   /** Ranks in the direction of the command. Negative ones count from the other end. */
   record OfRanks(long start, long stop) implements MemberRange {
-    long first(long size) {
+    public long first(long size) {
       return Math.max(0, start < 0 ? start + size : start);
     }
 
-    long last(long size) {
+    public long last(long size) {
       return Math.min(size - 1, stop < 0 ? stop + size : stop);
     }
   }
@@ -36,12 +35,12 @@ sealed interface MemberRange {
   record OfMembers(MemberLimit min, MemberLimit max) implements MemberRange {}
 
   /** Reads the arguments 2 and 3. */
-  static MemberRange parse(Arguments arguments, By by, boolean descending, Rules rules) {
+  static MemberRange parse(Arguments arguments, By by, boolean descending) {
     Bytes min = arguments.get(descending ? 3 : 2);
     Bytes max = arguments.get(descending ? 2 : 3);
     return switch (by) {
       case RANK -> new OfRanks(arguments.integer(2), arguments.integer(3));
-      case SCORE -> new OfScores(ScoreLimit.parse(min, rules), ScoreLimit.parse(max, rules));
+      case SCORE -> new OfScores(ScoreLimit.parse(min), ScoreLimit.parse(max));
       case MEMBER -> new OfMembers(MemberLimit.parse(min), MemberLimit.parse(max));
     };
   }
@@ -49,12 +48,12 @@ sealed interface MemberRange {
   /** A limit of a range of scores: {@code 1.5}, {@code (1.5} without the limit, {@code -inf}. */
   record ScoreLimit(double score, boolean exclusive) {
     /** As in Redis, an empty text is 0, and a number may be too large for a double. */
-    static ScoreLimit parse(Bytes argument, Rules rules) {
+    static ScoreLimit parse(Bytes argument) {
       boolean exclusive = argument.size() > 0 && argument.array()[0] == '(';
       Bytes number =
           exclusive ? Bytes.of(Arrays.copyOfRange(argument.array(), 1, argument.size())) : argument;
       OptionalDouble score = Reals.parse(number);
-      if (score.isEmpty() && rules.sharesEdgeCases()) {
+      if (score.isEmpty()) {
         Optional<BigDecimal> other =
             number.size() == 0 ? Optional.of(BigDecimal.ZERO) : Reals.finite(number);
         score = other.stream().mapToDouble(BigDecimal::doubleValue).findAny();
@@ -63,11 +62,11 @@ sealed interface MemberRange {
           score.orElseThrow(() -> CommandError.of("min or max is not a float")), exclusive);
     }
 
-    boolean isBelow(double other) {
+    public boolean isBelow(double other) {
       return exclusive ? score < other : score <= other;
     }
 
-    boolean isAbove(double other) {
+    public boolean isAbove(double other) {
       return exclusive ? score > other : score >= other;
     }
   }
@@ -95,11 +94,11 @@ sealed interface MemberRange {
       };
     }
 
-    boolean isBelow(Bytes other) {
+    public boolean isBelow(Bytes other) {
       return kind == '(' ? compare(other) < 0 : compare(other) <= 0;
     }
 
-    boolean isAbove(Bytes other) {
+    public boolean isAbove(Bytes other) {
       return kind == '(' ? compare(other) > 0 : compare(other) >= 0;
     }
   }

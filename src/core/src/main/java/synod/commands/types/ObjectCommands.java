@@ -82,7 +82,7 @@ public final class ObjectCommands {
 
   /** The estimate needs no samples. */
   private static Reply memory(Arguments arguments, Database database) {
-    for (int at = 3; at < arguments.size() && database.rules().sharesEdgeCases(); at += 2) {
+    for (int at = 3; at < arguments.size(); at += 2) {
       if (!arguments.isOption(at, "SAMPLES") || arguments.integer(at + 1) < 0) {
         throw CommandError.syntax();
       }
@@ -112,8 +112,7 @@ public final class ObjectCommands {
 
   private static boolean isInteger(Database.Key key, Database database) {
     boolean isTooLong =
-        database.rules().changesStringsInPlace()
-            && database.string(key.name()).length() > Long.toString(Long.MIN_VALUE).length();
+        database.string(key.name()).length() > Long.toString(Long.MIN_VALUE).length();
     return !isTooLong
         && key.string().map(Decimal::parse).filter(OptionalLong::isPresent).isPresent();
   }

@@ -41,7 +41,6 @@ public final class PutCommands {
                       + " s|PXAT ms|KEEPTTL]: sets a key to a value",
                   PutCommands::set)
               .accesses(readsWith("GET", "IFEQ", "IFNE", "IFDEQ", "IFDNE"))
-              .below(Level.REDIS_8, usage -> usage.accesses(readsWith("GET", "IFEQ", "IFNE")))
               .claims(PutCommands::claimOfSet),
           adds("setnx", 3, Keys.FIRST, O_1, "Sets a key that does not exist", PutCommands::setNew)
               .claims(
@@ -112,9 +111,6 @@ public final class PutCommands {
       return Reply.OK;
     }
     PutOptions options = new PutOptions("set", arguments, 3, database);
-    if (options.comparesTwice() && database.rules().sharesEdgeCases()) {
-      throw CommandError.syntax();
-    }
     Lifetime lifetime = options.lifetime();
     lifetime.checkTimeOfDay(database.timeOfDay());
     Optional<Bytes> before = options.returnsOld() ? key.string() : Optional.empty();
@@ -140,7 +136,7 @@ public final class PutCommands {
   }
 
   /** Options that compare or return the old value read it. */
-  private static Access.OfKeys readsWith(String... options) {
+  public static Access.OfKeys readsWith(String... options) {
     List<String> reading = List.of(options);
     int longest = reading.stream().mapToInt(String::length).max().orElseThrow();
     return (place, arguments) -> {

@@ -7,7 +7,8 @@ import synod.commands.Database;
 import synod.commands.Lifetime;
 
 /**
- * The options of {@code SET}, in any order. The last one counts if an option is repeated. Different
+ * The options of {@code SET}, in any order. The last one counts if an option is repeated, but a
+ * comparison may come only once. Different
  * options of one group exclude each other.
  */
 final class PutOptions {
@@ -21,7 +22,6 @@ final class PutOptions {
   private String lifetime = "";
   private Bytes time = Bytes.EMPTY;
   private boolean returnsOld;
-  private boolean comparesTwice;
 
   /**
    * Parses the options from this index on.
@@ -51,10 +51,9 @@ final class PutOptions {
     switch (option) {
       case "GET" -> returnsOld = true;
       case "NX", "XX", "IFEQ", "IFNE", "IFDEQ", "IFDNE" -> {
-        if (option.startsWith("IFD") && !database.rules().hasOptionsOfRedis8()) {
+        if (compares()) {
           throw CommandError.syntax();
         }
-        comparesTwice |= compares();
         condition = only(condition, option);
         expected = value;
       }
@@ -85,10 +84,6 @@ final class PutOptions {
   /** Whether the condition is about the present value. */
   boolean compares() {
     return condition.startsWith("IF");
-  }
-
-  boolean comparesTwice() {
-    return comparesTwice;
   }
 
   /** Whether the condition holds. A comparison throws if the key holds no string. */

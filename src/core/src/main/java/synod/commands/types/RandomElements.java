@@ -17,9 +17,7 @@ import synod.commands.RefusalCode;
 import synod.commands.Reply;
 
 /** Draws elements of a set, a hash or a sorted set. All replicas draw the same ones. */
-final class RandomElements {
-  /** Even of empty members, no more fitted into a reply before its limit was a setting. */
-  private static final int OLD_MAX_CHOSEN = 1 << 20;
+public final class RandomElements {
 
   /** A scan finds one in so many members at less cost than a search for each. */
   private static final int DENSE = 8;
@@ -76,13 +74,26 @@ final class RandomElements {
 
   /** A negative count allows repeated names. */
   static List<Bytes> choose(long count, Names set, Database database) {
-    int[] places =
-        count < 0 ? anyPlaces(-count, set, database) : distinctPlaces(count, set, database);
-    return at(places, set, database);
+    long most = database.limits().maxReply() / database.prices().heap().replyItem();
+    int[] places = places(count, most, set, database);
+    // It pays first: a reply that turns out too large would cost a script nothing.
+    database.addWork((long) database.prices().steps().randomMember() * places.length);
+    return at(places, set, set.size() / DENSE, MemoryLimit.ofReply(database));
   }
 
-  private static int[] anyPlaces(long count, Names set, Database database) {
-    int[] places = newPlaces(set.size() == 0 ? 0 : count, database);
+  /** Draws ranks, and refuses to draw more than {@code most}. */
+  public static int[] places(long count, long most, Names set, Database database) {
+    long drawn = count < 0 && set.size() > 0 ? -count : Math.min(Math.max(0, count), set.size());
+    if (drawn > most) {
+      throw RefusalCode.MANY_MEMBERS.error(most);
+    }
+    return count < 0
+        ? anyPlaces((int) drawn, set, database)
+        : distinctPlaces((int) drawn, set, database);
+  }
+
+  private static int[] anyPlaces(int count, Names set, Database database) {
+    int[] places = new int[count];
     for (int i = 0; i < places.length; i++) {
       places[i] = database.random((int) set.size());
     }
@@ -90,9 +101,9 @@ final class RandomElements {
   }
 
   /** The first steps of a Fisher-Yates shuffle, which remembers only the places that it moves. */
-  private static int[] distinctPlaces(long count, Names set, Database database) {
+  private static int[] distinctPlaces(int count, Names set, Database database) {
     int size = (int) set.size();
-    int[] places = newPlaces(Math.min(count, size), database);
+    int[] places = new int[count];
     Map<Integer, Integer> moved = new LinkedHashMap<>();
     for (int i = 0; i < places.length; i++) {
       int chosen = i + database.random(size - i);
@@ -102,34 +113,18 @@ final class RandomElements {
     return places;
   }
 
-  /** Charges for the places first: a reply that turns out too large costs a script nothing. */
-  private static int[] newPlaces(long count, Database database) {
-    long most =
-        database.rules().takesLargeCommands()
-            ? database.limits().maxReply() / database.prices().heap().replyItem()
-            : OLD_MAX_CHOSEN;
-    if (count > most) {
-      throw RefusalCode.MANY_MEMBERS.error(most);
-    }
-    if (database.rules().chargesForActualWork()) {
-      database.addWork(database.prices().steps().randomMember() * count);
-    }
-    return new int[(int) count];
-  }
-
-  /** The members at these places of the set, in the order of the places. */
-  private static List<Bytes> at(int[] places, Names set, Database database) {
+  /**
+   * The members at these places of the set, in the order of the places.
+   *
+   * @param leastScanned so many places are found by one scan, and fewer by a search for each
+   */
+  public static List<Bytes> at(int[] places, Names set, long leastScanned, MemoryLimit limit) {
     if (places.length == 0) {
       return List.of();
     }
     int[] sorted = Arrays.stream(places).sorted().distinct().toArray();
-    boolean isSparse = database.rules().usesRanks() && sorted.length < set.size() / DENSE;
-    MemoryLimit limit =
-        database.rules().chargesForActualWork()
-            ? MemoryLimit.ofReply(database)
-            : MemoryLimit.none();
     List<Bytes> found = new ArrayList<>(sorted.length);
-    if (isSparse) {
+    if (sorted.length < leastScanned) {
       Arrays.stream(sorted).mapToObj(set::nameAt).filter(limit::add).forEachOrdered(found::add);
     } else {
       int[] place = {0};

@@ -10,6 +10,7 @@ import static synod.commands.usage.RedisCommand.removes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import synod.base.Level;
 import synod.commands.Arguments;
@@ -29,8 +30,16 @@ import synod.commands.usage.RedisCommand;
 
 /** The commands on ranges of a sorted set: by rank, by score or, among equal scores, by member. */
 public final class RangeCommands {
-  public static final List<RedisCommand> ALL =
-      Category.SORTEDSET.of(
+  public static final List<RedisCommand> ALL = new RangeCommands(RankedRanges::new).all();
+
+  private final BiFunction<SortedSet, Database, Ranges> finder;
+
+  public RangeCommands(BiFunction<SortedSet, Database, Ranges> finder) {
+    this.finder = finder;
+  }
+
+  public List<RedisCommand> all() {
+    return Category.SORTEDSET.of(
           reads(
               "zrange",
               -4,
@@ -38,14 +47,14 @@ public final class RangeCommands {
               O_M,
               "start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]: a range",
               (arguments, database) ->
-                  range(arguments, database, new RangeOptions(arguments, database.rules()))),
+                  range(arguments, database, new RangeOptions(arguments))),
           adds(
                   "zrangestore",
                   -5,
                   Keys.FIRST_TWO,
                   O_M,
                   "source start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count]: keeps a range",
-                  RangeCommands::store)
+                  this::store)
               .accesses(Access.STORES_IN_FIRST)
               .mayTakeLong()
               .since(Level.DATA_COMMANDS),
@@ -101,8 +110,7 @@ public final class RangeCommands {
                   count(By.MEMBER))
               .fast(),
           reads("zrank", -3, Keys.FIRST, O_LOG_N, "member [WITHSCORE]: its rank", rank(false))
-              .fast()
-              .gainedOptions(),
+              .fast(),
           reads(
                   "zrevrank",
                   -3,
@@ -110,7 +118,6 @@ public final class RangeCommands {
                   O_LOG_N,
                   "member [WITHSCORE]: its rank from the end",
                   rank(true))
-              .gainedOptions()
               .fast(),
           removes(
                   "zremrangebyrank",
@@ -136,20 +143,19 @@ public final class RangeCommands {
                   "Removes a range of members",
                   remove(By.MEMBER))
               .onlyWrites());
+  }
 
-  private RangeCommands() {}
-
-  private static RedisCommand.Function range(By by, boolean descending) {
+  private RedisCommand.Function range(By by, boolean descending) {
     return (arguments, database) ->
         range(
             arguments,
             database,
-            new RangeOptions(arguments, database.rules()).with(by, descending));
+            new RangeOptions(arguments).with(by, descending));
   }
 
-  private static Reply range(Arguments arguments, Database database, RangeOptions options) {
-    MemberRange range = options.range(arguments, database.rules());
-    Ranges ranges = ranges(sortedSet(arguments, database), database);
+  private Reply range(Arguments arguments, Database database, RangeOptions options) {
+    MemberRange range = options.range(arguments);
+    Ranges ranges = finder.apply(sortedSet(arguments, database), database);
     List<Reply> items = Listing.of(database, page -> scan(ranges, range, options, page));
     return options.withScores() ? new Reply.Tuples(items) : new Reply.Array(items);
   }
@@ -170,10 +176,10 @@ public final class RangeCommands {
     }
   }
 
-  private static Reply store(Arguments arguments, Database database) {
+  private Reply store(Arguments arguments, Database database) {
     // Without its first argument the request has the form of ZRANGE.
     Arguments read = new Arguments(arguments.from(1));
-    RangeOptions options = new RangeOptions(read, database.rules());
+    RangeOptions options = new RangeOptions(read);
     if (options.withScores()) {
       throw CommandError.syntax();
     }
@@ -190,9 +196,9 @@ public final class RangeCommands {
     return SortedSetCommands.store(arguments.get(1), found, database);
   }
 
-  private static void scan(
+  private void scan(
       Arguments arguments, RangeOptions options, Database database, Consumer<Scored> output) {
-    MemberRange range = options.range(arguments, database.rules());
+    MemberRange range = options.range(arguments);
     SortedSet set = sortedSet(arguments, database);
     long[] left = {options.count()};
     MemberVisitor gather =
@@ -201,17 +207,11 @@ public final class RangeCommands {
           return --left[0] > 0;
         };
     if (left[0] > 0) {
-      ranges(set, database).scan(range, options.descending(), options.offset(), gather);
+      finder.apply(set, database).scan(range, options.descending(), options.offset(), gather);
     }
   }
 
-  private static Ranges ranges(SortedSet set, Database database) {
-    return database.rules().usesRanks()
-        ? new RankedRanges(set, database)
-        : new ScannedRanges(set, database);
-  }
-
-  private static RedisCommand.Function rank(boolean descending) {
+  private RedisCommand.Function rank(boolean descending) {
     return (arguments, database) -> {
       boolean withScore = arguments.size() > 3;
       if (arguments.size() > 4) {
@@ -226,23 +226,23 @@ public final class RangeCommands {
         return withScore ? Reply.NO_ARRAY : Reply.NIL;
       }
       Scored member = new Scored(arguments.get(2), score.getAsDouble());
-      Reply rank = new Reply.Int(ranges(set, database).rank(member, descending));
+      Reply rank = new Reply.Int(finder.apply(set, database).rank(member, descending));
       return withScore ? Reply.array(rank, new Reply.Real(member.score())) : rank;
     };
   }
 
-  private static RedisCommand.Function count(By by) {
+  private RedisCommand.Function count(By by) {
     return (arguments, database) -> {
-      MemberRange range = MemberRange.parse(arguments, by, false, database.rules());
-      return new Reply.Int(ranges(sortedSet(arguments, database), database).count(range));
+      MemberRange range = MemberRange.parse(arguments, by, false);
+      return new Reply.Int(finder.apply(sortedSet(arguments, database), database).count(range));
     };
   }
 
-  private static RedisCommand.Function remove(By by) {
+  private RedisCommand.Function remove(By by) {
     return (arguments, database) -> {
-      MemberRange range = MemberRange.parse(arguments, by, false, database.rules());
+      MemberRange range = MemberRange.parse(arguments, by, false);
       return new Reply.Int(
-          ranges(sortedSet(arguments, database), database)
+          finder.apply(sortedSet(arguments, database), database)
               .remove(range, () -> sortedSet(arguments, database)));
     };
   }

@@ -1,6 +1,5 @@
 package synod.commands.types;
 
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.types.MemberRange.By;
@@ -16,22 +15,21 @@ final class RangeOptions {
   private long offset;
   private long count = -1;
 
-  RangeOptions(Arguments arguments, Rules rules) {
-    boolean takesRepeats = !rules.hasLaterOptions();
+  RangeOptions(Arguments arguments) {
     for (int i = FIRST_OPTION; i < arguments.size(); i++) {
       if (arguments.is(i, "WITHSCORES")) {
         withScores = true;
-      } else if (arguments.is(i, "REV") && (takesRepeats || !descending)) {
+      } else if (arguments.is(i, "REV") && !descending) {
         descending = true;
-      } else if (arguments.is(i, "BYSCORE") && (takesRepeats || by == By.RANK)) {
+      } else if (arguments.is(i, "BYSCORE") && by == By.RANK) {
         by = By.SCORE;
-      } else if (arguments.is(i, "BYLEX") && (takesRepeats || by == By.RANK)) {
+      } else if (arguments.is(i, "BYLEX") && by == By.RANK) {
         by = By.MEMBER;
       } else if (arguments.is(i, "LIMIT") && i + 2 < arguments.size()) {
         offset = arguments.integer(++i);
         count = arguments.integer(++i);
         // Redis takes a count of -1 for no limit, and then allows it in a range of ranks.
-        hasLimit = count != -1 || !rules.hasLaterOptions();
+        hasLimit = count != -1;
       } else {
         throw CommandError.syntax();
       }
@@ -49,7 +47,7 @@ final class RangeOptions {
   }
 
   /** Checks that the options go together, and reads the limits of the range. */
-  MemberRange range(Arguments arguments, Rules rules) {
+  MemberRange range(Arguments arguments) {
     if (hasLimit && by == By.RANK) {
       throw CommandError.of(
           "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
@@ -57,7 +55,7 @@ final class RangeOptions {
     if (withScores && by == By.MEMBER) {
       throw CommandError.of("syntax error, WITHSCORES not supported in combination with BYLEX");
     }
-    return MemberRange.parse(arguments, by, descending, rules);
+    return MemberRange.parse(arguments, by, descending);
   }
 
   boolean descending() {

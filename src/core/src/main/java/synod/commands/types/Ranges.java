@@ -5,8 +5,8 @@ import synod.commands.Database.SortedSet;
 import synod.commands.Database.SortedSet.MemberVisitor;
 import synod.commands.types.SortedSetCommands.Scored;
 
-/** Finds ranges and ranks in one sorted set. The level of the log decides how, and at what cost. */
-sealed interface Ranges permits RankedRanges, ScannedRanges {
+/** Finds ranges and ranks in one sorted set. */
+public interface Ranges {
   /**
    * Visits the members of a range but the first {@code skipped}, until the visitor returns false.
    */

@@ -3,7 +3,6 @@ package synod.commands.types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -28,7 +27,9 @@ import synod.commands.Reply;
  *       name come twice.
  * </ol>
  */
-final class Scan {
+public final class Scan {
+  static final Paging PAGING = Scan::fill;
+
   private static final int DEFAULT_COUNT = 10;
   private static final Bytes ANY = Bytes.utf8("*");
 
@@ -43,11 +44,17 @@ final class Scan {
   private Predicate<Bytes> isHidden = name -> false;
   private Optional<Bytes> type = Optional.empty();
 
+  /** Gives cursors their meaning. */
+  public interface Paging {
+    /** Visits the names from the cursor of a scan on, and returns the next cursor. */
+    long fill(Scan scan, Page page, Database.Names names);
+  }
+
   /** Reads the cursor at this index, and the options after it. */
   Scan(Arguments arguments, int index, boolean mayHaveType, Database database) {
     this.database = database;
     pattern = Glob.of(ANY, database);
-    cursor = cursor(arguments.get(index), database);
+    cursor = parseCursor(arguments.get(index));
     for (int i = index + 1; i < arguments.size(); i++) {
       if (isFlag(arguments, i, "NOVALUES", "HSCAN") || isFlag(arguments, i, "NOSCORES", "ZSCAN")) {
         withValues = false;
@@ -60,36 +67,33 @@ final class Scan {
   }
 
   /** Redis checks the cursor of a key before its type. */
-  static void checkCursor(Arguments arguments, Database database) {
-    if (database.rules().sharesEdgeCases()) {
-      cursor(arguments.get(2), database);
-    }
+  static void checkCursor(Arguments arguments) {
+    parseCursor(arguments.get(2));
   }
 
   /** The scan of a key with so many elements. Redis reads no options for a missing key. */
   static Scan ofElements(Arguments arguments, long size, Database database) {
-    boolean hasOptions = size > 0 || !database.rules().sharesEdgeCases();
-    Arguments read = hasOptions ? arguments : new Arguments(arguments.all().subList(0, 3));
+    Arguments read = size > 0 ? arguments : new Arguments(arguments.all().subList(0, 3));
     return new Scan(read, 2, false, database);
   }
 
   /** Redis takes 64 bits without a sign. Synod's cursors are smaller, so no name has the others. */
-  private static long cursor(Bytes argument, Database database) {
-    OptionalLong cursor =
-        database.rules().sharesEdgeCases()
-            ? Decimal.parseUnsigned(argument).stream()
-                .map(bits -> bits < 0 ? Long.MAX_VALUE : bits)
-                .findAny()
-            : Decimal.parse(argument);
-    if (cursor.orElse(-1) < 0) {
-      throw CommandError.of("invalid cursor");
-    }
-    return cursor.getAsLong();
+  private static long parseCursor(Bytes argument) {
+    long bits = Decimal.parseUnsigned(argument).orElseThrow(() -> CommandError.of("invalid cursor"));
+    return bits < 0 ? Long.MAX_VALUE : bits;
+  }
+
+  public long cursor() {
+    return cursor;
+  }
+
+  public Database database() {
+    return database;
   }
 
   /** Throws if the flag belongs to another command. */
-  private boolean isFlag(Arguments arguments, int index, String flag, String command) {
-    boolean isFlag = database.rules().hasLaterOptions() && arguments.is(index, flag);
+  private static boolean isFlag(Arguments arguments, int index, String flag, String command) {
+    boolean isFlag = arguments.is(index, flag);
     if (isFlag && !arguments.is(0, command)) {
       throw CommandError.of(flag + " option can only be used in " + command);
     }
@@ -123,8 +127,9 @@ final class Scan {
   }
 
   /** Runs the scan, and gives each name its value unless the request says otherwise. */
-  Reply runWithValues(Database.Names names, UnaryOperator<Bytes> value) {
+  Reply runWithValues(Paging paging, Database.Names names, UnaryOperator<Bytes> value) {
     return run(
+        paging,
         names,
         (name, output) -> {
           output.accept(name);
@@ -139,14 +144,14 @@ final class Scan {
    *
    * @param output adds a name that matches to the items of the reply
    */
-  Reply run(Database.Names names, BiConsumer<Bytes, Consumer<Bytes>> output) {
+  Reply run(Paging paging, Database.Names names, BiConsumer<Bytes, Consumer<Bytes>> output) {
     Page page = new Page(output);
-    long following = database.rules().scansAlwaysEnd() ? fill(page, names) : fillOld(page, names);
+    long following = paging.fill(this, page, names);
     return new Reply.Array(
         List.of(new Reply.Bulk(Decimal.write(following)), new Reply.Array(page.items)));
   }
 
-  /** Returns the next cursor. */
+  /** The {@link Paging} with a {@link Cursor}. */
   private long fill(Page page, Database.Names names) {
     Cursor cursors = new Cursor(names, database);
     Optional<Bytes> from = cursors.nameOf(cursor);
@@ -163,13 +168,8 @@ final class Scan {
     return page.visited < owed ? Sweep.FIRST : cursors.between(page.last, next.get());
   }
 
-  private long fillOld(Page page, Database.Names names) {
-    OldCursor cursors = new OldCursor(names, database);
-    return page.visitFrom(cursors.nameOf(cursor), names, 0).map(cursors::of).orElse(0L);
-  }
-
   /** The items of the reply. */
-  final class Page {
+  public final class Page {
     private final List<Reply> items = new ArrayList<>();
     private final MemoryLimit limit = MemoryLimit.ofReply(database);
     private final BiConsumer<Bytes, Consumer<Bytes>> output;
@@ -182,7 +182,7 @@ final class Scan {
     }
 
     /** Visits as many names as the client wants or the scan owes. Returns the next one. */
-    private Optional<Bytes> visitFrom(Bytes from, Database.Names names, long owed) {
+    public Optional<Bytes> visitFrom(Bytes from, Database.Names names, long owed) {
       List<Bytes> next = new ArrayList<>(1);
       names.scanNames(
           from,

@@ -47,7 +47,7 @@ public final class SetCommands {
               Keys.FIRST,
               O_M,
               "key cursor [MATCH pattern] [COUNT n]: some members",
-              SetCommands::scan),
+              scan(Scan.PAGING)),
           reads(
               "sunion", -2, Keys.ALL, O_N, "The members of any set", combined(SetOperation.UNION)),
           reads(
@@ -106,7 +106,7 @@ public final class SetCommands {
     return set(arguments.get(1), database);
   }
 
-  private static List<Reply> replies(Collection<Bytes> members, Database database) {
+  public static List<Reply> replies(Collection<Bytes> members, Database database) {
     MemoryLimit limit = MemoryLimit.ofReply(database);
     List<Reply> replies = new ArrayList<>(members.size());
     members.forEach(member -> replies.add(limit.bulk(member)));
@@ -151,11 +151,13 @@ public final class SetCommands {
     return new Reply.Array(arguments.map(2, member -> Reply.of(set.get(member).isPresent())));
   }
 
-  private static Reply scan(Arguments arguments, Database database) {
-    Scan.checkCursor(arguments, database);
-    Elements set = set(arguments, database);
-    return Scan.ofElements(arguments, set.size(), database)
-        .run(set, (member, items) -> items.accept(member));
+  public static RedisCommand.Function scan(Scan.Paging paging) {
+    return (arguments, database) -> {
+      Scan.checkCursor(arguments);
+      Elements set = set(arguments, database);
+      return Scan.ofElements(arguments, set.size(), database)
+          .run(paging, set, (member, items) -> items.accept(member));
+    };
   }
 
   private static Reply add(Arguments arguments, Database database) {
@@ -202,10 +204,7 @@ public final class SetCommands {
   /** A negative count allows repeated members. */
   private static Reply some(Arguments arguments, Database database) {
     checkOneOption(arguments);
-    long count = arguments.size() > 2 ? arguments.integer(2) : 1;
-    if (database.rules().hasLaterOptions()) {
-      RandomElements.checkCount(count);
-    }
+    long count = arguments.size() > 2 ? RandomElements.checkCount(arguments.integer(2)) : 1;
     Elements set = set(arguments, database);
     List<Bytes> chosen = RandomElements.choose(count, set, database);
     if (arguments.size() > 2) {
@@ -216,20 +215,16 @@ public final class SetCommands {
 
   private static Reply pop(Arguments arguments, Database database) {
     checkOneOption(arguments);
-    long count = Several.countToPop(arguments, database.rules());
+    long count = Several.countToPop(arguments);
     Elements set = set(arguments, database);
     List<Bytes> chosen = RandomElements.choose(count, set, database);
-    if (database.rules().usesRanks()) {
-      set.removeAll(chosen);
-    } else {
-      chosen.forEach(set::remove);
-    }
+    set.removeAll(chosen);
     return arguments.size() > 2
         ? new Reply.Members(replies(chosen, database))
         : Reply.of(chosen.stream().findFirst());
   }
 
-  private static void checkOneOption(Arguments arguments) {
+  public static void checkOneOption(Arguments arguments) {
     if (arguments.size() > 3) {
       throw CommandError.syntax();
     }
@@ -237,12 +232,17 @@ public final class SetCommands {
 
   // ---------------------------------------------------------------- several sets
 
-  private static RedisCommand.Function combined(SetOperation operation) {
+  /** Makes one list of members from the sets of some keys. */
+  public interface Combiner {
+    List<Bytes> apply(List<Bytes> keys, Database database);
+  }
+
+  public static RedisCommand.Function combined(Combiner operation) {
     return (arguments, database) ->
         new Reply.Members(replies(operation.apply(arguments.from(1), database), database));
   }
 
-  private static RedisCommand.Function stored(SetOperation operation) {
+  public static RedisCommand.Function stored(Combiner operation) {
     return (arguments, database) -> {
       List<Bytes> result = operation.apply(arguments.from(2), database);
       database.key(arguments.get(1)).delete();

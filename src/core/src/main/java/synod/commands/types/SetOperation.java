@@ -15,34 +15,20 @@ import synod.commands.Database.Elements;
 import synod.commands.MemoryLimit;
 
 /** Combines sets. All lists of members are in the order of their bytes. */
-enum SetOperation {
-  UNION(true, true, true),
-  INTERSECTION(false, true, false),
-  DIFFERENCE(true, false, false);
+public enum SetOperation implements SetCommands.Combiner {
+  UNION,
+  INTERSECTION,
+  DIFFERENCE;
 
   /** A difference reads a set as a whole if the first one is this many times larger. */
   private static final int MUCH_LARGER = 8;
 
-  /** Which members of two sets belong to the result. */
-  private final boolean ofFirst;
-
-  private final boolean ofBoth;
-  private final boolean ofSecond;
-
-  SetOperation(boolean ofFirst, boolean ofBoth, boolean ofSecond) {
-    this.ofFirst = ofFirst;
-    this.ofBoth = ofBoth;
-    this.ofSecond = ofSecond;
-  }
-
-  List<Bytes> apply(List<Bytes> keys, Database database) {
+  @Override
+  public List<Bytes> apply(List<Bytes> keys, Database database) {
     MemoryLimit limit = MemoryLimit.ofWork(database);
-    if (!database.rules().chargesForActualWork()) {
-      return mergeInTurn(keys, limit, database);
-    }
     // A repeated key changes no result, and a request could name a large set thousands of times.
     Stream<Bytes> others =
-        keys.stream().skip(1).distinct().filter(key -> !ofBoth || !key.equals(keys.get(0)));
+        keys.stream().skip(1).distinct().filter(key -> this == DIFFERENCE || !key.equals(keys.get(0)));
     List<Elements> sets =
         Stream.concat(Stream.of(keys.get(0)), others).map(key -> set(key, database)).toList();
     return switch (this) {
@@ -56,7 +42,7 @@ enum SetOperation {
     return database.key(key).elements(DataType.SET);
   }
 
-  static List<Bytes> list(Elements set, MemoryLimit limit) {
+  public static List<Bytes> list(Elements set, MemoryLimit limit) {
     return filter(set, member -> true, limit);
   }
 
@@ -109,31 +95,5 @@ enum SetOperation {
 
   private static boolean has(Elements set, Bytes member) {
     return set.get(member).isPresent();
-  }
-
-  // ---------------------------------------------------------------- before Level.RANKS
-
-  private List<Bytes> mergeInTurn(List<Bytes> keys, MemoryLimit limit, Database database) {
-    List<Bytes> result = list(set(keys.get(0), database), limit);
-    for (Bytes key : keys.subList(1, keys.size())) {
-      result = merge(result, list(set(key, database), limit));
-    }
-    return result;
-  }
-
-  private List<Bytes> merge(List<Bytes> first, List<Bytes> second) {
-    List<Bytes> result = new ArrayList<>();
-    int i = 0;
-    int j = 0;
-    while (i < first.size() || j < second.size()) {
-      int order =
-          i == first.size() ? 1 : j == second.size() ? -1 : first.get(i).compareTo(second.get(j));
-      if (order == 0 ? ofBoth : order < 0 ? ofFirst : ofSecond) {
-        result.add(order <= 0 ? first.get(i) : second.get(j));
-      }
-      i += order <= 0 ? 1 : 0;
-      j += order >= 0 ? 1 : 0;
-    }
-    return result;
   }
 }

@@ -2,7 +2,6 @@ package synod.commands.types;
 
 import java.util.List;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
@@ -32,33 +31,30 @@ record Several(int first, int end) {
   }
 
   /** How many items or members to remove. */
-  long count(Arguments arguments, Rules rules) {
+  long count(Arguments arguments) {
     if (arguments.size() == end + 1) {
       return 1;
     }
-    boolean hasMore = arguments.size() > end + 3;
-    if (!arguments.isOption(end + 1, "COUNT") || (hasMore && !rules.sharesEdgeCases())) {
+    if (!arguments.isOption(end + 1, "COUNT")) {
       throw CommandError.syntax();
     }
     long count = Decimal.parse(arguments.get(end + 2)).orElse(0);
     if (count <= 0) {
       throw CommandError.of("count should be greater than 0");
     }
-    if (hasMore) {
+    if (arguments.size() > end + 3) {
       throw CommandError.syntax();
     }
     return count;
   }
 
   /** The optional count after the key of {@code SPOP} or {@code ZPOPMIN}. */
-  static long countToPop(Arguments arguments, Rules rules) {
+  static long countToPop(Arguments arguments) {
     if (arguments.size() == 2) {
       return 1;
     }
     String problem = "value is out of range, must be positive";
-    if (rules.sharesEdgeCases()) {
-      arguments.integer(2, problem);
-    }
+    arguments.integer(2, problem);
     return arguments.atLeast(2, 0, problem);
   }
 }

@@ -47,7 +47,7 @@ public final class SortedSetCommands {
               Keys.FIRST,
               O_M,
               "key cursor [MATCH pattern] [COUNT n] [NOSCORES]: some members and scores",
-              SortedSetCommands::scan),
+              scan(Scan.PAGING)),
           reads(
                   "zrandmember",
                   -2,
@@ -77,7 +77,7 @@ public final class SortedSetCommands {
                   Keys.FIRST,
                   O_M,
                   "[count]: removes the members with the lowest scores",
-                  (arguments, database) -> pop(arguments, database, false))
+                  pop(false, Removal.BY_RANK))
               .returningData()
               .fast(),
           removes(
@@ -86,7 +86,7 @@ public final class SortedSetCommands {
                   Keys.FIRST,
                   O_M,
                   "[count]: removes the members with the highest scores",
-                  (arguments, database) -> pop(arguments, database, true))
+                  pop(true, Removal.BY_RANK))
               .returningData()
               .fast(),
           removes(
@@ -95,7 +95,7 @@ public final class SortedSetCommands {
                   Keys.COUNTED_FIRST,
                   O_M,
                   "numkeys key ... MIN|MAX [COUNT n]: removes members of the first set that has any",
-                  (arguments, database) -> popOfSeveral(arguments, 1, database))
+                  (arguments, database) -> popOfSeveral(arguments, 1, Removal.BY_RANK, database))
               .returningData()
               .since(Level.LISTS));
 
@@ -146,11 +146,13 @@ public final class SortedSetCommands {
   }
 
   /** The scores are strings here, also in RESP3. */
-  private static Reply scan(Arguments arguments, Database database) {
-    Scan.checkCursor(arguments, database);
-    SortedSet set = sortedSet(arguments, database);
-    return Scan.ofElements(arguments, set.size(), database)
-        .runWithValues(set.members(), member -> text(set.score(member).orElseThrow(), database));
+  public static RedisCommand.Function scan(Scan.Paging paging) {
+    return (arguments, database) -> {
+      Scan.checkCursor(arguments);
+      SortedSet set = sortedSet(arguments, database);
+      return Scan.ofElements(arguments, set.size(), database)
+          .runWithValues(paging, set.members(), member -> text(set.score(member).orElseThrow(), database));
+    };
   }
 
   private static Reply some(Arguments arguments, Database database) {
@@ -303,19 +305,43 @@ public final class SortedSetCommands {
             members -> members.stream().filter(sortedSet(arguments, database)::remove).count()));
   }
 
-  private static Reply pop(Arguments arguments, Database database, boolean highest) {
-    if (arguments.size() > 3) {
-      throw CommandError.syntax();
-    }
-    long count = Several.countToPop(arguments, database.rules());
-    List<Scored> popped = pop(sortedSet(arguments, database), count, highest, database);
-    List<Reply> flat = new ArrayList<>();
-    popped.forEach(each -> each.addTo(flat));
-    return arguments.size() > 2 ? new Reply.Tuples(flat) : new Reply.Array(flat);
+  /** Removes the members that a command has found at an end. */
+  public interface Removal {
+    Removal BY_RANK =
+        (set, members, highest) -> {
+          if (members.size() > 1) {
+            set.removeRange(highest ? set.size() - members.size() : 0, members.size());
+          } else if (!members.isEmpty()) {
+            set.remove(members.get(0).member());
+          }
+        };
+
+    void remove(SortedSet set, List<Scored> members, boolean highest);
   }
 
-  /** Removes the members at an end. */
-  public static List<Scored> pop(SortedSet set, long count, boolean highest, Database database) {
+  public static RedisCommand.Function pop(boolean highest, Removal removal) {
+    return (arguments, database) -> {
+      if (arguments.size() > 3) {
+        throw CommandError.syntax();
+      }
+      long count = Several.countToPop(arguments);
+      SortedSet set = sortedSet(arguments, database);
+      List<Scored> popped = atEnd(set, count, highest, database);
+      removal.remove(set, popped, highest);
+      List<Reply> flat = new ArrayList<>();
+      popped.forEach(each -> each.addTo(flat));
+      return arguments.size() > 2 ? new Reply.Tuples(flat) : new Reply.Array(flat);
+    };
+  }
+
+  /** Removes the member at an end. The set must have one. */
+  public static Scored popOne(SortedSet set, boolean highest, Database database) {
+    Scored popped = atEnd(set, 1, highest, database).get(0);
+    set.remove(popped.member());
+    return popped;
+  }
+
+  private static List<Scored> atEnd(SortedSet set, long count, boolean highest, Database database) {
     MemoryLimit limit = MemoryLimit.ofReply(database);
     List<Scored> popped = new ArrayList<>();
     if (count > 0) {
@@ -328,27 +354,24 @@ public final class SortedSetCommands {
         set.scanUp(Double.NEGATIVE_INFINITY, visitor);
       }
     }
-    if (popped.size() > 1 && database.rules().usesRanks()) {
-      set.removeRange(highest ? set.size() - popped.size() : 0, popped.size());
-    } else {
-      popped.forEach(each -> set.remove(each.member()));
-    }
     return popped;
   }
 
   /** {@code index} is that of the number of keys. */
-  public static Reply popOfSeveral(Arguments arguments, int index, Database database) {
+  public static Reply popOfSeveral(Arguments arguments, int index, Removal removal, Database database) {
     Several several = Several.of(arguments, index);
     boolean highest = arguments.is(several.end(), "MAX");
     if (!highest && !arguments.is(several.end(), "MIN")) {
       throw CommandError.syntax();
     }
-    long count = several.count(arguments, database.rules());
+    long count = several.count(arguments);
     for (Bytes key : several.keys(arguments)) {
       SortedSet set = database.key(key).sortedSet();
       if (set.size() > 0) {
+        List<Scored> popped = atEnd(set, count, highest, database);
+        removal.remove(set, popped, highest);
         List<Reply> members = new ArrayList<>();
-        for (Scored each : pop(set, count, highest, database)) {
+        for (Scored each : popped) {
           List<Reply> member = new ArrayList<>();
           each.addTo(member);
           members.add(new Reply.Array(member));

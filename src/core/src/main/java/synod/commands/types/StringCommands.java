@@ -26,10 +26,11 @@ import synod.commands.StringParts;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
-import synod.commands.usage.Usage;
 
 /** The commands on strings, without those that only set a value: {@link PutCommands}. */
 public final class StringCommands {
+  private static final Opener STORED = Database::string;
+
   public static final List<RedisCommand> ALL =
       Category.STRING.of(
           reads("get", 2, Keys.FIRST, O_1, "The value of a key", StringCommands::get).fast(),
@@ -41,7 +42,7 @@ public final class StringCommands {
                   "The values of keys, read atomically",
                   StringCommands::getAll)
               .fast(),
-          reads("strlen", 2, Keys.FIRST, O_1, "The length of a value", StringCommands::length)
+          reads("strlen", 2, Keys.FIRST, O_1, "The length of a value", length(STORED))
               .fast()
               .tellsNoValue(),
           removes(
@@ -53,7 +54,7 @@ public final class StringCommands {
                   StringCommands::take)
               .returningData()
               .fast(),
-          adds("append", 3, Keys.FIRST, O_1, "Appends to a value", StringCommands::append)
+          adds("append", 3, Keys.FIRST, O_1, "Appends to a value", append(STORED))
               .fast()
               .onlyWrites(),
           adder("incr", 2, "Adds one to a number", arguments -> 1),
@@ -61,15 +62,15 @@ public final class StringCommands {
           adder("incrby", 3, "Adds to a number", arguments -> arguments.integer(2)),
           adder("decrby", 3, "Subtracts from a number", arguments -> negated(arguments.integer(2))),
           reads(
-              "getrange", 4, Keys.FIRST, O_1, "start end: a part of a value", StringCommands::part),
-          reads("substr", 4, Keys.FIRST, O_1, "start end: a part of a value", StringCommands::part),
+              "getrange", 4, Keys.FIRST, O_1, "start end: a part of a value", part(STORED)),
+          reads("substr", 4, Keys.FIRST, O_1, "start end: a part of a value", part(STORED)),
           adds(
                   "setrange",
                   4,
                   Keys.FIRST,
                   O_1,
                   "offset part: overwrites a part",
-                  StringCommands::setPart)
+                  setPart(STORED))
               .onlyWrites()
               .mayTakeLong(),
           adds("incrbyfloat", 3, Keys.FIRST, O_1, "Adds to a number", StringCommands::addReal)
@@ -92,8 +93,7 @@ public final class StringCommands {
                   "[IFEQ value|IFNE value|IFDEQ digest|IFDNE digest]: removes a key if its value is as"
                       + " expected",
                   StringCommands::deleteIf)
-              .fast()
-              .below(Level.REDIS_8, Usage::slow),
+              .fast(),
           reads(
                   "digest",
                   2,
@@ -123,10 +123,9 @@ public final class StringCommands {
     return database.key(arguments.get(1));
   }
 
-  private static StringParts parts(Arguments arguments, Database database) {
-    return database.rules().readsPartsOfStrings()
-        ? database.string(arguments.get(1))
-        : StringParts.of(key(arguments, database).string());
+  /** Opens the string of a key, as {@link Database#string} does. */
+  public interface Opener {
+    StringParts open(Database database, Bytes name);
   }
 
   // ---------------------------------------------------------------- whole values
@@ -150,8 +149,9 @@ public final class StringCommands {
             }));
   }
 
-  private static Reply length(Arguments arguments, Database database) {
-    return new Reply.Int(parts(arguments, database).length());
+  public static RedisCommand.Function length(Opener strings) {
+    return (arguments, database) ->
+        new Reply.Int(strings.open(database, arguments.get(1)).length());
   }
 
   private static Reply take(Arguments arguments, Database database) {
@@ -161,22 +161,17 @@ public final class StringCommands {
     return Reply.of(value);
   }
 
-  private static Reply append(Arguments arguments, Database database) {
-    Database.Key key = key(arguments, database);
-    int length = lengthToChange(key, database);
-    byte[] suffix = arguments.get(2).array();
-    if ((long) length + suffix.length > database.maxValueBytes()) {
-      throw CommandError.tooLong();
-    }
-    key.overwrite(length, suffix);
-    return new Reply.Int((long) length + suffix.length);
-  }
-
-  /** Older levels pay for a copy of the string. */
-  private static int lengthToChange(Database.Key key, Database database) {
-    return database.rules().changesStringsInPlace()
-        ? database.string(key.name()).length()
-        : key.string().map(Bytes::size).orElse(0);
+  public static RedisCommand.Function append(Opener strings) {
+    return (arguments, database) -> {
+      Database.Key key = key(arguments, database);
+      int length = strings.open(database, key.name()).length();
+      byte[] suffix = arguments.get(2).array();
+      if ((long) length + suffix.length > database.maxValueBytes()) {
+        throw CommandError.tooLong();
+      }
+      key.overwrite(length, suffix);
+      return new Reply.Int((long) length + suffix.length);
+    };
   }
 
   // ---------------------------------------------------------------- integers
@@ -212,34 +207,38 @@ public final class StringCommands {
   // ---------------------------------------------------------------- parts
 
   /** Negative positions count from the end. */
-  private static Reply part(Arguments arguments, Database database) {
-    long start = arguments.integer(2);
-    long end = arguments.integer(3);
-    StringParts value = parts(arguments, database);
-    long first = Math.max(0, start < 0 ? start + value.length() : start);
-    long last = Math.min(value.length() - 1, Math.max(0, end < 0 ? end + value.length() : end));
-    boolean isEmpty = first > last || (start < 0 && end < 0 && start > end);
-    return new Reply.Bulk(
-        isEmpty ? Bytes.EMPTY : Bytes.of(value.read((int) first, (int) last + 1)));
+  public static RedisCommand.Function part(Opener strings) {
+    return (arguments, database) -> {
+      long start = arguments.integer(2);
+      long end = arguments.integer(3);
+      StringParts value = strings.open(database, arguments.get(1));
+      long first = Math.max(0, start < 0 ? start + value.length() : start);
+      long last = Math.min(value.length() - 1, Math.max(0, end < 0 ? end + value.length() : end));
+      boolean isEmpty = first > last || (start < 0 && end < 0 && start > end);
+      return new Reply.Bulk(
+          isEmpty ? Bytes.EMPTY : Bytes.of(value.read((int) first, (int) last + 1)));
+    };
   }
 
   /** Fills a gap with zeros. */
-  private static Reply setPart(Arguments arguments, Database database) {
-    long offset = arguments.integer(2);
-    byte[] part = arguments.get(3).array();
-    if (offset < 0) {
-      throw CommandError.of("offset is out of range");
-    }
-    Database.Key key = key(arguments, database);
-    int length = lengthToChange(key, database);
-    if (part.length == 0) {
-      return new Reply.Int(length);
-    }
-    if (offset > database.maxValueBytes() - part.length) {
-      throw CommandError.tooLong();
-    }
-    key.overwrite((int) offset, part);
-    return new Reply.Int(Math.max(length, offset + part.length));
+  public static RedisCommand.Function setPart(Opener strings) {
+    return (arguments, database) -> {
+      long offset = arguments.integer(2);
+      byte[] part = arguments.get(3).array();
+      if (offset < 0) {
+        throw CommandError.of("offset is out of range");
+      }
+      Database.Key key = key(arguments, database);
+      int length = strings.open(database, key.name()).length();
+      if (part.length == 0) {
+        return new Reply.Int(length);
+      }
+      if (offset > database.maxValueBytes() - part.length) {
+        throw CommandError.tooLong();
+      }
+      key.overwrite((int) offset, part);
+      return new Reply.Int(Math.max(length, offset + part.length));
+    };
   }
 
   // ---------------------------------------------------------------- others
@@ -256,7 +255,7 @@ public final class StringCommands {
 
   private static Reply getAndExpire(Arguments arguments, Database database) {
     Optional<Lifetime> lifetime =
-        lifetime(database.rules().sharesEdgeCases() ? withoutRepeats(arguments) : arguments);
+        lifetime(withoutRepeats(arguments));
     Database.Key key = key(arguments, database);
     Optional<Bytes> value = key.string();
     if (value.isPresent()) {
@@ -296,23 +295,11 @@ public final class StringCommands {
         key(arguments, database).string().map(value -> ValueCondition.digest(value, database)));
   }
 
+  /** Redis looks at the key before the condition, and has errors of its own for both. */
   private static Reply deleteIf(Arguments arguments, Database database) {
     if (arguments.size() == 2) {
       return Reply.of(key(arguments, database).delete());
     }
-    Optional<ValueCondition> condition = ValueCondition.find(arguments, 2, database.rules());
-    if (database.rules().hasOptionsOfRedis8()) {
-      return deleteAsRedis(arguments, condition, database);
-    }
-    if (arguments.size() != 4 || condition.isEmpty()) {
-      throw CommandError.syntax();
-    }
-    return delete(key(arguments, database), condition.get(), arguments.get(3), database);
-  }
-
-  /** Redis looks at the key before the condition, and has errors of its own for both. */
-  private static Reply deleteAsRedis(
-      Arguments arguments, Optional<ValueCondition> condition, Database database) {
     if (arguments.size() != 4) {
       throw arguments.wrongArity();
     }
@@ -323,6 +310,7 @@ public final class StringCommands {
     if (key.type().get() != Database.DataType.STRING) {
       throw CommandError.of("Key should be of string type if conditions are specified");
     }
+    Optional<ValueCondition> condition = arguments.choice(2, ValueCondition.values());
     if (condition.isEmpty()) {
       throw CommandError.of("Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
     }

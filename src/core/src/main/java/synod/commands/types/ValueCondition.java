@@ -3,7 +3,6 @@ package synod.commands.types;
 import java.util.HexFormat;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -14,13 +13,6 @@ enum ValueCondition {
   IFNE,
   IFDEQ,
   IFDNE;
-
-  /** The condition that an argument names, if a log with these rules knows it. */
-  static Optional<ValueCondition> find(Arguments arguments, int index, Rules rules) {
-    return arguments
-        .choice(index, values())
-        .filter(found -> !found.isOnDigest() || rules.hasOptionsOfRedis8());
-  }
 
   /** The digest of a value in 16 hexadecimal digits. The present command pays for it. */
   static Bytes digest(Bytes value, Database database) {

@@ -1,7 +1,6 @@
 package synod.commands.usage;
 
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.Arguments;
@@ -19,15 +18,12 @@ import synod.commands.usage.Usage.Kind;
  * </pre>
  *
  * @param level the first {@link Level} of the log that knows the command
- * @param earlier empty if all levels that know the command have the same usage
  */
 public record RedisCommand(
-    Usage usage, Complexity complexity, int level, Function function, Optional<Earlier> earlier) {
-  /** How to get the usage that holds below a level from the present one. */
-  public record Earlier(int level, UnaryOperator<Usage> usage) {}
+    Usage usage, Complexity complexity, int level, Function function) {
 
   private RedisCommand(Usage usage, Complexity complexity, Function function) {
-    this(usage, complexity, Level.FIRST, function, Optional.empty());
+    this(usage, complexity, Level.FIRST, function);
   }
 
   /** The version of Redis that Synod is compatible with. Clients choose their features by it. */
@@ -104,24 +100,6 @@ public record RedisCommand(
     return with(usage.with(Trait.AUDITED));
   }
 
-  /** It took only its least number of arguments before the rule {@code hasLaterOptions}. */
-  public RedisCommand gainedOptions() {
-    return below(Level.DATA_COMMANDS, Usage::withoutOptions);
-  }
-
-  /** Scripts are checked while the log is applied, so an old log needs the old arity and rights. */
-  public RedisCommand below(int changed, UnaryOperator<Usage> old) {
-    return new RedisCommand(
-        usage, complexity, level, function, Optional.of(new Earlier(changed, old)));
-  }
-
-  /** The command as a log with these rules knows it. */
-  public RedisCommand under(Rules rules) {
-    return earlier.isEmpty() || rules.knowsCommandsOf(earlier.get().level())
-        ? this
-        : with(earlier.get().usage().apply(usage));
-  }
-
   /** {@link Trait#TAKES_PAYLOAD}. */
   public RedisCommand takesPayload() {
     return with(usage.with(Trait.TAKES_PAYLOAD));
@@ -153,11 +131,16 @@ public record RedisCommand(
 
   /** A log below this level does not know it. */
   public RedisCommand since(int first) {
-    return new RedisCommand(usage, complexity, first, function, earlier);
+    return new RedisCommand(usage, complexity, first, function);
   }
 
-  private RedisCommand with(Usage other) {
-    return new RedisCommand(other, complexity, level, function, earlier);
+  /** The same line with another function. */
+  public RedisCommand running(Function other) {
+    return new RedisCommand(usage, complexity, level, other);
+  }
+
+  public RedisCommand with(Usage other) {
+    return new RedisCommand(other, complexity, level, function);
   }
 
   /** Its changes have this name in keyspace notifications, instead of its own. */

@@ -138,7 +138,8 @@ public record Usage(
     return new Usage(name, arity, kind, keys, summary, other, rights, traits, claim, blocking);
   }
 
-  Usage withoutOptions() {
+  /** The same command with only its least number of arguments. */
+  public Usage withoutOptions() {
     return new Usage(name, -arity, kind, keys, summary, event, rights, traits, claim, blocking);
   }
 

@@ -10,8 +10,9 @@ import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
-import synod.commands.table.RedisCommands;
+import synod.commands.legacy.ByLevel;
 import synod.commands.usage.Category;
+import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Usage;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Room;
@@ -115,9 +116,7 @@ final class CallRights {
   }
 
   private static Optional<Usage> usage(Arguments arguments, Rules rules) {
-    return RedisCommands.find(arguments)
-        .filter(command -> rules.knowsCommandsOf(command.level()))
-        .map(command -> command.under(rules).usage());
+    return ByLevel.command(arguments, rules).map(RedisCommand::usage);
   }
 
   boolean mayRead(Bytes key) {

@@ -14,8 +14,8 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.legacy.ByLevel;
 import synod.commands.table.ImportCommands;
-import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
@@ -91,7 +91,7 @@ public final class Calls {
   /** Such a command cannot fail half way, and pays for no reply: so it was when it was applied. */
   private static Bytes call(Command.OldCall old, Keyspace keys) {
     Arguments arguments = new Arguments(old.call().arguments());
-    RedisCommand command = RedisCommands.find(arguments).orElseThrow();
+    RedisCommand command = ByLevel.command(arguments, keys.rules()).orElseThrow();
     keys.begin(old.call().limits());
     return old.encoded().form().encode(run(command, arguments, keys));
   }
@@ -170,11 +170,11 @@ public final class Calls {
   }
 
   private static RedisCommand find(Arguments arguments, Keyspace keys) {
-    Optional<RedisCommand> command = RedisCommands.find(arguments);
-    if (command.isEmpty() || !keys.rules().knowsCommandsOf(command.get().level())) {
+    Optional<RedisCommand> command = ByLevel.command(arguments, keys.rules());
+    if (command.isEmpty()) {
       throw unknown(arguments);
     }
-    return command.get().under(keys.rules());
+    return command.get();
   }
 
   private static Reply run(Arguments arguments, Keyspace keys) {

@@ -330,7 +330,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
   @Override
   public void markAsLock() {
     Bytes header = record.orElseThrow();
-    if (!StoredValue.isLock(header)) {
+    if (keys.rules().evicts() && !StoredValue.isLock(header)) {
       long token = StoredValue.token(header);
       replace(Optional.of(StoredValue.lock(keys.nextVersion(), expiry(), token, copyOfValue())));
     }

@@ -14,6 +14,7 @@ import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Libraries;
 import synod.commands.RefusalCode;
+import synod.commands.legacy.ByLevel;
 import synod.commands.script.ServerInScripts;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
@@ -218,8 +219,7 @@ public final class StoredScripts implements Database.Scripts {
 
   @Override
   public Optional<Boolean> hasArity(Arguments arguments) {
-    return RedisCommands.find(arguments)
-        .filter(command -> keys.rules().knowsCommandsOf(command.level()))
+    return ByLevel.command(arguments, keys.rules())
         .map(command -> command.usage().accepts(arguments.size()));
   }
 

@@ -1,4 +1,4 @@
-package synod.commands.types;
+package synod.commands.legacy;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,9 +10,11 @@ import synod.commands.Database;
 import synod.commands.Database.SortedSet;
 import synod.commands.Database.SortedSet.MemberVisitor;
 import synod.commands.MemoryLimit;
+import synod.commands.types.MemberRange;
 import synod.commands.types.MemberRange.OfMembers;
 import synod.commands.types.MemberRange.OfRanks;
 import synod.commands.types.MemberRange.OfScores;
+import synod.commands.types.Ranges;
 import synod.commands.types.SortedSetCommands.Scored;
 
 /**

@@ -1,4 +1,4 @@
-package synod.commands.types;
+package synod.commands.legacy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,9 +7,10 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Database;
 import synod.commands.Database.Names;
+import synod.commands.types.Scan;
 
 /**
- * The {@link Cursor} below {@link Level#ENDING_SCANS}. A scan begins anew if its next name is gone.
+ * The cursor of a scan below {@link Level#ENDING_SCANS}. A scan begins anew if its next name is gone.
  *
  * <pre>
  *   37 bits   a hash of the name
@@ -40,21 +41,28 @@ final class OldCursor {
   private final Database.Cursors known;
   private final boolean hasBlocks;
 
-  OldCursor(Names names, Database database) {
+  private OldCursor(Names names, Database database, boolean hasBlocks) {
     this.names = names;
     this.known = database.cursors();
-    this.hasBlocks = database.rules().cursorsHaveBlocks();
+    this.hasBlocks = hasBlocks;
+  }
+
+  static Scan.Paging paging(boolean hasBlocks) {
+    return (scan, page, names) -> {
+      OldCursor cursors = new OldCursor(names, scan.database(), hasBlocks);
+      return page.visitFrom(cursors.nameOf(scan.cursor()), names, 0).map(cursors::of).orElse(0L);
+    };
   }
 
   /** The cursor of a name, which is never 0. */
-  long of(Bytes name) {
+  private long of(Bytes name) {
     long cursor = hash(name) + (hasBlocks ? names.rank(name) / BLOCK % BLOCKS : 0);
     known.remember(cursor, name);
     return cursor;
   }
 
   /** Where a scan goes on. It begins anew if no name has this cursor. */
-  Bytes nameOf(long cursor) {
+  private Bytes nameOf(long cursor) {
     return cursor == 0
         ? Bytes.EMPTY
         : known.find(cursor).or(() -> search(cursor)).orElse(Bytes.EMPTY);
