@@ -135,30 +135,6 @@ public record Rules(int level, Prices prices) {
     return level >= Level.RANKS;
   }
 
-  /**
-   * Older commands take {@code WITHSCORE}, {@code NOVALUES}, {@code NOSCORES} and the id {@code +},
-   * and check the options of a range as Redis does.
-   */
-  public boolean hasLaterOptions() {
-    return level >= Level.DATA_COMMANDS;
-  }
-
-  /**
-   * Older commands take {@code IFDEQ}, {@code IFDNE}, {@code AGGREGATE COUNT}, more operations on
-   * bits, options after {@code FIELDS}, and {@code KEEPREF}, {@code DELREF} and {@code ACKED}.
-   */
-  public boolean hasOptionsOfRedis8() {
-    return level >= Level.REDIS_8;
-  }
-
-  /**
-   * {@code RESTORE} takes any version of the format if it knows the type, and all hashes and
-   * streams of Redis 8.10. It counts the entries of a stream itself.
-   */
-  public boolean readsNewerPayloads() {
-    return level >= Level.REDIS_8;
-  }
-
   /** A string that a slot changes again is changed in place, at the cost of the part. */
   public boolean changesStringsInPlace() {
     return level >= Level.DRAFTS;

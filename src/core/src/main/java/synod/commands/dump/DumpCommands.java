@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
@@ -42,7 +42,7 @@ public final class DumpCommands {
                   Keys.FIRST,
                   O_N,
                   "ttl value [REPLACE] [ABSTTL] [IDLETIME s] [FREQ n]: stores what DUMP has given",
-                  DumpCommands::restore)
+                  restore(DumpCommands::payload))
               .since(Level.LISTS)
               .in(Category.DANGEROUS)
               .onlyWrites()
@@ -112,43 +112,38 @@ public final class DumpCommands {
 
   // ---------------------------------------------------------------- RESTORE
 
-  private static Reply restore(Arguments arguments, Database database) {
-    Options options = Options.read(arguments);
-    Database.Key key = database.key(arguments.get(1));
-    if (!options.replaces() && key.type().isPresent()) {
-      throw new CommandError("BUSYKEY Target key name already exists.");
-    }
-    if (arguments.integer(2) < 0) {
-      throw CommandError.of("Invalid TTL value, must be >= 0");
-    }
-    // Redis finds fault with the payload before a time that is too far away.
-    Optional<Dumped> early =
-        database.rules().sharesEdgeCases()
-            ? Optional.of(Payload.read(arguments.get(3), database))
-            : Optional.empty();
-    Lifetime lifetime = lifetime(arguments, options);
-    lifetime.checkTimeOfDay(database.timeOfDay());
-    Dumped value = early.orElseGet(() -> Payload.read(arguments.get(3), database));
-    key.delete();
-    store(value, key, database);
-    if (!(lifetime instanceof Lifetime.Unlimited)) {
-      key.expire(lifetime);
-    }
-    return Reply.OK;
+  public static RedisCommand.Function restore(BiFunction<Arguments, Database, Dumped> payloads) {
+    return (arguments, database) -> {
+      Options options = Options.read(arguments);
+      Database.Key key = database.key(arguments.get(1));
+      if (!options.replaces() && key.type().isPresent()) {
+        throw new CommandError("BUSYKEY Target key name already exists.");
+      }
+      if (arguments.integer(2) < 0) {
+        throw CommandError.of("Invalid TTL value, must be >= 0");
+      }
+      // Redis finds fault with the payload before a time that is too far away.
+      Dumped value = payloads.apply(arguments, database);
+      Lifetime lifetime = options.lifetime(arguments, database);
+      key.delete();
+      store(value, key, database);
+      if (!(lifetime instanceof Lifetime.Unlimited)) {
+        key.expire(lifetime);
+      }
+      return Reply.OK;
+    };
   }
 
-  private static Lifetime lifetime(Arguments arguments, Options options) {
-    long ttl = arguments.integer(2);
-    Lifetime.Option unit = options.isAbsolute() ? Lifetime.Option.PXAT : Lifetime.Option.PX;
-    return ttl == 0 ? new Lifetime.Unlimited() : unit.read(arguments.get(2), "restore");
+  private static Dumped payload(Arguments arguments, Database database) {
+    return Payload.read(arguments.get(3), database, PayloadFilter.NONE);
   }
 
   /**
    * The options. How long a key was idle and how often it was read is accepted, and means nothing
    * here.
    */
-  private record Options(boolean replaces, boolean isAbsolute) {
-    static Options read(Arguments arguments) {
+  public record Options(boolean replaces, boolean isAbsolute) {
+    public static Options read(Arguments arguments) {
       boolean replaces = false;
       boolean isAbsolute = false;
       boolean isIdle = false;
@@ -171,6 +166,16 @@ public final class DumpCommands {
         }
       }
       return new Options(replaces, isAbsolute);
+    }
+
+    public Lifetime lifetime(Arguments arguments, Database database) {
+      if (arguments.integer(2) == 0) {
+        return new Lifetime.Unlimited();
+      }
+      Lifetime.Option unit = isAbsolute ? Lifetime.Option.PXAT : Lifetime.Option.PX;
+      Lifetime lifetime = unit.read(arguments.get(2), "restore");
+      lifetime.checkTimeOfDay(database.timeOfDay());
+      return lifetime;
     }
 
     private static void check(boolean isValid, String problem) {

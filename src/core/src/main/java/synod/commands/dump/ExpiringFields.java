@@ -30,12 +30,8 @@ record ExpiringFields<E extends Exception>(ValueInput in, Pieces<E> to) {
   /** The format of Redis 7.4. */
   static final int VERSION = 12;
 
-  static boolean isType(int type) {
-    return type >= OF_VALKEY && type <= LISTPACK;
-  }
-
   void read(int type, boolean isOfValkey) throws E {
-    check(isOfValkey ? type == OF_VALKEY : type >= TABLE || in.rules().readsNewerPayloads());
+    check(!isOfValkey || type == OF_VALKEY);
     if (isOfValkey) {
       readOfValkey();
     } else if (type == TABLE || type == PREVIEW_TABLE) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
@@ -32,7 +33,8 @@ final class Input extends ValueInput {
     private final int maxValueBytes;
     private final LongConsumer work;
     private final CommandLimits limits;
-    private final Rules rules;
+    private final Prices prices;
+    private final PayloadFilter filter;
     private final Dialect dialect;
     private long left;
     private int elements;
@@ -41,7 +43,8 @@ final class Input extends ValueInput {
     Budget(int maxValueBytes, CommandLimits limits, LongConsumer work) {
       this.dialect = Dialect.PRESENT;
       this.limits = limits;
-      this.rules = Rules.NEWEST;
+      this.prices = Rules.NEWEST.prices();
+      this.filter = PayloadFilter.NONE;
       this.left = limits.maxMemory();
       this.maxValueBytes = maxValueBytes;
       this.work = work;
@@ -53,10 +56,11 @@ final class Input extends ValueInput {
     }
 
     /** With the limits of a command, which pays. */
-    Budget(Database database) {
+    Budget(Database database, PayloadFilter filter) {
       this.dialect = database.dialect();
       this.limits = database.limits();
-      this.rules = database.rules();
+      this.prices = database.prices();
+      this.filter = filter;
       this.left = limits.maxMemory();
       this.maxValueBytes = database.maxValueBytes();
       this.work = database::addWork;
@@ -68,11 +72,11 @@ final class Input extends ValueInput {
       if (size < 0 || left < 0) {
         throw RefusalCode.PAYLOAD_MEMORY.error();
       }
-      work.accept(size / rules.prices().steps().unpackedBytesPerStep());
+      work.accept(size / prices.steps().unpackedBytesPerStep());
     }
 
     void check(StreamEntry entry) {
-      entry.checkSize(dialect.maxEntryBytes(limits, rules.prices()));
+      entry.checkSize(dialect.maxEntryBytes(limits, prices));
     }
 
     /** An element of the value, or a string. */
@@ -87,8 +91,8 @@ final class Input extends ValueInput {
     /** Before so many elements are read, or something that costs as much. */
     void count(int more) {
       elements += more;
-      work.accept((long) rules.prices().steps().unpackedElement() * more);
-      if (elements > limits.maxSteps() / rules.prices().steps().limitPerUnpacked()) {
+      work.accept((long) prices.steps().unpackedElement() * more);
+      if (elements > limits.maxSteps() / prices.steps().limitPerUnpacked()) {
         throw RefusalCode.PAYLOAD_STEPS.error();
       }
     }
@@ -201,7 +205,7 @@ final class Input extends ValueInput {
   }
 
   @Override
-  Rules rules() {
-    return budget.rules;
+  PayloadFilter filter() {
+    return budget.filter;
   }
 }

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.LongConsumer;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.RefusalCode;
@@ -52,8 +51,8 @@ public final class Payload {
   }
 
   /** Reads a value within the limits of a command, which pays for it. */
-  static Dumped read(Bytes payload, Database database) {
-    return read(payload, new Input.Budget(database));
+  public static Dumped read(Bytes payload, Database database, PayloadFilter filter) {
+    return read(payload, new Input.Budget(database, filter));
   }
 
   private static Dumped read(Bytes payload, Input.Budget budget) {
@@ -64,7 +63,10 @@ public final class Payload {
     if (!isKnown(version) && reader.typeName(type).isEmpty()) {
       throw RefusalCode.DUMP_VERSION.error();
     }
-    checkType(type, in.rules());
+    if (type == ForeignValues.OLD_MODULE || type == ForeignValues.MODULE) {
+      throw RefusalCode.UNKNOWN_KIND.error("types of modules");
+    }
+    in.filter().checkType(type, version >= OF_VALKEY);
     List<Dumped> whole = new ArrayList<>();
     if (StreamReader.isType(type)) {
       WholeStream stream = new WholeStream(budget);
@@ -77,23 +79,11 @@ public final class Payload {
     return whole.get(0);
   }
 
-  private static void checkType(int type, Rules rules) {
-    if (type == ForeignValues.OLD_MODULE || type == ForeignValues.MODULE) {
-      throw RefusalCode.UNKNOWN_KIND.error("types of modules");
-    }
-    if (ExpiringFields.isType(type) && !rules.expiresFields()) {
-      throw RefusalCode.UNKNOWN_KIND.error("fields that expire");
-    }
-    Input.check(!HashTemplates.isType(type) || rules.readsNewerPayloads());
-  }
-
   /** Checks the version and the checksum, and returns what comes before them. */
   static Input open(Bytes payload, Input.Budget budget) {
     byte[] bytes = payload.array();
     Input in = new Input(bytes, bytes.length - FOOTER, budget);
-    if (in.size() < 0
-        || !(isKnown(versionOf(bytes)) || in.rules().readsNewerPayloads())
-        || !isWhole(bytes)) {
+    if (in.size() < 0 || !isWhole(bytes)) {
       throw RefusalCode.DUMP_VERSION.error();
     }
     return in;
@@ -101,6 +91,11 @@ public final class Payload {
 
   private static long versionOf(byte[] payload) {
     return number(payload, payload.length - FOOTER, Short.BYTES);
+  }
+
+  /** Whether the payload ends with the version of a format whose types are all known. */
+  public static boolean hasKnownVersion(Bytes payload) {
+    return payload.size() >= FOOTER && isKnown(versionOf(payload.array()));
   }
 
   private static boolean isKnown(long version) {

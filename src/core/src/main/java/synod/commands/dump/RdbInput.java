@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
 import synod.commands.RefusalCode;
@@ -168,7 +167,7 @@ final class RdbInput extends ValueInput {
   void payForElements(int count) {}
 
   @Override
-  Rules rules() {
-    return Rules.NEWEST;
+  PayloadFilter filter() {
+    return PayloadFilter.NONE;
   }
 }

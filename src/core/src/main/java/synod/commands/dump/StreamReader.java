@@ -4,7 +4,6 @@ import static synod.commands.dump.Input.check;
 
 import java.util.List;
 import synod.base.Bytes;
-import synod.commands.RefusalCode;
 import synod.commands.stream.ConsumerGroup;
 import synod.commands.stream.ConsumerGroup.Position;
 import synod.commands.stream.EntryId;
@@ -59,8 +58,7 @@ final class StreamReader<E extends Exception> {
 
   void read() throws E {
     long length = readEntries();
-    // Redis up to 7.0.0 has saved streams whose length is not the number of their entries.
-    check(in.length() == length || in.rules().readsNewerPayloads());
+    in.filter().checkLength(in.length(), length);
     parts.accept(new RdbItem.Counters(past(length)));
     for (long left = in.length(); left > 0; left--) {
       readGroup();
@@ -162,12 +160,9 @@ final class StreamReader<E extends Exception> {
     return new EntryId(from.readBigEndian(Long.BYTES), from.readBigEndian(Long.BYTES));
   }
 
-  /** The length of a list that must be empty in an older log. */
   private long lengthOfNewer(String items) {
     long length = in.length();
-    if (length > 0 && !in.rules().readsNewerPayloads()) {
-      throw RefusalCode.NEWER_STREAM.error(items);
-    }
+    in.filter().checkNewerList(items, length);
     return length;
   }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import synod.base.Bytes;
-import synod.base.Rules;
 
 /**
  * The numbers and strings of which values consist, as {@code rdb.c} of Redis writes them. A payload
@@ -46,7 +45,7 @@ abstract sealed class ValueInput permits Input, RdbInput {
   /** Before something is read that costs as much as so many elements. */
   abstract void payForElements(int count);
 
-  abstract Rules rules();
+  abstract PayloadFilter filter();
 
   // ---------------------------------------------------------------- numbers
 

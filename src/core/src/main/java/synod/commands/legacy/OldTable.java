@@ -34,6 +34,9 @@ final class OldTable {
     all.addAll(OldSortedSets.ALL);
     all.addAll(OldRanges.ALL);
     all.addAll(OldScans.ALL);
+    all.addAll(OldTrims.ALL);
+    all.addAll(OldStreams.ALL);
+    all.addAll(OldPayloads.ALL);
     return all;
   }
 

@@ -13,7 +13,7 @@ import synod.commands.stream.ConsumerGroup.Pending;
 import synod.commands.stream.ConsumerGroup.Position;
 
 /** A consumer takes over pending entries: one {@code XCLAIM} or {@code XAUTOCLAIM}. */
-final class Claim {
+public class Claim {
   /** No entry has been idle for longer, in ms. Sums with it do not overflow. */
   private static final long MOST_IDLE = Long.MAX_VALUE / 4;
 
@@ -32,7 +32,7 @@ final class Claim {
   private final List<Reply> taken = new ArrayList<>();
   private final List<Reply> gone = new ArrayList<>();
 
-  Claim(Arguments arguments, Database database) {
+  protected Claim(Arguments arguments, Database database) {
     this.database = database;
     this.portion = Portion.ofGroup(database);
     long quota = database.prices().quotas().stepsOfClaim();
@@ -78,9 +78,13 @@ final class Claim {
   void begin(ConsumerGroup group) {
     group.see(consumer, database.now());
     if (delivered.isAfter(group.position().delivered())) {
-      long read = database.rules().sharesEdgeCases() ? group.position().read() : Position.UNKNOWN;
-      group.moveTo(new Position(delivered, read));
+      group.moveTo(skippedTo(delivered, group));
     }
+  }
+
+  /** The position of a group after the option {@code LASTID}. */
+  protected Position skippedTo(EntryId id, ConsumerGroup group) {
+    return new Position(id, group.position().read());
   }
 
   /** Takes an entry if it has been idle for long enough. A deleted one is no longer pending. */

@@ -6,8 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.commands.Database;
 import synod.commands.RefusalCode;
 
 /**
@@ -159,11 +161,16 @@ public final class ConsumerGroup {
 
   /** The next {@code count} entries were delivered, and this was the last of them. */
   public void advance(EntryId last, int count) {
-    if (stream.countsReadsAsRedis() && isCounting()) {
+    if (isCounting()) {
       moveTo(
           new Position(last, position.read() + Math.min(count, Long.MAX_VALUE - position.read())));
-      return;
+      } else {
+      advanceByLag(last, count);
     }
+  }
+
+  /** The same, but the entries that the group has read are computed from those of the stream. */
+  public void advanceByLag(EntryId last, int count) {
     OptionalLong before = last.equals(stream.past().last()) ? OptionalLong.of(count) : lag();
     long read =
         before.isPresent()
@@ -247,11 +254,11 @@ public final class ConsumerGroup {
     return consumer;
   }
 
-  /** Its pending entries are no longer pending. */
-  public void delete(Consumer consumer) {
+  /** Its pending entries are no longer pending: {@code removal} gets their records. */
+  public void delete(Consumer consumer, BiConsumer<Database.Elements, List<Bytes>> removal) {
     List<Bytes> ids = new ArrayList<>();
     owned(consumer).scan(Bytes.EMPTY, (id, empty) -> ids.add(id));
-    stream.removeAll(pending, ids);
+    pending.removeAll(ids, removal);
     owned(consumer).discard(ids.size());
     consumers.remove(consumer.name());
     pendingCount -= ids.size();

@@ -71,9 +71,6 @@ public final class GroupCommands {
               .mayTakeLong()
               .notifies("xgroup-delconsumer"));
 
-  /** The limit of the levels that remove pending entries one by one. */
-  private static final int MOST_FORGOTTEN = 50_000;
-
   private GroupCommands() {}
 
   /** Libraries recognise the code {@code NOGROUP}, and create the group. */
@@ -88,7 +85,7 @@ public final class GroupCommands {
   }
 
   /** The group that a subcommand names after its key. */
-  static ConsumerGroup group(StreamValue stream, Arguments arguments) {
+  public static ConsumerGroup group(StreamValue stream, Arguments arguments) {
     return stream
         .group(arguments.get(3))
         .orElseThrow(() -> noGroup(arguments.get(2), arguments.get(3)));
@@ -103,7 +100,7 @@ public final class GroupCommands {
             + "'");
   }
 
-  private static StreamValue existing(Arguments arguments, Database database) {
+  public static StreamValue existing(Arguments arguments, Database database) {
     StreamValue stream = new StreamValue(database, arguments.get(2));
     if (!stream.exists()) {
       throw CommandError.of(
@@ -173,11 +170,7 @@ public final class GroupCommands {
     ConsumerGroup group = group(existing(arguments, database), arguments);
     Optional<Consumer> consumer = group.consumer(arguments.get(4));
     long pending = consumer.map(Consumer::pending).orElse(0L);
-    if (pending > MOST_FORGOTTEN && !database.rules().takesLargeCommands()) {
-      throw CommandError.of(
-          "the consumer has more than 50,000 pending entries: XACK or XAUTOCLAIM them first");
-    }
-    consumer.ifPresent(group::delete);
+    consumer.ifPresent(found -> group.delete(found, Database.Elements::removeAll));
     return new Reply.Int(pending);
   }
 }

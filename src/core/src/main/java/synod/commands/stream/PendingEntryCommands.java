@@ -7,9 +7,9 @@ import static synod.commands.usage.RedisCommand.removes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import synod.base.Level;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -50,7 +50,7 @@ public final class PendingEntryCommands {
                   Keys.FIRST,
                   O_M,
                   "group consumer idle-ms id ... [options]: takes over pending entries",
-                  PendingEntryCommands::claim)
+                  claim(Claim::new))
               .returningData()
               .notifiesNothing()
               .fast()
@@ -108,12 +108,11 @@ public final class PendingEntryCommands {
       return summary(group(arguments, database), database);
     }
     int at = arguments.is(3, "IDLE") ? 5 : 3;
-    boolean isLenient = database.rules().sharesEdgeCases();
-    if (isLenient && at == 5 && arguments.size() >= 6 && arguments.size() <= 9) {
+    if (at == 5 && arguments.size() >= 6 && arguments.size() <= 9) {
       arguments.integer(4);
     }
     // Redis takes as many arguments without IDLE as with it, and then ignores the consumer.
-    if (arguments.size() < at + 3 || arguments.size() > (isLenient ? 9 : at + 4)) {
+    if (arguments.size() < at + 3 || arguments.size() > 9) {
       throw CommandError.syntax();
     }
     long leastIdle = at == 5 ? arguments.integer(4) : 0;
@@ -173,25 +172,27 @@ public final class PendingEntryCommands {
 
   // ---------------------------------------------------------------- claims
 
-  private static Reply claim(Arguments arguments, Database database) {
-    ConsumerGroup group = group(arguments, database);
-    Claim claim = new Claim(arguments, database);
-    List<EntryId> ids =
-        arguments.from(5).stream()
-            .map(EntryId::tryParse)
-            .takeWhile(Optional::isPresent)
-            .map(Optional::orElseThrow)
-            .toList();
-    claim.readOptions(arguments, 5 + ids.size());
-    claim.begin(group);
-    ids.forEach(id -> claim.take(group, id));
-    return claim.taken();
+  public static RedisCommand.Function claim(BiFunction<Arguments, Database, Claim> claims) {
+    return (arguments, database) -> {
+      ConsumerGroup group = group(arguments, database);
+      Claim claim = claims.apply(arguments, database);
+      List<EntryId> ids =
+          arguments.from(5).stream()
+              .map(EntryId::tryParse)
+              .takeWhile(Optional::isPresent)
+              .map(Optional::orElseThrow)
+              .toList();
+      claim.readOptions(arguments, 5 + ids.size());
+      claim.begin(group);
+      ids.forEach(id -> claim.take(group, id));
+      return claim.taken();
+    };
   }
 
   private static Reply claimIdle(Arguments arguments, Database database) {
     Claim claim = new Claim(arguments, database);
     EntryId start = EntryId.parseStart(arguments.get(5));
-    long count = readIdleOptions(arguments, claim, database.rules());
+    long count = readIdleOptions(arguments, claim);
     ConsumerGroup group = group(arguments, database);
     claim.begin(group);
     long most = EXAMINED_PER_CLAIM * count;
@@ -206,12 +207,12 @@ public final class PendingEntryCommands {
   }
 
   /** Returns how many entries {@code XAUTOCLAIM} may claim. */
-  private static long readIdleOptions(Arguments arguments, Claim claim, Rules rules) {
+  private static long readIdleOptions(Arguments arguments, Claim claim) {
     long count = DEFAULT_CLAIMS;
     for (int at = 6; at < arguments.size(); at++) {
       if (arguments.isOption(at, "COUNT")) {
         count = Decimal.parse(arguments.get(++at)).orElse(0);
-        if (count <= 0 || (count > MOST_CLAIMS && rules.sharesEdgeCases())) {
+        if (count <= 0 || count > MOST_CLAIMS) {
           throw CommandError.of("COUNT must be > 0");
         }
       } else if (arguments.is(at, "JUSTID")) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import synod.base.Bytes;
 import synod.commands.Database.Elements;
 import synod.commands.Database.Elements.Visitor;
@@ -36,8 +37,8 @@ record Section(Elements elements, Bytes prefix) {
   }
 
   /** Removes elements. Each must exist, and be named once. */
-  void removeAll(List<Bytes> names) {
-    elements.removeAll(names.stream().map(this::whole).toList());
+  void removeAll(List<Bytes> names, BiConsumer<Elements, List<Bytes>> removal) {
+    removal.accept(elements, names.stream().map(this::whole).toList());
   }
 
   /** The number of elements before a name. */

@@ -34,7 +34,7 @@ public final class StreamCommands {
                   O_M,
                   "[NOMKSTREAM] [KEEPREF|DELREF|ACKED] [MAXLEN|MINID [~] n] *|id field value ...:"
                       + " adds an entry",
-                  StreamCommands::add)
+                  (arguments, database) -> add(arguments, database, new StreamTrim()))
               .fast()
               .onlyWrites(),
           reads("xlen", 2, Keys.FIRST, O_1, "The number of entries", StreamCommands::length)
@@ -63,7 +63,7 @@ public final class StreamCommands {
                   Keys.FIRST,
                   O_M,
                   "MAXLEN|MINID [~] n [LIMIT n] [KEEPREF|DELREF|ACKED]: removes the oldest entries",
-                  StreamCommands::trim)
+                  (arguments, database) -> trim(arguments, database, new StreamTrim()))
               .onlyWrites()
               .mayTakeLong(),
           removes(
@@ -94,8 +94,7 @@ public final class StreamCommands {
     EntryId after(EntryId last);
   }
 
-  private static Reply add(Arguments arguments, Database database) {
-    StreamTrim trim = new StreamTrim(database.rules());
+  public static Reply add(Arguments arguments, Database database, StreamTrim trim) {
     boolean creates = true;
     int at = trim.readOptions(arguments, 2);
     while (at < arguments.size() && arguments.is(at, "NOMKSTREAM")) {
@@ -220,8 +219,7 @@ public final class StreamCommands {
     return new Reply.Int(deleted);
   }
 
-  private static Reply trim(Arguments arguments, Database database) {
-    StreamTrim trim = new StreamTrim(database.rules());
+  public static Reply trim(Arguments arguments, Database database, StreamTrim trim) {
     if (trim.readOptions(arguments, 2) < arguments.size()) {
       throw CommandError.syntax();
     }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.Level;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -30,7 +29,7 @@ import synod.commands.usage.StreamRead;
  *
  * <p>A reader that is far behind gets a part of its entries and no error, so it catches up.
  */
-public final class StreamReadCommands {
+public class StreamReadCommands {
   public static final List<RedisCommand> ALL =
       Category.STREAM.since(
           Level.STREAMS,
@@ -57,10 +56,10 @@ public final class StreamReadCommands {
               .mayTakeLong());
 
   private final StreamRead request;
-  private final Database database;
+  protected final Database database;
   private final Portion portion;
 
-  private StreamReadCommands(StreamRead request, Database database) {
+  protected StreamReadCommands(StreamRead request, Database database) {
     this.request = request;
     this.database = database;
     this.portion =
@@ -71,7 +70,7 @@ public final class StreamReadCommands {
     return new StreamReadCommands(StreamRead.parse(arguments), database).readAll();
   }
 
-  private Reply readAll() {
+  public final Reply readAll() {
     List<Reply> found = new ArrayList<>();
     for (int i = 0; i < request.keys().size(); i++) {
       Bytes key = request.keys().get(i);
@@ -80,7 +79,7 @@ public final class StreamReadCommands {
       List<Reply> entries =
           request.reader().isPresent()
               ? readAs(request.reader().get(), group(stream, key), id)
-              : replies(entriesAfter(stream, start(stream, id, database.rules()), request.count()));
+              : replies(entriesAfter(stream, start(stream, id), request.count()));
       boolean isOfPending = request.reader().isPresent() && !id.equals(StreamRead.UNDELIVERED);
       if (isOfPending || !entries.isEmpty()) {
         found.add(new Reply.Bulk(key));
@@ -91,8 +90,8 @@ public final class StreamReadCommands {
   }
 
   /** The id behind which an {@code XREAD} begins. */
-  public static EntryId start(StreamValue stream, Bytes id, Rules rules) {
-    if (id.equals(StreamRead.NEWEST) && rules.hasLaterOptions()) {
+  public static EntryId start(StreamValue stream, Bytes id) {
+    if (id.equals(StreamRead.NEWEST)) {
       return stream.newest().previous().orElse(stream.past().last());
     }
     if (id.equals(StreamRead.UNDELIVERED)) {
@@ -131,7 +130,7 @@ public final class StreamReadCommands {
           "The $ ID is meaningless in the context of XREADGROUP: > gives new entries, and an id the"
               + " pending ones of this consumer");
     }
-    if (id.equals(StreamRead.NEWEST) && database.rules().hasLaterOptions()) {
+    if (id.equals(StreamRead.NEWEST)) {
       throw CommandError.of(
           "The + ID is meaningless in the context of XREADGROUP: > gives new entries, and an id the"
               + " pending ones of this consumer");
@@ -147,16 +146,21 @@ public final class StreamReadCommands {
     long count = reader.acknowledges() ? Math.min(request.count(), room) : request.count();
     List<StreamEntry> entries = entriesAfter(group.stream(), group.position().delivered(), count);
     if (!entries.isEmpty()) {
-      group.advance(entries.get(entries.size() - 1).id(), entries.size());
-      if (reader.acknowledges() || !database.rules().sharesEdgeCases()) {
-        group.setActive(reader.consumer(), database.now());
-      }
+      advance(group, reader, entries);
     }
     if (reader.acknowledges()) {
       entries.forEach(
           entry -> group.assign(new Pending(entry.id(), reader.consumer(), database.now(), 1)));
     }
     return replies(entries);
+  }
+
+  /** Notes that a consumer has got these new entries. */
+  protected void advance(ConsumerGroup group, StreamRead.Reader reader, List<StreamEntry> entries) {
+    group.advance(entries.get(entries.size() - 1).id(), entries.size());
+    if (reader.acknowledges()) {
+      group.setActive(reader.consumer(), database.now());
+    }
   }
 
   /** An entry that the stream has no longer comes without its fields. */

@@ -1,11 +1,7 @@
 package synod.commands.stream;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.base.Level;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -15,27 +11,19 @@ import synod.commands.WorkLimit;
  * The options of {@code XADD} and {@code XTRIM} that remove the oldest entries of a stream. With
  * {@code ~} a command removes up to its {@code LIMIT}, and leaves the rest to the next one.
  */
-final class StreamTrim {
-  /** To remove more one by one would hold up all other commands. */
-  private static final int MOST_REMOVED = 50_000;
-
-  /** The work of a scan through about 64 MiB of entries. */
-  private static final long MOST_WORK = 1_250_000;
+public class StreamTrim {
 
   /** As in Redis with its default settings. */
   private static final int DEFAULT_LIMIT = 10_000;
 
-  private final Rules rules;
   private boolean isAskedFor;
-  private boolean isApproximate;
+  protected boolean isApproximate;
   private long maxLength = Long.MAX_VALUE;
   private EntryId minId = EntryId.ZERO;
   private OptionalLong limit = OptionalLong.empty();
   private Optional<References> references = Optional.empty();
 
-  StreamTrim(Rules rules) {
-    this.rules = rules;
-  }
+  protected StreamTrim() {}
 
   /** Reads options from this index on, and returns the index of the first other argument. */
   int readOptions(Arguments arguments, int from) {
@@ -55,8 +43,8 @@ final class StreamTrim {
   }
 
   /** Returns whether the argument is the first of its kind. */
-  private boolean readReferences(Arguments arguments, int at) {
-    if (!rules.hasOptionsOfRedis8() || references.isPresent() || at >= arguments.size()) {
+  protected boolean readReferences(Arguments arguments, int at) {
+    if (references.isPresent() || at >= arguments.size()) {
       return false;
     }
     references = arguments.choice(at, References.values());
@@ -93,10 +81,11 @@ final class StreamTrim {
     if (!isDue(stream.first(), stream.length())) {
       return 0;
     }
-    long wanted = isApproximate ? limit.orElse(DEFAULT_LIMIT) : 0;
-    if (!rules.usesRanks()) {
-      return removeEach(stream, wanted, database);
-    }
+    return remove(stream, isApproximate ? limit.orElse(DEFAULT_LIMIT) : 0, database);
+  }
+
+  /** {@code wanted} is 0 for all entries that are due. */
+  protected long remove(StreamValue stream, long wanted, Database database) {
     long due = Math.max(stream.length() - maxLength, stream.countBefore(minId));
     long count = wanted == 0 ? due : Math.min(due, wanted);
     if (count <= 0) {
@@ -106,27 +95,7 @@ final class StreamTrim {
     return references.orElse(References.KEEPREF).trim(stream, end, count, new WorkLimit(database));
   }
 
-  /** Before {@link Level#RANKS}. {@code wanted} is 0 for all that are due. */
-  private int removeEach(StreamValue stream, long wanted, Database database) {
-    long most = wanted == 0 ? MOST_REMOVED : Math.min(wanted, MOST_REMOVED);
-    long mostWork = database.work() + MOST_WORK;
-    List<EntryId> oldest = new ArrayList<>();
-    stream.scanIds(
-        id -> {
-          boolean isDue = isDue(id, stream.length() - oldest.size());
-          boolean hasRoom = oldest.size() < most && database.work() < mostWork;
-          if (isDue && !hasRoom && !isApproximate) {
-            throw CommandError.of(
-                "at most 50,000 entries or 64 MiB are trimmed at once: repeat XTRIM with ~ until it"
-                    + " answers 0");
-          }
-          return isDue && hasRoom && oldest.add(id);
-        });
-    stream.trim(oldest);
-    return oldest.size();
-  }
-
-  private boolean isDue(EntryId first, long length) {
+  protected final boolean isDue(EntryId first, long length) {
     return length > maxLength || minId.isAfter(first);
   }
 }

@@ -65,11 +65,6 @@ public final class StreamValue {
     all.put(HEADER, Bytes.of(header.array()));
   }
 
-  /** A number that a client has given for the entries that a group has read is counted on. */
-  boolean countsReadsAsRedis() {
-    return database.rules().sharesEdgeCases();
-  }
-
   /** {@link Database.Key#emit}. */
   void emit(String event) {
     key.emit(event);
@@ -252,15 +247,6 @@ public final class StreamValue {
     int most = database.dialect().maxNameBytes(database);
     if (name.size() > most) {
       throw RefusalCode.LONG_GROUP_NAME.error(most);
-    }
-  }
-
-  /** Removes records that exist. */
-  void removeAll(Section section, List<Bytes> names) {
-    if (database.rules().takesLargeCommands()) {
-      section.removeAll(names);
-    } else {
-      names.forEach(section::remove);
     }
   }
 }

@@ -114,7 +114,7 @@ public final class Wait {
       } else if (onlyReads()) {
         Bytes id = streams.get().ids().get(sources.size());
         StreamValue stream = new StreamValue(database, key);
-        sources.add(new Later(key, StreamReadCommands.start(stream, id, database.rules())));
+        sources.add(new Later(key, StreamReadCommands.start(stream, id)));
       } else {
         sources.add(new Undelivered(key, streams.get().reader().orElseThrow().group()));
       }
