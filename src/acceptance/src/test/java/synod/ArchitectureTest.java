@@ -35,6 +35,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import synod.base.Rules;
+import synod.commands.legacy.ByLevel;
 import synod.fixtures.Sources;
 import synod.gateway.Gateway;
 import synod.paxos.Proposer;
@@ -159,6 +161,33 @@ class ArchitectureTest {
   @Test
   void noPackagesFormACircle() {
     slices().matching("(**)").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  /** A command has only its present behaviour. Its history is in {@code commands.legacy}. */
+  @Test
+  void noCommandAsksForARuleOrALevel() {
+    List<String> found =
+        CLASSES.that(resideInAPackage("synod.commands..")).stream()
+            .filter(one -> !one.isEquivalentTo(ByLevel.class))
+            .flatMap(one -> one.getCodeUnitAccessesFromSelf().stream())
+            .filter(access -> access.getTargetOwner().isEquivalentTo(Rules.class))
+            .filter(access -> !access.getName().equals("prices"))
+            .map(JavaAccess::getDescription)
+            .toList();
+
+    assertEquals(List.of(), found);
+  }
+
+  @Test
+  void theOldCommandsAreChosenInOnePlace() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("synod.commands.legacy")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("synod.commands.legacy")
+                .and(DescribedPredicate.not(belongToAnyOf(ByLevel.class))))
+        .check(CLASSES);
   }
 
   /** The old encodings stay as they are, whatever changes in the rest of the store. */

@@ -66,11 +66,6 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /** Scripts can return all types of RESP3. */
-  public boolean returnsAllTypes() {
-    return level >= Level.ARGUMENTS;
-  }
-
   /** Numbers and added members are charged what they cost. */
   public boolean hasEvenCosts() {
     return level >= Level.ARGUMENTS;
@@ -87,11 +82,6 @@ public record Rules(int level, Prices prices) {
    */
   public boolean hasScriptApiOfValkey() {
     return level >= Level.FUNCTIONS;
-  }
-
-  /** Fields of hashes can expire, also in a payload of {@code RESTORE}. */
-  public boolean expiresFields() {
-    return level >= Level.FIELD_EXPIRY;
   }
 
   /**

@@ -1,7 +1,6 @@
 package synod.lua;
 
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Rules;
@@ -18,7 +17,7 @@ public final class LuaRun extends Budget {
   }
 
   /** The globals of Redis, but without {@code KEYS}, {@code ARGV} and {@code redis}. */
-  public static final TableTemplate USUAL_GLOBALS = globalsWith(rules -> List.of());
+  public static final TableTemplate USUAL_GLOBALS = globalsWith(List.of());
 
   final JsonOptions json = new JsonOptions();
   final MathLibrary.Random random;
@@ -49,7 +48,7 @@ public final class LuaRun extends Budget {
   }
 
   /** The usual globals, and places for more. A run must {@linkplain #global set} each of these. */
-  public static TableTemplate globalsWith(Function<Rules, List<String>> more) {
+  public static TableTemplate globalsWith(List<String> more) {
     return new TableTemplate(
         (budget, rules) -> {
           LuaTable globals = new LuaTable(budget, Library.GLOBALS);
@@ -60,7 +59,7 @@ public final class LuaRun extends Budget {
           if (rules.hasCoroutines()) {
             globals.put("coroutine", Library.COROUTINE);
           }
-          more.apply(rules).forEach(name -> globals.put(name, false));
+          more.forEach(name -> globals.put(name, false));
           return globals;
         });
   }

@@ -57,7 +57,7 @@ class TableTemplateTest {
     List<String> names = List.of("KEYS", "ARGV", "redis", "server");
     LuaRun plain = run(level);
     LuaRun prepared =
-        new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level), LuaRun.globalsWith(rules -> names));
+        new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level), LuaRun.globalsWith(names));
 
     for (String name : names) {
       plain.global(name, 1.0);

@@ -37,6 +37,7 @@ final class OldTable {
     all.addAll(OldTrims.ALL);
     all.addAll(OldStreams.ALL);
     all.addAll(OldPayloads.ALL);
+    all.addAll(OldScripts.ALL);
     return all;
   }
 

@@ -23,17 +23,16 @@ public final class ReadOnlyScripts {
     Bytes code = request.get(1);
     return switch (request.keyword(0)) {
       case "SCRIPT" -> true;
-      case "EVAL" -> hasFlag(Optional.of(code), database);
-      case "EVALSHA" -> hasFlag(database.scripts().find(Arguments.lowerCase(code)), database);
+      case "EVAL" -> hasFlag(Optional.of(code));
+      case "EVALSHA" -> hasFlag(database.scripts().find(Arguments.lowerCase(code)));
       case "FCALL" -> isReadOnlyFunction(Arguments.lowerCase(code), database);
       default -> false;
     };
   }
 
-  private static boolean hasFlag(Optional<Bytes> script, Database database) {
+  private static boolean hasFlag(Optional<Bytes> script) {
     try {
-      return database.rules().hasFullScriptApi()
-          && script.filter(text -> Shebang.of(text).isReadOnly()).isPresent();
+      return script.filter(text -> Shebang.of(text).isReadOnly()).isPresent();
     } catch (CommandError badShebang) {
       return false;
     }

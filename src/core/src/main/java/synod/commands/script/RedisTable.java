@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Database;
 import synod.commands.Reply;
 import synod.commands.Sha1;
@@ -20,7 +19,7 @@ import synod.lua.LuaTable;
 import synod.lua.TableTemplate;
 
 /** The table {@code redis} of one run, which is also named {@code server}. */
-final class RedisTable {
+public class RedisTable {
   /** The version of Valkey whose API scripts have. It changes only with a level of the log. */
   private static final String VALKEY_VERSION = "9.0.0";
 
@@ -30,29 +29,40 @@ final class RedisTable {
   private static final List<String> LOG_LEVELS =
       List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
 
-  private static final TableTemplate TEMPLATE = new TableTemplate(RedisTable::make);
+  private static final TableTemplate TEMPLATE = new TableTemplate((budget, rules) -> make(budget));
 
-  private final Database database;
+  protected final Database database;
   private final LuaRun run;
-  private final ScriptValues values;
+  protected final ScriptValues values;
   private final ScriptCalls calls;
-  private final boolean isLikeValkey;
 
-  RedisTable(Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
+  protected RedisTable(Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
     this.database = database;
     this.run = run;
     this.values = values;
     this.calls = calls;
-    this.isLikeValkey = database.rules().hasScriptApiOfValkey();
   }
 
   LuaTable create() {
     run.setHost(this);
-    return TEMPLATE.copyFor(run);
+    return template().copyFor(run);
+  }
+
+  protected TableTemplate template() {
+    return TEMPLATE;
   }
 
   /** The order of the entries is that of a traversal, so a new one goes to the end. */
-  private static LuaTable make(Budget budget, Rules rules) {
+  private static LuaTable make(Budget budget) {
+    LuaTable redis = basics(budget);
+    addCheckOfRights(redis);
+    addVersions(redis);
+    share(redis, "breakpoint", (of, passed) -> false);
+    share(redis, "debug", (of, passed) -> Lua.NIL);
+    return redis;
+  }
+
+  protected static LuaTable basics(Budget budget) {
     LuaTable redis = new LuaTable(budget, 0, 32);
     share(redis, "call", (of, passed) -> of.values.raised(of.calls.call(passed)));
     share(redis, "pcall", (of, passed) -> of.values.toLua(of.calls.call(passed)));
@@ -70,15 +80,11 @@ final class RedisTable {
     redis.put("REPL_SLAVE", 2.0);
     redis.put("REPL_NONE", 0.0);
     addLogLevels(redis);
-    if (rules.hasFullScriptApi()) {
-      share(redis, "acl_check_cmd", RedisTable::mayCall);
-      addVersions(redis, rules);
-    }
-    if (rules.hasScriptApiOfValkey()) {
-      share(redis, "breakpoint", (of, passed) -> false);
-      share(redis, "debug", (of, passed) -> Lua.NIL);
-    }
     return redis;
+  }
+
+  protected static void addCheckOfRights(LuaTable redis) {
+    share(redis, "acl_check_cmd", RedisTable::mayCall);
   }
 
   /** Adds a function that works on the table of whichever run calls it. */
@@ -115,7 +121,7 @@ final class RedisTable {
     add(redis, "log", (same, passed) -> isLoaded && !isOver[0] ? Lua.NIL : log(passed));
     add(redis, "setresp", (same, passed) -> isOver[0] ? useProtocol(passed) : Lua.NIL);
     addLogLevels(redis);
-    addVersions(redis, database.rules());
+    addVersions(redis);
     LuaTable globals = new LuaTable(run, 0, 2);
     globals.put("redis", LuaRun.seal(redis));
     globals.put("server", redis);
@@ -131,15 +137,16 @@ final class RedisTable {
     LOG_LEVELS.forEach(level -> redis.put(level, (double) LOG_LEVELS.indexOf(level)));
   }
 
-  private static void addVersions(LuaTable redis, Rules rules) {
-    String version = RedisCommand.redisVersion(rules);
+  private static void addVersions(LuaTable redis) {
+    addRedisVersion(redis, RedisCommand.REDIS_VERSION);
+    redis.put("SERVER_NAME", Bytes.utf8("valkey"));
+    redis.put("VALKEY_VERSION", Bytes.utf8(VALKEY_VERSION));
+    redis.put("VALKEY_VERSION_NUM", (double) VALKEY_VERSION_NUMBER);
+  }
+
+  protected static void addRedisVersion(LuaTable redis, String version) {
     redis.put("REDIS_VERSION", Bytes.utf8(version));
     redis.put("REDIS_VERSION_NUM", (double) versionNumber(version));
-    if (rules.hasScriptApiOfValkey()) {
-      redis.put("SERVER_NAME", Bytes.utf8("valkey"));
-      redis.put("VALKEY_VERSION", Bytes.utf8(VALKEY_VERSION));
-      redis.put("VALKEY_VERSION_NUM", (double) VALKEY_VERSION_NUMBER);
-    }
   }
 
   /** A byte for each part of the version, as Redis counts. */
@@ -152,7 +159,7 @@ final class RedisTable {
   }
 
   /** An error without a position in the script. */
-  static LuaException error(String text) {
+  protected static LuaException error(String text) {
     return LuaException.of(Bytes.utf8(text));
   }
 
@@ -167,26 +174,27 @@ final class RedisTable {
     if (passed.length == 1 && passed[0] instanceof Bytes text) {
       return reply.apply(text);
     }
-    String problem = "wrong number or type of arguments";
-    if (isLikeValkey) {
-      return values.toLua(Reply.error(problem));
-    }
-    throw error(problem);
+    return misused("wrong number or type of arguments");
   }
 
-  private Object useProtocol(Object[] passed) {
-    if (isLikeValkey && passed.length != 1) {
+  /** The result of {@code error_reply} or {@code status_reply} without a text. */
+  protected Object misused(String problem) {
+    return values.toLua(Reply.error(problem));
+  }
+
+  protected Object useProtocol(Object[] passed) {
+    if (passed.length != 1) {
       throw error("redis.setresp() requires one argument.");
     }
     return values.useProtocol(passed);
   }
 
   /** Every write is replicated, whatever the script asks for. */
-  private Object setReplication(Object[] passed) {
-    if (isLikeValkey && passed.length != 1) {
+  protected Object setReplication(Object[] passed) {
+    if (passed.length != 1) {
       throw error("redis.set_repl() requires one argument.");
     }
-    if (isLikeValkey && passed[0] instanceof Double flags && (flags < 0 || flags > REPL_ALL)) {
+    if (passed[0] instanceof Double flags && (flags < 0 || flags > REPL_ALL)) {
       throw error("Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
     }
     return Lua.NIL;
@@ -202,18 +210,12 @@ final class RedisTable {
     return Sha1.hex(text);
   }
 
-  private Bytes text(Object value) {
-    return isLikeValkey
-        ? Lua.text(run, value).orElse(Bytes.EMPTY)
-        : ScriptValues.text(value, database.dialect());
+  protected Bytes text(Object value) {
+    return Lua.text(run, value).orElse(Bytes.EMPTY);
   }
 
   private Object log(Object[] passed) {
-    if (isLikeValkey) {
-      checkLog(passed);
-    } else if (passed.length < 2 || !(passed[0] instanceof Double)) {
-      throw error("redis.log() requires a level and a message");
-    }
+    checkLog(passed);
     List<String> arguments = new ArrayList<>();
     for (Object argument : List.of(passed).subList(1, passed.length)) {
       Bytes text = text(argument);
@@ -224,7 +226,7 @@ final class RedisTable {
     return Lua.NIL;
   }
 
-  private static void checkLog(Object[] passed) {
+  protected void checkLog(Object[] passed) {
     if (passed.length < 2) {
       throw error("redis.log() requires two arguments or more.");
     }

@@ -15,25 +15,23 @@ import synod.commands.usage.RedisCommand;
 import synod.lua.LuaRun;
 
 /** The commands that one run of a script calls. The run pays for their work. */
-final class ScriptCalls {
-  private static final Reply NOT_ALLOWED =
+public class ScriptCalls {
+  protected static final Reply NOT_ALLOWED =
       Reply.error("This Redis command is not allowed from script");
 
   private static final Reply UNKNOWN = Reply.error("Unknown Redis command called from script");
   private static final Reply WRONG_ARITY =
       Reply.error("Wrong number of args calling Redis command from script");
 
-  private final Database database;
+  protected final Database database;
   private final LuaRun run;
   private final boolean isReadOnly;
-  private final boolean isLikeValkey;
   private long steps;
 
-  ScriptCalls(Database database, LuaRun run, boolean isReadOnly) {
+  protected ScriptCalls(Database database, LuaRun run, boolean isReadOnly) {
     this.database = database;
     this.run = run;
     this.isReadOnly = isReadOnly;
-    this.isLikeValkey = database.rules().hasScriptApiOfValkey();
   }
 
   /** The steps of the run that the database has counted already. */
@@ -44,13 +42,10 @@ final class ScriptCalls {
   /** {@code redis.pcall} */
   Reply call(Object[] passed) {
     Optional<Reply> problem = problem(passed);
-    if (problem.isPresent()) {
-      return problem.get();
-    }
-    Arguments arguments = arguments(passed);
-    if (!isLikeValkey) {
-      return isAboutScripts(arguments) ? NOT_ALLOWED : callStore(arguments);
-    }
+    return problem.isPresent() ? problem.get() : dispatch(arguments(passed));
+  }
+
+  protected Reply dispatch(Arguments arguments) {
     Optional<String> ofStore = database.scripts().nameOf(arguments);
     // The table has most names as strings whose hash is known.
     boolean isOneWord = ofStore.isPresent() && ofStore.get().length() == arguments.get(0).size();
@@ -71,12 +66,7 @@ final class ScriptCalls {
     return hasFailed && ofServer.isEmpty() ? asRedis(reply, arguments) : reply;
   }
 
-  /** The old rule also covers unknown names that begin in the same way. */
-  private static boolean isAboutScripts(Arguments arguments) {
-    return arguments.name().startsWith("eval") || arguments.name().startsWith("script");
-  }
-
-  private Reply callStore(Arguments arguments) {
+  protected final Reply callStore(Arguments arguments) {
     long before = database.work();
     Reply reply = database.call(arguments.all(), isReadOnly);
     long work = database.work() - before;
@@ -117,13 +107,16 @@ final class ScriptCalls {
     if (problem.isPresent()) {
       return problem.get();
     }
-    Arguments arguments = arguments(passed);
-    return ServerInScripts.find(arguments)
-        .filter(command -> isLikeValkey)
-        .map(command -> hasRights(arguments))
-        .or(() -> database.mayCall(arguments.all()))
+    return isAllowed(arguments(passed))
         .<Reply>map(Reply.Bool::new)
         .orElseGet(() -> Reply.error("Invalid command passed to redis.acl_check_cmd()"));
+  }
+
+  /** Empty if there is no such command. */
+  protected Optional<Boolean> isAllowed(Arguments arguments) {
+    return ServerInScripts.find(arguments)
+        .map(command -> hasRights(arguments))
+        .or(() -> database.mayCall(arguments.all()));
   }
 
   private boolean hasRights(Arguments arguments) {
@@ -155,9 +148,13 @@ final class ScriptCalls {
     }
     List<Bytes> arguments = new ArrayList<>(passed.length);
     for (Object value : passed) {
-      boolean isZero = isLikeValkey && value instanceof Double number && number == 0;
-      arguments.add(ScriptValues.text(isZero ? 0.0 : value, database.dialect())); // never "-0"
+      arguments.add(argument(value));
     }
     return new Arguments(arguments);
+  }
+
+  protected Bytes argument(Object value) {
+    boolean isZero = value instanceof Double number && number == 0;
+    return ScriptValues.text(isZero ? 0.0 : value, database.dialect()); // never "-0"
   }
 }

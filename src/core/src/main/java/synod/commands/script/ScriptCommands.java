@@ -41,7 +41,7 @@ public final class ScriptCommands {
                   Keys.COUNTED,
                   OF_SCRIPT,
                   "script numkeys [key...] [argument...]: runs a script",
-                  ScriptCommands::eval)
+                  eval(ScriptApi.PRESENT))
               .runsScript()
               .claims(ScriptCommands::claim)
               .mayTakeLong(),
@@ -51,7 +51,7 @@ public final class ScriptCommands {
                   Keys.COUNTED,
                   OF_SCRIPT,
                   "hash numkeys [key...] [argument...]: runs a script that was run or loaded before",
-                  (arguments, database) -> runKnown(arguments, database, false))
+                  runKnown(ScriptApi.PRESENT, false))
               .runsScript()
               .claims(ScriptCommands::claim)
               .mayTakeLong(),
@@ -61,8 +61,7 @@ public final class ScriptCommands {
                   Keys.COUNTED,
                   OF_SCRIPT,
                   "script numkeys [key...] [argument...]: runs a script that only reads",
-                  (arguments, database) ->
-                      run(arguments.get(1), arguments, database, new Mode(true, database)))
+                  evalReadOnly(ScriptApi.PRESENT))
               .runsScript(),
           reads(
                   "evalsha_ro",
@@ -70,7 +69,7 @@ public final class ScriptCommands {
                   Keys.COUNTED,
                   OF_SCRIPT,
                   "hash numkeys [key...] [argument...]: runs a known script that only reads",
-                  (arguments, database) -> runKnown(arguments, database, true))
+                  runKnown(ScriptApi.PRESENT, true))
               .runsScript(),
           adds(
               "script load",
@@ -122,28 +121,35 @@ public final class ScriptCommands {
   }
 
   /** How a script runs. What it takes to find and compile it counts as its own work. */
-  private record Mode(boolean isReadOnly, long workBefore) {
-    Mode(boolean isReadOnly, Database database) {
-      this(isReadOnly, database.work());
+  private record Mode(ScriptApi api, boolean isReadOnly, long workBefore) {
+    Mode(ScriptApi api, boolean isReadOnly, Database database) {
+      this(api, isReadOnly, database.work());
     }
   }
 
-  private static Reply eval(Arguments arguments, Database database) {
-    Mode mode = new Mode(false, database);
-    Bytes text = arguments.get(1);
-    if (database.rules().sharesEdgeCases()) {
-      ScriptRun.Input.of(arguments, arguments.integer(2));
-    }
-    Bytes hash = database.scripts().compile(text).hash();
-    if (database.scripts().find(hash).isEmpty()) {
-      database.scripts().add(hash, text, false);
-    }
-    return run(text, arguments, database, mode);
+  public static RedisCommand.Function eval(ScriptApi api) {
+    return (arguments, database) -> {
+      Mode mode = new Mode(api, false, database);
+      Bytes text = arguments.get(1);
+      api.checkBeforeCompiling(arguments);
+      Bytes hash = database.scripts().compile(text).hash();
+      if (database.scripts().find(hash).isEmpty()) {
+        database.scripts().add(hash, text, false);
+      }
+      return run(text, arguments, database, mode);
+    };
   }
 
-  private static Reply runKnown(Arguments arguments, Database database, boolean isReadOnly) {
-    Mode mode = new Mode(isReadOnly, database);
-    return run(known(arguments, database), arguments, database, mode);
+  public static RedisCommand.Function evalReadOnly(ScriptApi api) {
+    return (arguments, database) ->
+        run(arguments.get(1), arguments, database, new Mode(api, true, database));
+  }
+
+  public static RedisCommand.Function runKnown(ScriptApi api, boolean isReadOnly) {
+    return (arguments, database) -> {
+      Mode mode = new Mode(api, isReadOnly, database);
+      return run(known(arguments, database), arguments, database, mode);
+    };
   }
 
   private static Bytes known(Arguments arguments, Database database) {
@@ -163,9 +169,9 @@ public final class ScriptCommands {
     CompiledScripts.Script script = database.scripts().compile(text);
     long steps = database.limits().maxSteps() - (database.work() - mode.workBefore());
     boolean isReadOnly =
-        mode.isReadOnly() || (database.rules().hasFullScriptApi() && script.shebang().isReadOnly());
+        mode.isReadOnly() || mode.api().isReadOnly(script);
     return database.atomically(
-        () -> ScriptRun.ofScript(database, isReadOnly, steps).run(script, input));
+        () -> ScriptRun.ofScript(mode.api(), database, isReadOnly, steps).run(script, input));
   }
 
   private static Reply show(Arguments arguments, Database database) {

@@ -18,7 +18,6 @@ import synod.lua.LuaException;
 import synod.lua.LuaFunction;
 import synod.lua.LuaRun;
 import synod.lua.LuaScript;
-import synod.lua.LuaTable;
 import synod.lua.TableTemplate;
 
 /**
@@ -31,14 +30,7 @@ import synod.lua.TableTemplate;
 final class ScriptRun {
   private static final int DEPTH = 1000;
 
-  /** The globals of a script, in the order in which {@link #run} sets them. */
-  private static final TableTemplate OF_SCRIPT =
-      LuaRun.globalsWith(
-          rules ->
-              rules.hasScriptApiOfValkey()
-                  ? List.of("KEYS", "ARGV", "redis", "server")
-                  : List.of("KEYS", "ARGV", "redis"));
-
+  private final ScriptApi api;
   private final Database database;
   private final LuaRun run;
   private final ScriptValues values;
@@ -60,22 +52,24 @@ final class ScriptRun {
   }
 
   /** A run of a script. */
-  static ScriptRun ofScript(Database database, boolean isReadOnly, long steps) {
-    return new ScriptRun(database, isReadOnly, steps, OF_SCRIPT);
+  static ScriptRun ofScript(ScriptApi api, Database database, boolean isReadOnly, long steps) {
+    return new ScriptRun(api, database, isReadOnly, begin(database, steps, api.globals()));
   }
 
   /** A run of a function, or of the top level of a library. */
   static ScriptRun ofLibrary(Database database, boolean isReadOnly, long steps) {
-    return new ScriptRun(database, isReadOnly, steps, LuaRun.USUAL_GLOBALS);
+    LuaRun run = begin(database, steps, LuaRun.USUAL_GLOBALS);
+    return new ScriptRun(ScriptApi.PRESENT, database, isReadOnly, run);
   }
 
-  private ScriptRun(Database database, boolean isReadOnly, long steps, TableTemplate globals) {
+  private ScriptRun(ScriptApi api, Database database, boolean isReadOnly, LuaRun run) {
+    this.api = api;
     this.database = database;
-    this.run = begin(database, steps, globals);
+    this.run = run;
     run.reportTo(database::expectWork);
-    this.values = new ScriptValues(run, database);
-    this.calls = new ScriptCalls(database, run, isReadOnly);
-    this.redis = new RedisTable(database, run, values, calls);
+    this.values = api.values(run, database);
+    this.calls = api.calls(database, run, isReadOnly);
+    this.redis = api.table(database, run, values, calls);
   }
 
   private static LuaRun begin(Database database, long steps, TableTemplate globals) {
@@ -95,7 +89,7 @@ final class ScriptRun {
         () -> {
           run.global("KEYS", values.list(input.keys()));
           run.global("ARGV", values.list(input.argv()));
-          show(redis.create());
+          api.show(redis.create(), run);
           return run.call(script.code());
         });
   }
@@ -117,7 +111,7 @@ final class ScriptRun {
                 return Lua.NIL;
               },
               true);
-          show(redis.createForFunction());
+          api.show(redis.createForFunction(), run);
           return run.call(
               callbacks.get(callable.function().place()),
               values.list(input.keys()),
@@ -141,13 +135,6 @@ final class ScriptRun {
     }
   }
 
-  private void show(LuaTable table) {
-    run.global("redis", table);
-    if (database.rules().hasScriptApiOfValkey()) {
-      run.global("server", table);
-    }
-  }
-
   /** {@code name} and {@code chunk} tell in an error where it has happened. */
   private Reply reply(Bytes name, String chunk, Supplier<Object> result) {
     try {
@@ -164,20 +151,6 @@ final class ScriptRun {
   }
 
   private String text(LuaException error) {
-    return ScriptValues.error(error.value()).orElseGet(() -> "ERR " + message(error));
-  }
-
-  private String message(LuaException error) {
-    Object value = error.value();
-    if (!database.rules().hasScriptApiOfValkey()) {
-      return error.getMessage();
-    }
-    if (value instanceof LuaTable) {
-      return "unknown error";
-    }
-    if (value instanceof Boolean flag) {
-      return flag.toString();
-    }
-    return value == Lua.NIL ? "nil" : error.getMessage();
+    return ScriptValues.error(error.value()).orElseGet(() -> "ERR " + api.message(error));
   }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Dialect;
@@ -23,28 +22,26 @@ import synod.lua.LuaTable;
  * reference", Data type conversion). A script chooses by {@code redis.setresp(3)} whether maps,
  * sets and numbers with a point arrive as such, and booleans leave as such.
  */
-final class ScriptValues {
+public class ScriptValues {
   private static final int MAX_DEPTH = 128;
 
   private final LuaRun run;
   private final Dialect dialect;
   private final long maxReplyBytes;
-  private final boolean hasAllTypes;
   private boolean isResp3;
   private long replyBytes;
 
   /** The last refusal that the script was shown. It becomes one again if the script returns it. */
   private Optional<Refusal> shown = Optional.empty();
 
-  ScriptValues(LuaRun run, Database database) {
+  protected ScriptValues(LuaRun run, Database database) {
     this.dialect = database.dialect();
     this.maxReplyBytes = database.limits().maxReply();
     this.run = run;
-    this.hasAllTypes = database.rules().returnsAllTypes();
   }
 
   /** {@code redis.setresp} */
-  Object useProtocol(Object[] arguments) {
+  public Object useProtocol(Object[] arguments) {
     boolean valid =
         arguments.length == 1
             && arguments[0] instanceof Double version
@@ -57,7 +54,7 @@ final class ScriptValues {
   }
 
   /** A number or a string as an argument of a command. */
-  static Bytes text(Object value, Dialect dialect) {
+  public static Bytes text(Object value, Dialect dialect) {
     if (value instanceof Double number) {
       return Bytes.utf8(dialect.text(number));
     }
@@ -227,10 +224,14 @@ final class ScriptValues {
     if (value instanceof LuaTable table) {
       return toReply(table, depth + 1);
     }
-    if (value instanceof Boolean flag && isResp3 && hasAllTypes) {
+    return value instanceof Boolean flag ? ofBoolean(flag) : Reply.NIL;
+  }
+
+  protected Reply ofBoolean(boolean flag) {
+    if (isResp3) {
       return new Reply.Bool(flag);
     }
-    return Boolean.TRUE.equals(value) ? new Reply.Int(1) : Reply.NIL;
+    return flag ? new Reply.Int(1) : Reply.NIL;
   }
 
   private void count(int bytes) {
@@ -240,11 +241,9 @@ final class ScriptValues {
     }
   }
 
-  /** A status or an error was free before {@link Level#ARGUMENTS}. */
-  private void countLine(int size) {
-    if (hasAllTypes) {
-      count(size);
-    }
+  /** Counts a status or an error. */
+  protected void countLine(int size) {
+    count(size);
   }
 
   private Reply toReply(LuaTable table, int depth) {
@@ -260,12 +259,11 @@ final class ScriptValues {
     if (table.get("double") instanceof Double number) {
       return new Reply.Real(number);
     }
-    return (hasAllTypes ? typed(table) : Optional.<Reply>empty())
-        .orElseGet(() -> aggregate(table, depth));
+    return typed(table).orElseGet(() -> aggregate(table, depth));
   }
 
   /** A big number or a verbatim string. */
-  private Optional<Reply> typed(LuaTable table) {
+  protected Optional<Reply> typed(LuaTable table) {
     if (table.get("big_number") instanceof Bytes digits) {
       count(digits.size());
       return Optional.of(new Reply.BigNumber(oneLine(digits)));

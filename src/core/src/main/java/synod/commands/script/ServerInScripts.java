@@ -112,7 +112,7 @@ public final class ServerInScripts {
     sections.put(
         "Server",
         "redis_version:"
-            + RedisCommand.redisVersion(database.rules())
+            + RedisCommand.REDIS_VERSION
             + "\nredis_mode:standalone\narch_bits:64\n");
     sections.put(
         "Memory",

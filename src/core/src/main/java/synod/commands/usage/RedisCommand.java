@@ -2,7 +2,6 @@ package synod.commands.usage;
 
 import java.util.Optional;
 import synod.base.Level;
-import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -22,13 +21,14 @@ import synod.commands.usage.Usage.Kind;
 public record RedisCommand(
     Usage usage, Complexity complexity, int level, Function function) {
 
+  /**
+   * The version of Redis that Synod is compatible with. Clients choose their features by it. Scripts
+   * see it too, so it changes only with a level.
+   */
+  public static final String REDIS_VERSION = "7.4.0";
+
   private RedisCommand(Usage usage, Complexity complexity, Function function) {
     this(usage, complexity, Level.FIRST, function);
-  }
-
-  /** The version of Redis that Synod is compatible with. Clients choose their features by it. */
-  public static String redisVersion(Rules rules) {
-    return rules.expiresFields() ? "7.4.0" : "7.2.0";
   }
 
   /** What a command does. */

@@ -9,7 +9,7 @@ import java.util.Set;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Sha1;
-import synod.commands.usage.RedisCommand;
+import synod.commands.legacy.ByLevel;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.Version;
@@ -44,7 +44,7 @@ public final class ReplicaInfo {
   /** The version whose commands the log permits now. A new log will have the newest level. */
   public static String redisVersion(Diagnostics replica) {
     int level = replica.level();
-    return RedisCommand.redisVersion(level == 0 ? Rules.NEWEST : Rules.of(level));
+    return ByLevel.redisVersion(level == 0 ? Rules.NEWEST : Rules.of(level));
   }
 
   Map<String, Object> server() {
