@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The rules by which a slot is applied at one {@link Level}. The code that applies slots asks for a
- * rule by its name, and compares no levels. A rule is false for the logs that were written before
- * it, so these keep their results, charges and hashes.
+ * The rules by which a slot is applied at one {@link Level}. The store and the interpreter ask for
+ * a rule by its name, and compare no levels. A rule is false for the logs that were written before
+ * it, so these keep their results, charges and hashes. Commands ask for no rule: their history is
+ * in {@code commands.legacy}.
  */
 public record Rules(int level, Prices prices) {
   private static final List<Rules> BY_LEVEL =
@@ -33,7 +34,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /** A session recognises a repeat whatever its limits are. */
+  /** A session recognises a repeat whatever its limits and the case of its name are. */
   public boolean repeatsIgnoreLimits() {
     return level >= Level.ARGUMENTS;
   }
@@ -43,7 +44,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /** No command has a code of its own, and its name may have any case. */
+  /** No command has a code of its own. */
   public boolean logsArguments() {
     return level >= Level.ARGUMENTS;
   }
@@ -53,10 +54,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /**
-   * Scripts have flags, {@code acl_check_cmd}, the version of Redis, and enough stack for {@code
-   * loadstring}.
-   */
+  /** Scripts have enough stack for {@code loadstring}. */
   public boolean hasFullScriptApi() {
     return level >= Level.ARGUMENTS;
   }
@@ -66,20 +64,12 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /** Numbers and added members are charged what they cost. */
-  public boolean hasEvenCosts() {
-    return level >= Level.ARGUMENTS;
-  }
-
   /** A script or transaction that has removed data may use the reserve. */
   public boolean removalsUseReserve() {
     return level >= Level.LISTS;
   }
 
-  /**
-   * Scripts have {@code server}, {@code os.clock} and {@code INFO}, pass numbers to commands as
-   * Redis 7.2 does, and get its errors.
-   */
+  /** Scripts have {@code os.clock}. */
   public boolean hasScriptApiOfValkey() {
     return level >= Level.FUNCTIONS;
   }
@@ -102,10 +92,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.APPLIED_LIMITS;
   }
 
-  /**
-   * Numbers have the digits that Redis gives them, and rare arguments get its replies and errors,
-   * in its order.
-   */
+  /** As in Redis, the score -0 is 0, and {@code EXEC} checks the rights of its commands again. */
   public boolean sharesEdgeCases() {
     return level >= Level.EDGE_CASES;
   }
@@ -120,7 +107,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.RANKS;
   }
 
-  /** Scans and operations on sets do only the work that they need, and pay for all of it. */
+  /** Scans of keys do only the work that they need, and pay for all of it. */
   public boolean chargesForActualWork() {
     return level >= Level.RANKS;
   }
@@ -130,7 +117,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.DRAFTS;
   }
 
-  /** A scan never begins anew more than once, and gains on names that are added ahead of it. */
+  /** The state remembers the cursors of scripts and transactions, so their scans end. */
   public boolean scansAlwaysEnd() {
     return level >= Level.ENDING_SCANS;
   }
@@ -170,8 +157,8 @@ public record Rules(int level, Prices prices) {
     return level >= Level.CACHES;
   }
 
-  /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
-  public boolean codesRefusals() {
+  /** A script that cannot pay for its global variables gets a refusal, not a fault. */
+  public boolean refusesScriptsAtStart() {
     return level >= Level.COUNTED_LIMITS;
   }
 

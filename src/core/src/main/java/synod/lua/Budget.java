@@ -105,14 +105,14 @@ public class Budget {
   final void chargeParsing(Bytes text) {
     if (rules.chargesForCopies()) {
       int cost = Numerals.costOfParsing(text);
-      step(rules.hasEvenCosts() ? cost + cost / 2 + 8 : cost);
+      step(cost + cost / 2 + 8);
     }
   }
 
   /** Takes the steps off the budget that it takes to write a number as text. */
   final void chargeFormatting(double number) {
     int cost = Numerals.costOfFormatting(number);
-    charge(rules.hasEvenCosts() && cost >= Numerals.COST_OF_FRACTION ? 2L * cost : cost);
+    charge(cost >= Numerals.COST_OF_FRACTION ? 2L * cost : cost);
   }
 
   /**

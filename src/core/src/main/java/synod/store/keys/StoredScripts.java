@@ -200,7 +200,7 @@ public final class StoredScripts implements Database.Scripts {
 
   @Override
   public RuntimeException cannotBegin(boolean lacksMemory) {
-    if (!keys.rules().codesRefusals() && !keys.isReadOnly()) {
+    if (!keys.rules().refusesScriptsAtStart() && !keys.isReadOnly()) {
       // A slot of an older level answers with a fault.
       return new IllegalStateException("the limits are too small for a script to begin");
     }

@@ -27,7 +27,7 @@ public final class Fingerprint {
       return ofAll(command);
     }
     Command unlimited = withoutLimits(command).orElse(command);
-    return ofAll(rules.logsArguments() ? withNameInLowerCase(unlimited) : unlimited);
+    return ofAll(withNameInLowerCase(unlimited));
   }
 
   /** Hashes the command and all its fields. */
