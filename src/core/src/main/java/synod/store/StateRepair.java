@@ -2,8 +2,8 @@ package synod.store;
 
 import java.util.Optional;
 import synod.paxos.Invariant;
-import synod.store.keys.StoredEpoch;
-import synod.store.keys.StoredSubscribers;
+import synod.store.members.StoredEpoch;
+import synod.store.members.StoredSubscribers;
 import synod.store.sessions.ExactlyOnce;
 import synod.store.sessions.RestoreOffset;
 import synod.store.sessions.SessionRecount;

@@ -23,11 +23,11 @@ import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.store.keys.StoredCapacities;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
+import synod.store.members.StoredCapacities;
 import synod.store.sessions.RestoreOffset;
 
 /** No command here knows that the store is full: its replica has seen an empty one. */

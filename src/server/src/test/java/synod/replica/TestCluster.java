@@ -35,11 +35,11 @@ import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.replica.api.Replica;
 import synod.store.KvStateMachine;
-import synod.store.keys.StoredCapacities;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
+import synod.store.members.StoredCapacities;
 import synod.transport.EventLoopThread;
 
 /**

@@ -7,6 +7,8 @@ import synod.paxos.Epoch;
 import synod.store.log.Command;
 import synod.store.log.Command.Capacity;
 import synod.store.log.Command.Room;
+import synod.store.members.StoredCapacities;
+import synod.store.members.StoredEpoch;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.SlotBudget;

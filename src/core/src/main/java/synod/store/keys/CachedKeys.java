@@ -16,6 +16,7 @@ import synod.commands.usage.Usage;
 import synod.store.caches.Caches;
 import synod.store.caches.SlotKeys;
 import synod.store.caches.StagedCaches;
+import synod.store.elements.ElementTables;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.tables.Footprint;
 import synod.store.tables.LoggedTable;

@@ -5,6 +5,7 @@ import synod.commands.CalledCommands;
 import synod.commands.CompiledScripts;
 import synod.commands.Database.Cursors;
 import synod.store.imports.StoredImports;
+import synod.store.members.StoredSubscribers;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredCursors;
 import synod.store.tables.Table;

@@ -22,6 +22,7 @@ import synod.store.legacy.StagingCharges;
 import synod.store.tables.LastTime;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.SlotBudget;
+import synod.store.tables.SlotTime;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Databases;
+import synod.store.elements.ElementTables;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.keys.SpaceDirectory.Owner;
 import synod.store.tables.Space;

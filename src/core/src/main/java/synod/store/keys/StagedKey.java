@@ -15,6 +15,11 @@ import synod.commands.Database.SortedSet;
 import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.commands.Lifetime;
+import synod.commands.WorkLimit;
+import synod.store.elements.ElementCopy;
+import synod.store.elements.StoredElements;
+import synod.store.elements.StoredHash;
+import synod.store.elements.StoredList;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Place;
 import synod.store.tables.StoredValue;
@@ -365,7 +370,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     Bytes copy;
     if (elements.isPresent()) {
       long id = keys.nextElementId();
-      new ElementCopy(keys, elements.get().id(), id).run();
+      new ElementCopy(keys.elements(), new WorkLimit(keys), elements.get().id(), id).run();
       copy = StoredValue.copied(original, keys.nextVersion(), id);
     } else {
       copy = StoredValue.renamed(original, keys.nextVersion());
@@ -426,7 +431,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   @Override
   public HashFields fields() {
-    return new StoredHash(keys.elements(), owner(), elementsOf(DataType.HASH), space);
+    return new StoredHash(keys.elements(), owner(), elementsOf(DataType.HASH), keys.time(), space.isImporting());
   }
 
   @Override

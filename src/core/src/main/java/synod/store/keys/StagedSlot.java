@@ -9,6 +9,7 @@ import synod.paxos.Epoch;
 import synod.store.caches.Caches;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
+import synod.store.members.StoredEpoch;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.LimitExceeded;

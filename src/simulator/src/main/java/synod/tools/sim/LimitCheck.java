@@ -11,8 +11,8 @@ import synod.paxos.Envelope;
 import synod.paxos.Invariant;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.store.keys.StoredCapacities;
 import synod.store.log.Command.Capacity;
+import synod.store.members.StoredCapacities;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 

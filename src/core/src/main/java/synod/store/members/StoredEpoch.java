@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.members;
 
 import java.util.Optional;
 import synod.base.Bytes;
@@ -28,7 +28,7 @@ public final class StoredEpoch {
   }
 
   /** The batch of this slot is a change. Returns by how much the digest changes. */
-  static long write(Batch change, long slot, Tables tables) {
+  public static long write(Batch change, long slot, Tables tables) {
     LoggedTable members = new LoggedTable(tables, Table.MEMBERS, new Undo());
     members.put(KEY, Epoch.decode(change.commands()).after(slot).encode());
     return members.digestChange();

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.elements;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,17 +14,18 @@ import synod.commands.Database.DataType;
 import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.store.tables.LoggedTable;
+import synod.store.tables.SlotTime;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
 
 /**
  * The fields of one hash: its elements, and the times of those that expire.
  *
- * <p>Each slot first removes expired fields ({@link ExpiredFields}), but only a bounded amount.
+ * <p>Each slot first removes expired fields ({@code ExpiredFields}), but only a bounded amount.
  * This class hides the rest. A hash never keeps expired fields alone: it discards them with its
  * last other field, and {@link StoredValue#isAlive} covers the case that all expire.
  */
-final class StoredHash implements HashFields, StoredElements.Owner {
+public final class StoredHash implements HashFields, StoredElements.Owner {
   private final StoredElements.Owner key;
   private final SlotTime time;
 
@@ -38,11 +39,11 @@ final class StoredHash implements HashFields, StoredElements.Owner {
   /** Of each expired field in order: how many living fields precede it. Null until it is needed. */
   private long @Nullable [] gaps;
 
-  StoredHash(
-      ElementTables tables, StoredElements.Owner key, ElementsInfo before, StagedSpace space) {
+  public StoredHash(
+      ElementTables tables, StoredElements.Owner key, ElementsInfo before, SlotTime time, boolean isImporting) {
     this.key = key;
-    this.time = space.slot().time();
-    this.now = space.isImporting() ? Long.MIN_VALUE : time.now();
+    this.time = time;
+    this.now = isImporting ? Long.MIN_VALUE : time.now();
     this.leastFieldBytes = tables.prices().quotas().expiredFieldBytes();
     this.elements = new StoredElements(tables, this, before);
     this.times = new StoredFieldTimes(tables.order(), elements, before.times());

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.members;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class StoredSubscribers implements Topic.Subscribers {
   private final LongConsumer pay;
 
   /** {@code pay} gets the steps of each question. */
-  StoredSubscribers(Tables tables, Undo undo, Rules rules, LongConsumer pay) {
+  public StoredSubscribers(Tables tables, Undo undo, Rules rules, LongConsumer pay) {
     this.table = new LoggedTable(tables, Table.SUBSCRIBERS, undo);
     this.rules = rules;
     this.pay = pay;
@@ -75,7 +75,7 @@ public final class StoredSubscribers implements Topic.Subscribers {
   // ---------------------------------------------------------------- reports
 
   /** Returns the answer to the command, which has this version. */
-  long apply(Command.Subscribers report, long version) {
+  public long apply(Command.Subscribers report, long version) {
     int replica = report.replica().number();
     Bytes registration = key(REGISTRATION, replica, Bytes.EMPTY);
     boolean isAnew = report.registration() == Command.Subscribers.ANEW;
@@ -113,7 +113,7 @@ public final class StoredSubscribers implements Topic.Subscribers {
   }
 
   /** What the changes so far add to the digest. */
-  long digestChange() {
+  public long digestChange() {
     return table.digestChange();
   }
 

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.elements;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import synod.commands.Database.SortedSet;
 import synod.store.tables.StoredValue.ElementsInfo;
 
 /** The elements of one key, in {@link ElementTables}. */
-final class StoredElements implements Elements {
+public final class StoredElements implements Elements {
   /** The elements get an id with the first of them. */
   static final long NO_ID = 0;
 
@@ -21,13 +21,13 @@ final class StoredElements implements Elements {
   private long size;
 
   /** The key of the elements. */
-  interface Owner {
+  public interface Owner {
     long newId();
 
     void changed(ElementsInfo now);
   }
 
-  StoredElements(ElementTables tables, Owner owner, ElementsInfo before) {
+  public StoredElements(ElementTables tables, Owner owner, ElementsInfo before) {
     this.tables = tables;
     this.owner = owner;
     this.type = before.type();
@@ -36,7 +36,7 @@ final class StoredElements implements Elements {
   }
 
   /** Of a key that does not exist. */
-  static ElementsInfo none(DataType type) {
+  public static ElementsInfo none(DataType type) {
     return new ElementsInfo(type, NO_ID, 0);
   }
 
@@ -156,7 +156,7 @@ final class StoredElements implements Elements {
   }
 
   /** The same elements with their scores. */
-  SortedSet sorted() {
+  public SortedSet sorted() {
     return new StoredSortedSet(this, tables);
   }
 }

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.elements;
 
 import java.util.function.Predicate;
 import synod.base.Bytes;

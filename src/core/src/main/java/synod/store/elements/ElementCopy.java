@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.elements;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,7 +11,7 @@ import synod.commands.WorkLimit;
 import synod.store.tables.LoggedTable;
 
 /** Copies the records of a value's elements to another id, whatever its type is. */
-final class ElementCopy {
+public final class ElementCopy {
   /** A table must not change during a scan, so the records are read in parts of this many bytes. */
   private static final int PART_BYTES = 256 << 10;
 
@@ -23,14 +23,14 @@ final class ElementCopy {
   /** A stream leaves the records of a deleted group to later slots. */
   private final NavigableSet<Bytes> discarded = new TreeSet<>();
 
-  ElementCopy(Keyspace keys, long from, long to) {
-    this.tables = keys.elements();
+  public ElementCopy(ElementTables tables, WorkLimit limit, long from, long to) {
+    this.tables = tables;
     this.from = from;
     this.to = to;
-    this.limit = new WorkLimit(keys);
+    this.limit = limit;
   }
 
-  void run() {
+  public void run() {
     for (Bytes prefix : tables.discarded(from)) {
       if (!isDiscarded(prefix)) {
         discarded.add(prefix);

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.elements;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import synod.store.tables.StoredValue.ListPlaces;
  * others, the index of an item tells its place. Afterwards it is a search by rank; before {@link
  * synod.base.Level#RANKS} a scan counted from the nearer end.
  */
-final class StoredList implements Items {
+public final class StoredList implements Items {
   /** Leaves room on both sides for more items than a store takes in a century. */
   private static final long MIDDLE = 1L << 62;
 
@@ -49,7 +49,7 @@ final class StoredList implements Items {
   private long last;
   private boolean isEven;
 
-  StoredList(ElementTables tables, StoredElements.Owner owner, ElementsInfo before) {
+  public StoredList(ElementTables tables, StoredElements.Owner owner, ElementsInfo before) {
     this.tables = tables;
     this.owner = owner;
     this.id = before.id();

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.members;
 
 import java.util.List;
 import java.util.Map;
@@ -71,21 +71,21 @@ public final class StoredCapacities {
     return least.size() == members.size() ? List.of() : least;
   }
 
-  StoredCapacities with(ReplicaId replica, Capacity capacity) {
+  public StoredCapacities with(ReplicaId replica, Capacity capacity) {
     NavigableMap<ReplicaId, Capacity> more = new TreeMap<>(members);
     more.put(replica, capacity);
     return new StoredCapacities(more);
   }
 
   /** Without the replicas that have left. */
-  StoredCapacities in(Epoch epoch) {
+  public StoredCapacities in(Epoch epoch) {
     NavigableMap<ReplicaId, Capacity> staying = new TreeMap<>(members);
     staying.keySet().retainAll(epoch.ids());
     return new StoredCapacities(staying);
   }
 
   /** Replaces the record in the table of members. */
-  void write(LoggedTable table) {
+  public void write(LoggedTable table) {
     if (members.isEmpty()) {
       table.delete(KEY);
       return;

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.tables;
 
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
@@ -7,10 +7,6 @@ import synod.base.Rules;
 import synod.paxos.Batch;
 import synod.paxos.LogTime;
 import synod.paxos.TimeOfDay;
-import synod.store.tables.LastTime;
-import synod.store.tables.SlotNeeded;
-import synod.store.tables.StateSummary;
-import synod.store.tables.StoredValue;
 
 /**
  * The time as the commands of a slot see it, or a read after that slot.
@@ -18,7 +14,7 @@ import synod.store.tables.StoredValue;
  * <p>A read may be ahead of its slot. Yet only a slot may end a key: the time of the next leader
  * may lag behind that of the read, and the key would return.
  */
-final class SlotTime {
+public final class SlotTime {
   private final long now;
   private final long timeOfDay;
   private final LongSupplier age;
@@ -28,7 +24,7 @@ final class SlotTime {
   private long ahead;
 
   /** {@code age}: for reads, how many ms ago the last slot was applied. */
-  SlotTime(StateSummary before, Batch batch, LongSupplier age) {
+  public SlotTime(StateSummary before, Batch batch, LongSupplier age) {
     LogTime time = before.timeWith(batch);
     this.now = time.time();
     this.timeOfDay = time.timeOfDay();
@@ -37,49 +33,49 @@ final class SlotTime {
   }
 
   /** A read runs at this time of the log, unless its slot has a later one. */
-  void advanceTo(long time) {
+  public void advanceTo(long time) {
     ahead = Math.max(0, time - now);
   }
 
   /** The time in the log, in ms. */
-  long now() {
+  public long now() {
     return now + ahead;
   }
 
   /** The time by which keys have ended for good. */
-  long ofSlot() {
+  public long ofSlot() {
     return now;
   }
 
   /** Ends a read that is ahead of its slot if the two times would give different replies. */
-  void requireSlotIf(boolean differs) {
+  public void requireSlotIf(boolean differs) {
     if (differs && ahead > 0) {
       throw new SlotNeeded();
     }
   }
 
   /** Whether the key of a record exists now. */
-  boolean isAlive(Bytes record) {
+  public boolean isAlive(Bytes record) {
     boolean isAlive = StoredValue.isAlive(record, now());
     requireSlotIf(!isAlive && StoredValue.isAlive(record, now));
     return isAlive;
   }
 
   /** Whether an expiry is over now. */
-  boolean hasPassed(long expiresAt) {
+  public boolean hasPassed(long expiresAt) {
     boolean hasPassed = expiresAt < now();
     requireSlotIf(hasPassed && expiresAt >= now);
     return hasPassed;
   }
 
   /** The time of day or {@link TimeOfDay#UNKNOWN}. A later slot may know it. */
-  long ofDay() {
+  public long ofDay() {
     requireSlotIf(timeOfDay == TimeOfDay.UNKNOWN);
     return timeOfDay == TimeOfDay.UNKNOWN ? timeOfDay : timeOfDay + ahead;
   }
 
   /** The answer of {@code TIME} in microseconds: each command gets a later one. */
-  OptionalLong next(Rules rules) {
+  public OptionalLong next(Rules rules) {
     if (ofDay() == TimeOfDay.UNKNOWN) {
       return OptionalLong.empty();
     }
@@ -91,7 +87,7 @@ final class SlotTime {
     return OptionalLong.of(last.micros());
   }
 
-  LastTime last() {
+  public LastTime last() {
     return last;
   }
 }

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.elements;
 
 import java.util.ArrayList;
 import java.util.List;

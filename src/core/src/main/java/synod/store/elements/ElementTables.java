@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.elements;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ import synod.store.tables.Undo;
  * Since {@link Level#RANKS}, a command that writes elements also deletes twice as many bytes of
  * them, so the tables do not grow while they hold any.
  */
-final class ElementTables {
+public final class ElementTables {
   private static final int SAMPLED_PARTS = 4;
   private static final int SAMPLED_PART = 16;
 
@@ -49,7 +49,7 @@ final class ElementTables {
   /** The garbage that is still to be deleted for the last command, in bytes. */
   private long owedBytes;
 
-  ElementTables(Tables tables, Undo undo, Rules rules) {
+  public ElementTables(Tables tables, Undo undo, Rules rules) {
     this.prices = undo.prices();
     this.hasRanks = rules.usesRanks();
     this.hasOneZero = rules.sharesEdgeCases();
@@ -68,12 +68,12 @@ final class ElementTables {
   }
 
   /** How many records all scans have visited. */
-  long visited() {
+  public long visited() {
     return elements.visited() + order.visited();
   }
 
   /** What all operations have cost, in steps of a script. */
-  long work() {
+  public long work() {
     return elements.work() + order.work();
   }
 
@@ -102,7 +102,7 @@ final class ElementTables {
   }
 
   /** The memory of the elements with an id. Of many, a few parts stand for all. */
-  long footprint(long id) {
+  public long footprint(long id) {
     return footprint(elements, id) + footprint(order, id);
   }
 
@@ -121,22 +121,22 @@ final class ElementTables {
   }
 
   /** No key refers to this id any more. */
-  void discard(long id) {
+  public void discard(long id) {
     discard(id, Bytes.EMPTY);
     onDiscard.accept(id);
   }
 
   /** The same for the elements whose names have this prefix. */
-  void discard(long id, Bytes prefix) {
+  public void discard(long id, Bytes prefix) {
     garbage.put(key(id, prefix), Bytes.EMPTY);
   }
 
   /** The listener hears of each id that loses all its elements, even if that is undone later. */
-  void reportDiscardsTo(LongConsumer listener) {
+  public void reportDiscardsTo(LongConsumer listener) {
     onDiscard = listener;
   }
 
-  boolean isDiscarded(long id) {
+  public boolean isDiscarded(long id) {
     return garbage.get(key(id, Bytes.EMPTY)).isPresent();
   }
 
@@ -147,7 +147,7 @@ final class ElementTables {
   }
 
   /** {@code waiting}: the size of {@link Table#GARBAGE} before the slot. */
-  void deleteGarbage(long waiting) {
+  public void deleteGarbage(long waiting) {
     int left = prices.quotas().garbage() + (int) waiting / prices.quotas().garbageKeysPerExtra();
     for (Bytes prefix : firstKeys(garbage, Bytes.EMPTY, key -> true, left)) {
       left -= 1 + deleteFrom(elements, prefix, left);
@@ -160,7 +160,7 @@ final class ElementTables {
   }
 
   /** Deletes garbage for what the last command has written. Runs between commands. */
-  void deleteGarbageForWrites() {
+  public void deleteGarbageForWrites() {
     long written = elements.written() + order.written();
     owedBytes = hasRanks ? prices.quotas().garbagePerWritten() * (written - writtenBefore) : 0;
     writtenBefore = written;
@@ -220,7 +220,7 @@ final class ElementTables {
   }
 
   /** What the changes so far add to the digest. */
-  long digestChange() {
+  public long digestChange() {
     return elements.digestChange();
   }
 }
