@@ -503,7 +503,7 @@ class ArchitectureTest {
               "java.(text|time)[.].*"));
 
   /** What a log of the first level did with a NaN must stay. */
-  private static final String FIRST_LEVEL = "synod.lua.BitLibrary.ownBits(double)";
+  private static final String FIRST_LEVEL = "synod.lua.library.BitLibrary.ownBits(double)";
 
   /** A slot has one result on all machines. Method references count as well as calls. */
   @Test

@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import synod.base.Level;
 import synod.paxos.ReplicaId;
-import synod.store.keys.StoredCapacities;
 import synod.store.log.Command;
 import synod.store.log.Command.Capacity;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
+import synod.store.members.StoredCapacities;
 
 /**
  * What this replica can hold, and what the log says that the members can.

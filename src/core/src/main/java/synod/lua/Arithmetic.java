@@ -6,7 +6,7 @@ import synod.lua.FunctionCode.Frame;
 import synod.lua.Metamethods.Event;
 
 /** The operators on numbers. Strings that denote numbers are operands too. */
-abstract class Arithmetic extends Expression {
+public abstract class Arithmetic extends Expression {
   private final Event event;
   private final Expression left;
   private final Expression right;
@@ -77,7 +77,7 @@ abstract class Arithmetic extends Expression {
   }
 
   /** The same on every machine; {@link Math#pow} is not. */
-  static double power(double a, double b) {
+  public static double power(double a, double b) {
     return b == 2 ? a * a : b == 0.5 && a > 0 ? Math.sqrt(a) : StrictMath.pow(a, b);
   }
 

@@ -30,7 +30,7 @@ public class Budget {
   private final long maxSteps;
 
   /** The rules of the log by which the script runs. */
-  final Rules rules;
+  public final Rules rules;
 
   /** The steps that are left in this lap, and after it. A step then needs one comparison. */
   private long steps;
@@ -44,7 +44,7 @@ public class Budget {
   /** With less depth left, a function is called on the heap. The rest is for functions in Java. */
   int reserve;
 
-  Budget(long steps, long memory, int depth, Rules rules) {
+  public Budget(long steps, long memory, int depth, Rules rules) {
     this.rules = rules;
     this.limit = memory;
     this.maxSteps = steps;
@@ -110,7 +110,7 @@ public class Budget {
   }
 
   /** Takes the steps off the budget that it takes to write a number as text. */
-  final void chargeFormatting(double number) {
+  public final void chargeFormatting(double number) {
     int cost = Numerals.costOfFormatting(number);
     charge(cost >= Numerals.COST_OF_FRACTION ? 2L * cost : cost);
   }
@@ -139,12 +139,12 @@ public class Budget {
   }
 
   /** The bytes that the run has allocated so far. */
-  final long allocated() {
+  public final long allocated() {
     return limit - memory;
   }
 
   /** Counts frames on the Java stack. A successful call needs a call of {@link #leave}. */
-  final void enter(int frames) {
+  public final void enter(int frames) {
     if (frames > depth) {
       throw LuaException.message("stack overflow");
     }
@@ -155,7 +155,7 @@ public class Budget {
     return depth < reserve;
   }
 
-  final void leave(int frames) {
+  public final void leave(int frames) {
     depth += frames;
   }
 

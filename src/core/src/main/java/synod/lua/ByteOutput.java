@@ -5,49 +5,49 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 
 /** Collects the bytes of a new string. A run pays for the memory before it is allocated. */
-final class ByteOutput {
+public final class ByteOutput {
   private final @Nullable Budget budget;
   private byte[] bytes = new byte[32];
   private int size;
 
   /** For text whose size is bounded already. */
-  ByteOutput() {
+  public ByteOutput() {
     budget = null;
   }
 
-  ByteOutput(Budget budget) {
+  public ByteOutput(Budget budget) {
     this.budget = budget;
     budget.allocate(budget.prices().scripts().stringBytes() + bytes.length);
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
-  void write(int value) {
+  public void write(int value) {
     reserve(1);
     bytes[size++] = (byte) value;
   }
 
-  void write(Bytes text) {
+  public void write(Bytes text) {
     write(text.array(), 0, text.size());
   }
 
-  void write(byte[] from, int start, int length) {
+  public void write(byte[] from, int start, int length) {
     reserve(length);
     System.arraycopy(from, start, bytes, size, length);
     size += length;
   }
 
   /** Writes characters below 256, each as one byte. */
-  void write(String text) {
+  public void write(String text) {
     for (int index = 0; index < text.length(); index++) {
       write(text.charAt(index));
     }
   }
 
   /** Writes the lowest bytes of the value, the most significant first or last. */
-  void write(long value, int count, boolean bigEndian) {
+  public void write(long value, int count, boolean bigEndian) {
     for (int index = 0; index < count; index++) {
       int shift = 8 * (bigEndian ? count - 1 - index : index);
       write(shift < Long.SIZE ? (int) (value >> shift) : value < 0 ? 0xff : 0);
@@ -65,7 +65,7 @@ final class ByteOutput {
     bytes = Arrays.copyOf(bytes, (int) Math.min(capacity, Integer.MAX_VALUE - 8));
   }
 
-  Bytes toBytes() {
+  public Bytes toBytes() {
     return Bytes.of(Arrays.copyOf(bytes, size));
   }
 }

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Source: Lua 5.1 Reference Manual, 2.11.
  */
-final class Coroutine implements Lua.Numbered {
+public final class Coroutine implements Lua.Numbered {
   /**
    * {@code coroutine.yield}. A coroutine recognises it, so it runs only where nothing can yield.
    */
-  static final LuaFunction YIELD =
+  public static final LuaFunction YIELD =
       (run, arguments) -> {
         throw LuaException.plain("attempt to yield across metamethod/C-call boundary");
       };
@@ -39,7 +39,7 @@ final class Coroutine implements Lua.Numbered {
   /** The number of a coroutine that is no value of the script. */
   private static final int UNSEEN = 0;
 
-  enum Status {
+  public enum Status {
     SUSPENDED,
     RUNNING,
     /** It has resumed another one. */
@@ -71,7 +71,7 @@ final class Coroutine implements Lua.Numbered {
 
   private int calls;
 
-  Coroutine(LuaRun run, LuaClosure function) {
+  public Coroutine(LuaRun run, LuaClosure function) {
     this(run, function, run.nextNumber());
     run.allocate(run.prices().scripts().coroutineBytes());
     payForStack();
@@ -110,7 +110,7 @@ final class Coroutine implements Lua.Numbered {
     return number;
   }
 
-  Status status() {
+  public Status status() {
     return status;
   }
 
@@ -119,7 +119,7 @@ final class Coroutine implements Lua.Numbered {
    *
    * @throws LuaException for the error that has ended it
    */
-  Object resume(Object[] arguments) {
+  public Object resume(Object[] arguments) {
     run.enter(FRAMES + frames);
     Coroutine caller = run.coroutine;
     switchFrom(caller, Status.NORMAL, this);
@@ -184,7 +184,7 @@ final class Coroutine implements Lua.Numbered {
   Object call(Call.Pending call, boolean isTail) {
     Object function = call.function;
     Object[] arguments = call.arguments;
-    if (Metamethods.handler(function, Metamethods.Event.CALL) instanceof LuaFunction handler) {
+    if (Metamethods.handler(run, function, Metamethods.Event.CALL) instanceof LuaFunction handler) {
       arguments = Lua.prepend(function, arguments);
       function = handler;
     }

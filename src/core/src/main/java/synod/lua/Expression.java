@@ -6,7 +6,7 @@ import synod.lua.FunctionCode.Cell;
 import synod.lua.FunctionCode.Frame;
 
 /** A node that has a value. Here are the simple ones; the others have files of their own. */
-abstract class Expression extends Node {
+public abstract class Expression extends Node {
   static final Expression[] NO_EXPRESSIONS = {};
 
   Expression(Node... children) {
@@ -85,8 +85,8 @@ abstract class Expression extends Node {
     return others;
   }
 
-  static final class Constant extends Expression {
-    static final Constant NIL = new Constant(Lua.NIL);
+  public static final class Constant extends Expression {
+    public static final Constant NIL = new Constant(Lua.NIL);
 
     final Object value;
 

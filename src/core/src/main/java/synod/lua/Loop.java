@@ -159,8 +159,8 @@ abstract class Loop extends Statement {
     @Nullable Object execute(Frame frame) {
       Object[] start = Expression.list(frame, source, 0);
       Object iterator = Lua.first(start);
-      Object state = Arguments.get(start, 2);
-      Object control = Arguments.get(start, 3);
+      Object state = Lua.nth(start, 2);
+      Object control = Lua.nth(start, 3);
       while (true) {
         control = next(frame, iterator, state, control);
         if (control == Lua.NIL) {
@@ -198,7 +198,7 @@ abstract class Loop extends Statement {
           known -> {
             Object[] start = Expression.list(walk.frame, known, 0);
             return walkFrom(
-                Lua.first(start), Arguments.get(start, 2), Arguments.get(start, 3), walk);
+                Lua.first(start), Lua.nth(start, 2), Lua.nth(start, 3), walk);
           });
     }
 

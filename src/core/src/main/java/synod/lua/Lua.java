@@ -18,7 +18,7 @@ public final class Lua {
   /** The value {@code cjson.null}, of the type userdata. */
   public static final Object NULL = Special.NULL;
 
-  static final Object[] NONE = {};
+  public static final Object[] NONE = {};
 
   private enum Special {
     NIL,
@@ -26,7 +26,7 @@ public final class Lua {
   }
 
   /** A coroutine or its function. The number stands for an address, as that of a table does. */
-  interface Numbered {
+  public interface Numbered {
     int number();
   }
 
@@ -64,11 +64,11 @@ public final class Lua {
     return results;
   }
 
-  static Object[] all(Object results) {
+  public static Object[] all(Object results) {
     return results instanceof Object[] several ? several : new Object[] {results};
   }
 
-  static Object[] prepend(Object first, Object[] rest) {
+  public static Object[] prepend(Object first, Object[] rest) {
     Object[] all = new Object[rest.length + 1];
     all[0] = first;
     System.arraycopy(rest, 0, all, 1, rest.length);
@@ -76,7 +76,7 @@ public final class Lua {
   }
 
   /** The number that the value is or, for a string, denotes; null for all others. */
-  static @Nullable Double number(Budget budget, Object value) {
+  public static @Nullable Double number(Budget budget, Object value) {
     if (value instanceof Double number) {
       return number;
     }
@@ -88,7 +88,7 @@ public final class Lua {
   }
 
   /** The string that the value is or, for a number, is written as; null for all others. */
-  static @Nullable Bytes string(Budget budget, Object value) {
+  public static @Nullable Bytes string(Budget budget, Object value) {
     if (value instanceof Double number) {
       budget.chargeFormatting(number);
     }
@@ -96,7 +96,7 @@ public final class Lua {
   }
 
   /** As {@link #string(Budget, Object)}, for an error that ends the script. */
-  static @Nullable Bytes string(Object value) {
+  public static @Nullable Bytes string(Object value) {
     if (value instanceof Bytes text) {
       return text;
     }
@@ -114,7 +114,7 @@ public final class Lua {
   }
 
   /** Raw equality: without metamethods. */
-  static boolean same(Object a, Object b) {
+  public static boolean same(Object a, Object b) {
     if (a instanceof Double x) {
       return b instanceof Double y && x.doubleValue() == y.doubleValue();
     }
@@ -124,5 +124,10 @@ public final class Lua {
   /** Converts as C does on x86-64: a number out of range becomes the smallest integer. */
   public static long integer(double number) {
     return number >= -0x1p63 && number < 0x1p63 ? (long) number : Long.MIN_VALUE;
+  }
+
+  /** The value with this number, counted from 1, or nil if there are not as many. */
+  public static Object nth(Object[] values, int number) {
+    return number > values.length ? NIL : values[number - 1];
   }
 }

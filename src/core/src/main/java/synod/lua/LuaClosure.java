@@ -5,7 +5,7 @@ import synod.lua.FunctionCode.Cell;
 import synod.lua.FunctionCode.Frame;
 
 /** A function written in Lua, with the variables of outer functions that it uses. */
-final class LuaClosure implements LuaFunction {
+public final class LuaClosure implements LuaFunction {
   static final Cell[] NO_CELLS = {};
 
   private final FunctionCode code;

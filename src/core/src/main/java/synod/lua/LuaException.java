@@ -43,7 +43,7 @@ public final class LuaException extends RuntimeException {
   }
 
   /** An error with this text, and no position. */
-  static LuaException plain(String text) {
+  public static LuaException plain(String text) {
     return of(Bytes.utf8(text));
   }
 
@@ -52,7 +52,7 @@ public final class LuaException extends RuntimeException {
     return new LuaException(Bytes.utf8(problem), 1, number, 0);
   }
 
-  static LuaException at(Object value, int level) {
+  public static LuaException at(Object value, int level) {
     return new LuaException(value, value instanceof Bytes ? level : 0, 0, 0);
   }
 
@@ -74,7 +74,7 @@ public final class LuaException extends RuntimeException {
   }
 
   /** The error as a function in Java sees it that has called the failing function. */
-  LuaException closed() {
+  public LuaException closed() {
     return level == 0 ? this : new LuaException(value(), 0, 0, line);
   }
 

@@ -1,6 +1,6 @@
 package synod.lua;
 
-import java.util.List;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Rules;
@@ -16,52 +16,48 @@ public final class LuaRun extends Budget {
     public static final Limits DEFAULT = new Limits(50_000_000, 256 << 20, 1600);
   }
 
-  /** The globals of Redis, but without {@code KEYS}, {@code ARGV} and {@code redis}. */
-  public static final TableTemplate USUAL_GLOBALS = globalsWith(List.of());
+  /**
+   * What a run finds at its start.
+   *
+   * @param strings the metatable of all strings
+   */
+  public record Environment(TableTemplate globals, LuaTable strings) {}
 
-  final JsonOptions json = new JsonOptions();
-  final MathLibrary.Random random;
+  final LuaTable strings;
   LuaTable globals;
 
   /** The coroutine that is running, or null for the script itself. */
   @Nullable Coroutine coroutine;
 
+  private final long seed;
+  private @Nullable Object ofLibrary;
   private Object host = Lua.NIL;
 
-  /** A run with the {@link #USUAL_GLOBALS}. */
-  public LuaRun(Limits limits, long seed, Rules rules) {
-    this(limits, seed, rules, USUAL_GLOBALS);
-  }
-
-  /** A run with the globals that {@link #globalsWith} has returned. */
-  public LuaRun(Limits limits, long seed, Rules rules, TableTemplate template) {
+  public LuaRun(Limits limits, long seed, Rules rules, Environment environment) {
     super(limits.steps(), limits.memory(), limits.depth(), rules);
-    random = new MathLibrary.Random(seed);
-    globals = template.copyFor(this);
+    this.seed = seed;
+    strings = environment.strings();
+    globals = environment.globals().copyFor(this);
     global("_G", globals);
     globals.readOnly = true;
   }
 
-  /** A run by the newest rules. */
-  public LuaRun(Limits limits, long seed) {
-    this(limits, seed, Rules.NEWEST);
+  /** What the library keeps for this run. The first call makes it from the seed. */
+  public Object ofLibrary(LongFunction<Object> maker) {
+    if (ofLibrary == null) {
+      ofLibrary = maker.apply(seed);
+    }
+    return ofLibrary;
   }
 
-  /** The usual globals, and places for more. A run must {@linkplain #global set} each of these. */
-  public static TableTemplate globalsWith(List<String> more) {
-    return new TableTemplate(
-        (budget, rules) -> {
-          LuaTable globals = new LuaTable(budget, Library.GLOBALS);
-          globals.put("_G", false);
-          if (rules.hasScriptApiOfValkey()) {
-            globals.put("os", Library.OS);
-          }
-          if (rules.hasCoroutines()) {
-            globals.put("coroutine", Library.COROUTINE);
-          }
-          more.forEach(name -> globals.put(name, false));
-          return globals;
-        });
+  /** The coroutine that is running, or nil for the script itself. */
+  public Object running() {
+    return coroutine == null ? Lua.NIL : coroutine;
+  }
+
+  /** Makes a function of a script. */
+  public LuaFunction functionOf(LuaScript script) {
+    return new LuaClosure(this, script.code(), LuaClosure.NO_CELLS);
   }
 
   /** Sets the object through which functions in Java that all runs share reach this run's data. */
@@ -86,7 +82,7 @@ public final class LuaRun extends Budget {
    * @throws BudgetExceeded if the script needs more than its limits
    */
   public Object call(LuaScript script) {
-    return call(new LuaClosure(this, script.code(), LuaClosure.NO_CELLS), Lua.NONE);
+    return call(functionOf(script), Lua.NONE);
   }
 
   /** The same for a function that this run has made. */
@@ -113,8 +109,8 @@ public final class LuaRun extends Budget {
   }
 
   /** Makes a table like that of the globals: it is read-only, and a missing key is an error. */
-  public static LuaTable seal(LuaTable table) {
-    table.metatable = Library.GLOBALS.metatable;
+  public LuaTable seal(LuaTable table) {
+    table.metatable = globals.metatable;
     table.readOnly = true;
     return table;
   }

@@ -47,7 +47,7 @@ public final class LuaTable {
   }
 
   /** A copy that scripts may change. It has the same metatable. The origin must not change. */
-  LuaTable(Budget budget, LuaTable origin) {
+  public LuaTable(Budget budget, LuaTable origin) {
     this(budget);
     list = origin.list.clone();
     listed = origin.listed;
@@ -310,7 +310,7 @@ public final class LuaTable {
    * place comes after -1. A change of the table may move what is at a place. Free places cost, too:
    * a table keeps its size when it becomes empty.
    */
-  int next(Budget payer, int place) {
+  public int next(Budget payer, int place) {
     int end = list.length + entries.used();
     int next = place + 1;
     while (next < list.length && list[next] == null) {
@@ -323,11 +323,11 @@ public final class LuaTable {
     return next < end ? next : -1;
   }
 
-  Object key(int place) {
+  public Object key(int place) {
     return place < list.length ? (Object) (place + 1.0) : entries.key(place - list.length);
   }
 
-  Object value(int place) {
+  public Object value(int place) {
     Object value = place < list.length ? list[place] : entries.value(place - list.length);
     return value == null ? Lua.NIL : value;
   }
@@ -337,7 +337,7 @@ public final class LuaTable {
    *
    * @throws LuaException if the key is not in the table
    */
-  int place(Object key) {
+  public int place(Object key) {
     if (key == Lua.NIL) {
       return -1;
     }
@@ -350,5 +350,18 @@ public final class LuaTable {
       throw LuaException.of(Bytes.utf8("invalid key to 'next'"));
     }
     return list.length + entry;
+  }
+
+  public boolean isReadOnly() {
+    return readOnly;
+  }
+
+  /** No script can change the table from now on. */
+  public void makeReadOnly() {
+    readOnly = true;
+  }
+
+  public void setMetatable(@Nullable LuaTable other) {
+    metatable = other;
   }
 }

@@ -7,7 +7,7 @@ import synod.base.Bytes;
  * The operations whose meaning a metatable can change. Errors are open: the node or the library
  * function that needs the operation adds its position.
  */
-final class Metamethods {
+public final class Metamethods {
   /** The longest chain of {@code __index} tables, as in Lua. */
   private static final int LONGEST_CHAIN = 100;
 
@@ -18,7 +18,7 @@ final class Metamethods {
   private static final int FRAMES = 5;
 
   /** The name under which a metatable holds a handler. */
-  static final class Event {
+  public static final class Event {
     static final Event INDEX = new Event("__index");
     static final Event NEWINDEX = new Event("__newindex");
     static final Event CALL = new Event("__call");
@@ -34,7 +34,7 @@ final class Metamethods {
     static final Event POW = new Event("__pow");
     static final Event UNM = new Event("__unm");
     static final Event TOSTRING = new Event("__tostring");
-    static final Event METATABLE = new Event("__metatable");
+    public static final Event METATABLE = new Event("__metatable");
 
     private final Bytes key;
     private final int hash;
@@ -47,25 +47,25 @@ final class Metamethods {
 
   private Metamethods() {}
 
-  static @Nullable LuaTable metatable(Object value) {
+  public static @Nullable LuaTable metatable(LuaRun run, Object value) {
     if (value instanceof LuaTable table) {
       return table.metatable;
     }
-    return value instanceof Bytes ? Library.STRINGS : null;
+    return value instanceof Bytes ? run.strings : null;
   }
 
   /** The handler of the event, or nil. */
-  static Object handler(Object value, Event event) {
-    LuaTable metatable = metatable(value);
+  public static Object handler(LuaRun run, Object value, Event event) {
+    LuaTable metatable = metatable(run, value);
     return metatable == null ? Lua.NIL : metatable.find(event.key, event.hash);
   }
 
   /** The value at the key. The error for a value without keys names the source of the value. */
-  static Object index(LuaRun run, Object from, Object key, Expression source) {
+  public static Object index(LuaRun run, Object from, Object key, Expression source) {
     payFor(run, key);
     Object current = from;
     for (int link = 0; link < LONGEST_CHAIN; link++) {
-      Object handler = handler(current, Event.INDEX);
+      Object handler = handler(run, current, Event.INDEX);
       if (current instanceof LuaTable table) {
         Object value = table.get(key);
         if (value != Lua.NIL || handler == Lua.NIL) {
@@ -89,7 +89,7 @@ final class Metamethods {
     payFor(run, key);
     Object current = place[0];
     for (int link = 0; link < LONGEST_CHAIN; link++) {
-      Object handler = handler(current, Event.NEWINDEX);
+      Object handler = handler(run, current, Event.NEWINDEX);
       if (current instanceof LuaTable table) {
         if (table.readOnly) {
           throw LuaException.message("Attempt to modify a readonly table");
@@ -112,7 +112,7 @@ final class Metamethods {
   }
 
   /** A long key takes time, because its hash is computed. */
-  static void payFor(LuaRun run, Object key) {
+  public static void payFor(LuaRun run, Object key) {
     if (key instanceof Bytes text && text.size() > SHORT) {
       run.step(text.size() / 8);
     }
@@ -122,14 +122,14 @@ final class Metamethods {
    * Calls a function, or a value whose metatable says how. All calls go through here but those that
    * a {@link Call} makes itself.
    */
-  static Object call(LuaRun run, Object callee, Object[] arguments, Expression source) {
+  public static Object call(LuaRun run, Object callee, Object[] arguments, Expression source) {
     run.step(FRAMES);
     run.enter(FRAMES);
     try {
       if (callee instanceof LuaFunction function) {
         return function.call(run, arguments);
       }
-      if (handler(callee, Event.CALL) instanceof LuaFunction function) {
+      if (handler(run, callee, Event.CALL) instanceof LuaFunction function) {
         return function.call(run, Lua.prepend(callee, arguments));
       }
       throw source.cannot("call", callee);
@@ -140,9 +140,9 @@ final class Metamethods {
 
   /** Calls the handler that the first or else the second operand has; null without one. */
   static @Nullable Object binary(LuaRun run, Event event, Object a, Object b) {
-    Object handler = handler(a, event);
+    Object handler = handler(run, a, event);
     if (handler == Lua.NIL) {
-      handler = handler(b, event);
+      handler = handler(run, b, event);
     }
     return handler == Lua.NIL ? null : call(run, handler, a, b);
   }
@@ -161,11 +161,11 @@ final class Metamethods {
     if (!(a instanceof LuaTable && b instanceof LuaTable)) {
       return false;
     }
-    Object handler = common(Event.EQ, a, b);
+    Object handler = common(run, Event.EQ, a, b);
     return handler != Lua.NIL && Lua.isTrue(call(run, handler, a, b));
   }
 
-  static boolean less(LuaRun run, Object a, Object b) {
+  public static boolean less(LuaRun run, Object a, Object b) {
     if (a instanceof Double x && b instanceof Double y) {
       return x < y;
     }
@@ -173,7 +173,7 @@ final class Metamethods {
       run.step(Math.min(x.size(), y.size()) / SHORT);
       return x.compareTo(y) < 0;
     }
-    Object handler = common(Event.LT, a, b);
+    Object handler = common(run, Event.LT, a, b);
     if (handler == Lua.NIL) {
       throw cannotCompare(a, b);
     }
@@ -187,21 +187,21 @@ final class Metamethods {
     if (a instanceof Bytes && b instanceof Bytes) {
       return !less(run, b, a);
     }
-    Object handler = common(Event.LE, a, b);
+    Object handler = common(run, Event.LE, a, b);
     if (handler != Lua.NIL) {
       return Lua.isTrue(call(run, handler, a, b));
     }
-    if (common(Event.LT, b, a) == Lua.NIL) {
+    if (common(run, Event.LT, b, a) == Lua.NIL) {
       throw cannotCompare(a, b);
     }
     return !less(run, b, a);
   }
 
   /** The handler of a comparison: both operands must have the same type and the same handler. */
-  private static Object common(Event event, Object a, Object b) {
-    Object handler = handler(a, event);
+  private static Object common(LuaRun run, Event event, Object a, Object b) {
+    Object handler = handler(run, a, event);
     boolean isCommon =
-        a instanceof LuaTable && b instanceof LuaTable && Lua.same(handler, handler(b, event));
+        a instanceof LuaTable && b instanceof LuaTable && Lua.same(handler, handler(run, b, event));
     return isCommon ? handler : Lua.NIL;
   }
 
@@ -215,8 +215,8 @@ final class Metamethods {
   }
 
   /** The text of any value, as the function {@code tostring} returns it. */
-  static Object text(LuaRun run, Object value) {
-    Object handler = handler(value, Event.TOSTRING);
+  public static Object text(LuaRun run, Object value) {
+    Object handler = handler(run, value, Event.TOSTRING);
     if (handler != Lua.NIL) {
       return Lua.first(call(run, handler, new Object[] {value}, Expression.Constant.NIL));
     }

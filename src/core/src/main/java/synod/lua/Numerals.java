@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 
 /** Numbers as text, as C reads and prints them. No locale plays a part. */
-final class Numerals {
+public final class Numerals {
   /** The digits of a number that the conversion to a string keeps. */
-  static final int PRECISION = 14;
+  public static final int PRECISION = 14;
 
   /** The steps to write a number with a fraction that is neither small nor large. */
   static final int COST_OF_FRACTION = 20;
@@ -124,17 +124,17 @@ final class Numerals {
     return word.equalsIgnoreCase("nan") ? Double.NaN : null;
   }
 
-  static boolean isBlank(int character) {
+  public static boolean isBlank(int character) {
     return character == ' ' || (character >= '\t' && character <= '\r');
   }
 
   /** The text of a number, as {@code tostring} returns it. */
-  static String format(double number) {
+  public static String format(double number) {
     return format(number, PRECISION);
   }
 
   /** As C prints the number with {@code %.<precision>g}. */
-  static String format(double number, int precision) {
+  public static String format(double number, int precision) {
     long integer = (long) number;
     long limit = precision == PRECISION ? 100_000_000_000_000L : 10;
     if (integer == number && Math.abs(integer) < limit && integer != 0) {
@@ -144,12 +144,12 @@ final class Numerals {
   }
 
   /** Whether C prints a sign. All values that are no number look alike, "-nan" as on x86-64. */
-  static boolean isNegative(double number) {
+  public static boolean isNegative(double number) {
     return number < 0 || Double.isNaN(number) || 1 / number < 0;
   }
 
   /** Without its sign, as {@code %g}; all digits stay if the flag {@code #} is set. */
-  static String general(double number, int digits, boolean keepsZeros) {
+  public static String general(double number, int digits, boolean keepsZeros) {
     if (!Double.isFinite(number)) {
       return special(number);
     }
@@ -176,7 +176,7 @@ final class Numerals {
   }
 
   /** Without its sign, as {@code %f}. */
-  static String fixed(double number, int decimals, boolean keepsPoint) {
+  public static String fixed(double number, int decimals, boolean keepsPoint) {
     if (!Double.isFinite(number)) {
       return special(number);
     }
@@ -186,7 +186,7 @@ final class Numerals {
   }
 
   /** Without its sign, as {@code %e}. */
-  static String exponential(double number, int decimals, boolean keepsPoint) {
+  public static String exponential(double number, int decimals, boolean keepsPoint) {
     if (!Double.isFinite(number)) {
       return special(number);
     }

@@ -13,7 +13,7 @@
  *        |                   Expression
  *   Metamethods              LuaTable              the operations on values
  *        |
- *   Library                  StringLibrary, ...    the functions that a script can call
+ *   library.Library          StringLibrary, ...    the functions that a script can call
  * </pre>
  *
  * <ol>

@@ -12,6 +12,7 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
 import synod.lua.LuaRun.Limits;
+import synod.lua.library.Library;
 
 /** A program that pauses does what it does without a pause. {@code results.txt} has the library. */
 final class CoroutinesTest {
@@ -37,7 +38,7 @@ final class CoroutinesTest {
   /** The literals that the program has evaluated, and how it has ended. Empty if it has not. */
   private static Optional<List<String>> trace(String program, String driver) {
     List<String> trace = new ArrayList<>();
-    LuaRun run = new LuaRun(LIMITS, 0);
+    LuaRun run = LuaFixture.newRun(LIMITS, 0);
     LuaFunction note =
         (same, values) -> {
           trace.add(shown(values[0]));
@@ -103,14 +104,14 @@ final class CoroutinesTest {
     String script =
         "local n = 0 for i in coroutine.wrap(function() for i = 1, 1e5 do coroutine.yield(i) end"
             + " end) do n = n + 1 end return n";
-    LuaRun run = new LuaRun(new Limits(10_000_000, 20_000, 1000), 0);
+    LuaRun run = LuaFixture.newRun(new Limits(10_000_000, 20_000, 1000), 0);
 
     assertEquals(1e5, run.call(LuaFixture.compile(script)));
   }
 
   @Test
   void olderLevelsHaveNone() {
-    LuaRun run = new LuaRun(LIMITS, 0, Rules.of(Level.COROUTINES - 1));
+    LuaRun run = new LuaRun(LIMITS, 0, Rules.of(Level.COROUTINES - 1), Library.USUAL);
 
     LuaException error =
         assertThrows(LuaException.class, () -> run.call(LuaFixture.compile("return coroutine")));

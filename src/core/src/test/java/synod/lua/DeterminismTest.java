@@ -21,11 +21,11 @@ final class DeterminismTest {
   @Test
   void runsHaveTheSameResultInAllThreads() {
     LuaScript script = LuaFixture.compile(SCRIPT);
-    Object first = new LuaRun(LuaFixture.SMALL, 3).call(script);
+    Object first = LuaFixture.newRun(LuaFixture.SMALL, 3).call(script);
 
     IntStream.range(0, 500)
         .parallel()
-        .forEach(run -> assertEquals(first, new LuaRun(LuaFixture.SMALL, 3).call(script)));
+        .forEach(run -> assertEquals(first, LuaFixture.newRun(LuaFixture.SMALL, 3).call(script)));
   }
 
   @Test
@@ -33,7 +33,7 @@ final class DeterminismTest {
     LuaScript script = LuaFixture.compile("return math.random()");
 
     assertNotEquals(
-        new LuaRun(LuaFixture.SMALL, 1).call(script), new LuaRun(LuaFixture.SMALL, 2).call(script));
+        LuaFixture.newRun(LuaFixture.SMALL, 1).call(script), LuaFixture.newRun(LuaFixture.SMALL, 2).call(script));
   }
 
   @Test
@@ -62,7 +62,7 @@ final class DeterminismTest {
             seen[index] = ((Double) arguments[0]).longValue();
             return Lua.NIL;
           };
-      LuaRun limited = new LuaRun(new Limits(100_000, 1 << 20, 100), 0);
+      LuaRun limited = LuaFixture.newRun(new Limits(100_000, 1 << 20, 100), 0);
       limited.global("seen", remember);
       assertThrows(BudgetExceeded.class, () -> limited.call(script));
     }
@@ -79,7 +79,7 @@ final class DeterminismTest {
         script = spoil(script, new Random(seed));
       }
       try {
-        new LuaRun(limits, seed).call(LuaFixture.compile(script));
+        LuaFixture.newRun(limits, seed).call(LuaFixture.compile(script));
       } catch (LuaException | BudgetExceeded expected) {
         // the script is wrong, or too much
       } catch (RuntimeException | Error unexpected) {

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import synod.base.Bytes;
+import synod.base.Rules;
 import synod.lua.LuaRun.Limits;
+import synod.lua.library.Library;
 
 /** Runs scripts whose text holds one byte in each character. */
 final class LuaFixture {
@@ -28,12 +30,12 @@ final class LuaFixture {
   }
 
   static Object run(String script) {
-    return new LuaRun(SMALL, 0).call(compile(script));
+    return newRun(SMALL, 0).call(compile(script));
   }
 
   /** The first result as the function {@code tostring} writes it, or the message of the error. */
   static String result(String script) {
-    LuaRun run = new LuaRun(SMALL, 0);
+    LuaRun run = newRun(SMALL, 0);
     try {
       return string((Bytes) Metamethods.text(run, run.call(compile(script))));
     } catch (LuaException error) {
@@ -50,7 +52,7 @@ final class LuaFixture {
       return "-ERR Error compiling script (new function): " + text(error.value());
     }
     try {
-      return reply(new LuaRun(SMALL, 0).call(compiled));
+      return reply(newRun(SMALL, 0).call(compiled));
     } catch (LuaException error) {
       return error.value() instanceof LuaTable table
           ? "-" + text(table.get("err"))
@@ -83,5 +85,10 @@ final class LuaFixture {
   private static String text(Object value) {
     Bytes text = Lua.string(value);
     return text == null ? "(" + Lua.typeName(value) + ")" : string(text);
+  }
+
+  /** A run with the usual globals, by the newest rules. */
+  static LuaRun newRun(LuaRun.Limits limits, long seed) {
+    return new LuaRun(limits, seed, Rules.NEWEST, Library.USUAL);
   }
 }

@@ -70,7 +70,7 @@ final class RecursionTest {
     LuaScript often = LuaFixture.compile(COUNT + "for i = 1, 50 do f(1000) end return 1");
     LuaScript deep = LuaFixture.compile(COUNT + "return f(15000)");
 
-    assertEquals(1.0, new LuaRun(limits, 0).call(often));
-    assertThrows(BudgetExceeded.class, () -> new LuaRun(limits, 0).call(deep));
+    assertEquals(1.0, LuaFixture.newRun(limits, 0).call(often));
+    assertThrows(BudgetExceeded.class, () -> LuaFixture.newRun(limits, 0).call(deep));
   }
 }

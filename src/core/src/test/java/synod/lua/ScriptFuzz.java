@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import synod.base.Bytes;
+import synod.base.Rules;
 import synod.lua.LuaRun.Limits;
+import synod.lua.library.Library;
 
 /** A script of a client, run twice as on two replicas: a target of the fuzzer. */
 public final class ScriptFuzz {
@@ -35,7 +37,7 @@ public final class ScriptFuzz {
 
   private static String run(byte[] script) {
     try {
-      Object result = new LuaRun(LIMITS, 0).call(LuaScript.compile(Bytes.of(script), "@script"));
+      Object result = new LuaRun(LIMITS, 0, Rules.NEWEST, Library.USUAL).call(LuaScript.compile(Bytes.of(script), "@script"));
       return result instanceof Bytes text
           ? new String(text.array(), StandardCharsets.ISO_8859_1)
           : Lua.typeName(result);

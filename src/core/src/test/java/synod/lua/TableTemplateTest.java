@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.base.Level;
 import synod.base.Rules;
+import synod.lua.library.Library;
 
 /** A run cannot tell the copy of a template from a table that it has made. */
 class TableTemplateTest {
@@ -32,7 +33,7 @@ class TableTemplateTest {
   }
 
   private static LuaRun run(int level) {
-    return new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level));
+    return new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level), Library.USUAL);
   }
 
   private static List<Object> describe(LuaTable table, LuaRun run) {
@@ -57,7 +58,7 @@ class TableTemplateTest {
     List<String> names = List.of("KEYS", "ARGV", "redis", "server");
     LuaRun plain = run(level);
     LuaRun prepared =
-        new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level), LuaRun.globalsWith(names));
+        new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level), Library.with(names));
 
     for (String name : names) {
       plain.global(name, 1.0);

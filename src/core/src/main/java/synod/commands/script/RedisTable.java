@@ -123,7 +123,7 @@ public class RedisTable {
     addLogLevels(redis);
     addVersions(redis);
     LuaTable globals = new LuaTable(run, 0, 2);
-    globals.put("redis", LuaRun.seal(redis));
+    globals.put("redis", run.seal(redis));
     globals.put("server", redis);
     run.callWith(globals, library);
     isOver[0] = true;

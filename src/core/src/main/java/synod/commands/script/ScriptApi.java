@@ -9,24 +9,24 @@ import synod.lua.Lua;
 import synod.lua.LuaException;
 import synod.lua.LuaRun;
 import synod.lua.LuaTable;
-import synod.lua.TableTemplate;
+import synod.lua.library.Library;
 
 /** What a script sees of the server. It makes the parts of a {@link ScriptRun}. */
 public class ScriptApi {
   static final ScriptApi PRESENT = new ScriptApi(List.of("redis", "server"));
 
   private final List<String> names;
-  private final TableTemplate globals;
+  private final LuaRun.Environment globals;
 
   /** The {@link RedisTable} has these names. */
   protected ScriptApi(List<String> names) {
     this.names = names;
     this.globals =
-        LuaRun.globalsWith(Stream.concat(Stream.of("KEYS", "ARGV"), names.stream()).toList());
+        Library.with(Stream.concat(Stream.of("KEYS", "ARGV"), names.stream()).toList());
   }
 
   /** The globals of a script, in the order in which a run sets them. */
-  final TableTemplate globals() {
+  final LuaRun.Environment globals() {
     return globals;
   }
 

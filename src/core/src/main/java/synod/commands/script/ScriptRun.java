@@ -18,7 +18,7 @@ import synod.lua.LuaException;
 import synod.lua.LuaFunction;
 import synod.lua.LuaRun;
 import synod.lua.LuaScript;
-import synod.lua.TableTemplate;
+import synod.lua.library.Library;
 
 /**
  * One run of a script, of a function, or of the top level of a library.
@@ -58,7 +58,7 @@ final class ScriptRun {
 
   /** A run of a function, or of the top level of a library. */
   static ScriptRun ofLibrary(Database database, boolean isReadOnly, long steps) {
-    LuaRun run = begin(database, steps, LuaRun.USUAL_GLOBALS);
+    LuaRun run = begin(database, steps, Library.USUAL);
     return new ScriptRun(ScriptApi.PRESENT, database, isReadOnly, run);
   }
 
@@ -72,7 +72,7 @@ final class ScriptRun {
     this.redis = api.table(database, run, values, calls);
   }
 
-  private static LuaRun begin(Database database, long steps, TableTemplate globals) {
+  private static LuaRun begin(Database database, long steps, LuaRun.Environment globals) {
     LuaRun.Limits limits = new LuaRun.Limits(Math.max(0, steps), database.workingMemory(), DEPTH);
     try {
       return new LuaRun(limits, database.random(Integer.MAX_VALUE), database.rules(), globals);

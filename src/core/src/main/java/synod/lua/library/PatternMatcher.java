@@ -1,7 +1,9 @@
-package synod.lua;
+package synod.lua.library;
 
 import java.util.Arrays;
 import synod.base.Bytes;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
 
 /** Matches one string against one pattern of Lua, by backtracking. */
 final class PatternMatcher {

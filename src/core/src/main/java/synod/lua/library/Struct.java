@@ -1,11 +1,17 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import synod.base.Bytes;
+import synod.lua.Budget;
+import synod.lua.ByteOutput;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
 
 /** The table {@code struct}: packs values like the fields of a structure in C. */
 final class Struct {

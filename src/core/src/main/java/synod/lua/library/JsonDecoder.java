@@ -1,8 +1,12 @@
-package synod.lua;
+package synod.lua.library;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import synod.lua.JsonLexer.Token;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
+import synod.lua.library.JsonLexer.Token;
 
 /** The function {@code cjson.decode}. It keeps its own stack, because values may nest deeply. */
 final class JsonDecoder {
@@ -78,7 +82,7 @@ final class JsonDecoder {
   private Level open() {
     Level level = new Level(new LuaTable(run), token.is("T_OBJ_BEGIN"));
     open.push(level);
-    if (open.size() > run.json.decodeDepth) {
+    if (open.size() > JsonOptions.of(run).decodeDepth) {
       throw LuaException.message(
           "Found too many nested data structures ("
               + open.size()

@@ -1,11 +1,14 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import java.util.Locale;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntUnaryOperator;
 import synod.base.Bytes;
+import synod.lua.Budget;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
 
 /** The table {@code bit}: operations on 32 bits, as in LuaBitOp. */
 final class BitLibrary {

@@ -1,7 +1,11 @@
-package synod.lua;
+package synod.lua.library;
 
 import java.util.Locale;
 import synod.base.Bytes;
+import synod.lua.ByteOutput;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.Numerals;
 
 /** The function {@code string.format}: the conversions of C's {@code printf}, and {@code %q}. */
 final class StringFormat {

@@ -1,10 +1,18 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import java.util.Arrays;
 import java.util.Locale;
 import synod.base.Bytes;
+import synod.lua.Budget;
+import synod.lua.Coroutine;
+import synod.lua.Lua;
+import synod.lua.LuaClosure;
+import synod.lua.LuaException;
+import synod.lua.LuaFunction;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
 
 /** The table {@code coroutine}. Source: Lua 5.1 Reference Manual, 5.2. */
 final class CoroutineLibrary {
@@ -14,7 +22,7 @@ final class CoroutineLibrary {
     LuaTable library = new LuaTable(budget);
     add(library, "create", CoroutineLibrary::coroutineOf);
     add(library, "resume", CoroutineLibrary::protectedResume);
-    add(library, "running", (run, arguments) -> run.coroutine == null ? Lua.NIL : run.coroutine);
+    add(library, "running", (run, arguments) -> run.running());
     add(library, "status", CoroutineLibrary::status);
     add(library, "wrap", (run, arguments) -> new Wrapped(coroutineOf(run, arguments)));
     add(library, "yield", Coroutine.YIELD);

@@ -1,7 +1,15 @@
-package synod.lua;
+package synod.lua.library;
 
 import synod.base.Bytes;
+import synod.lua.ByteOutput;
 import synod.lua.Expression.Constant;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaFunction;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
+import synod.lua.Metamethods;
+import synod.lua.Numerals;
 
 /** The function {@code string.gsub}: replaces the matches of a pattern. */
 final class Substitution {

@@ -1,4 +1,8 @@
-package synod.lua;
+package synod.lua.library;
+
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.Numerals;
 
 /** The items of a pattern that stand for one character: {@code x}, {@code .}, %a and [a-z]. */
 final class CharacterClasses {

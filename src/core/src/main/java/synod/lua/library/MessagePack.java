@@ -1,10 +1,16 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import java.util.ArrayList;
 import java.util.List;
 import synod.base.Bytes;
+import synod.lua.Budget;
+import synod.lua.ByteOutput;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
 
 /** The table {@code cmsgpack}: packs values. {@link MessageReader} unpacks them. */
 final class MessagePack {

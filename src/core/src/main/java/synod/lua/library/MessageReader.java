@@ -1,6 +1,10 @@
-package synod.lua;
+package synod.lua.library;
 
 import synod.base.Bytes;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
 
 /** Reads values in the format of MessagePack. */
 final class MessageReader {

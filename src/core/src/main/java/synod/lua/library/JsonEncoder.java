@@ -1,8 +1,14 @@
-package synod.lua;
+package synod.lua.library;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import synod.base.Bytes;
+import synod.lua.ByteOutput;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
+import synod.lua.Numerals;
 
 /** The function {@code cjson.encode}. It keeps its own stack, because tables may nest deeply. */
 final class JsonEncoder {
@@ -13,7 +19,7 @@ final class JsonEncoder {
 
   private JsonEncoder(LuaRun run) {
     this.run = run;
-    this.options = run.json;
+    this.options = JsonOptions.of(run);
     this.output = new ByteOutput(run);
   }
 

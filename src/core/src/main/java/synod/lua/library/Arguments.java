@@ -1,6 +1,11 @@
-package synod.lua;
+package synod.lua.library;
 
 import synod.base.Bytes;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaFunction;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
 
 /** Reads the arguments of a library function. The first argument has the number 1. */
 final class Arguments {
@@ -12,7 +17,7 @@ final class Arguments {
 
   /** The argument, or nil if there are not as many. */
   static Object get(Object[] arguments, int number) {
-    return number > arguments.length ? Lua.NIL : arguments[number - 1];
+    return Lua.nth(arguments, number);
   }
 
   /** The argument, which may be nil but not missing. */

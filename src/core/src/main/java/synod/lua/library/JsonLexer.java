@@ -1,10 +1,13 @@
-package synod.lua;
+package synod.lua.library;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import synod.base.Bytes;
+import synod.lua.ByteOutput;
+import synod.lua.Lua;
+import synod.lua.LuaRun;
 
 /** Splits JSON into tokens. It reads numbers as C does, so also hexadecimal ones and "nan". */
 final class JsonLexer {
@@ -69,10 +72,10 @@ final class JsonLexer {
         }
         boolean isNumber = first == '-' || (first >= '0' && first <= '9');
         boolean isUnusual = !isNumber && isUnusualNumber();
-        if (isNumber && !run.json.decodeInvalid && isUnusualNumber()) {
+        if (isNumber && !JsonOptions.of(run).decodeInvalid && isUnusualNumber()) {
           yield error("invalid number");
         }
-        yield isNumber || (isUnusual && run.json.decodeInvalid) ? number() : error("invalid token");
+        yield isNumber || (isUnusual && JsonOptions.of(run).decodeInvalid) ? number() : error("invalid token");
       }
     };
   }

@@ -1,9 +1,17 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import synod.base.Bytes;
+import synod.lua.Budget;
+import synod.lua.ByteOutput;
 import synod.lua.Expression.Constant;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaFunction;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
+import synod.lua.Metamethods;
 
 /** The table {@code table}. */
 final class TableLibrary {

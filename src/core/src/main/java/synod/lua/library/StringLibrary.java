@@ -1,9 +1,15 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import java.util.Arrays;
 import synod.base.Bytes;
+import synod.lua.Budget;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaFunction;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
 
 /** The table {@code string}, without {@code dump}. */
 final class StringLibrary {

@@ -1,9 +1,15 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
+import synod.lua.Arithmetic;
+import synod.lua.Budget;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
 
 /** The table {@code math}. It computes with {@link StrictMath}, which is the same everywhere. */
 final class MathLibrary {
@@ -101,7 +107,7 @@ final class MathLibrary {
   }
 
   private static Object random(LuaRun run, Object[] arguments) {
-    double random = run.random.next();
+    double random = Library.stateOf(run).random().next();
     if (arguments.length == 0) {
       return random;
     }
@@ -118,7 +124,7 @@ final class MathLibrary {
   }
 
   private static Object seed(LuaRun run, Object[] arguments) {
-    run.random.seed(Arguments.integer(run, arguments, 1));
+    Library.stateOf(run).random().seed(Arguments.integer(run, arguments, 1));
     return Lua.NONE;
   }
 

@@ -1,8 +1,14 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import synod.base.Bytes;
+import synod.lua.Budget;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaRun;
+import synod.lua.LuaTable;
+import synod.lua.Numerals;
 
 /**
  * The table {@code cjson} and its options. They belong to a run; Redis keeps them until it
@@ -28,6 +34,10 @@ final class JsonOptions {
   Invalid encodeInvalid = Invalid.ERROR;
   boolean decodeInvalid = true;
   private boolean keepsBuffer = true;
+
+  static JsonOptions of(LuaRun run) {
+    return Library.stateOf(run).json();
+  }
 
   static LuaTable createLibrary(Budget budget) {
     LuaTable library = new LuaTable(budget);
@@ -76,7 +86,7 @@ final class JsonOptions {
   }
 
   private static Object sparseArray(LuaRun run, Object[] arguments) {
-    JsonOptions json = run.json;
+    JsonOptions json = of(run);
     json.writesSparseLists = flag(run, arguments, json.writesSparseLists);
     json.sparseRatio = integer(run, arguments, 2, json.sparseRatio, Integer.MAX_VALUE);
     json.sparseSafe = integer(run, arguments, 3, json.sparseSafe, Integer.MAX_VALUE);
@@ -86,39 +96,39 @@ final class JsonOptions {
   }
 
   private static Object encodeMaxDepth(LuaRun run, Object[] arguments) {
-    run.json.encodeDepth = integer(run, arguments, 1, run.json.encodeDepth, Integer.MAX_VALUE);
-    return (double) run.json.encodeDepth;
+    of(run).encodeDepth = integer(run, arguments, 1, of(run).encodeDepth, Integer.MAX_VALUE);
+    return (double) of(run).encodeDepth;
   }
 
   private static Object decodeMaxDepth(LuaRun run, Object[] arguments) {
-    run.json.decodeDepth = integer(run, arguments, 1, run.json.decodeDepth, Integer.MAX_VALUE);
-    return (double) run.json.decodeDepth;
+    of(run).decodeDepth = integer(run, arguments, 1, of(run).decodeDepth, Integer.MAX_VALUE);
+    return (double) of(run).decodeDepth;
   }
 
   private static Object numberPrecision(LuaRun run, Object[] arguments) {
-    run.json.precision = integer(run, arguments, 1, run.json.precision, Numerals.PRECISION);
-    return (double) run.json.precision;
+    of(run).precision = integer(run, arguments, 1, of(run).precision, Numerals.PRECISION);
+    return (double) of(run).precision;
   }
 
   private static Object keepBuffer(LuaRun run, Object[] arguments) {
-    run.json.keepsBuffer = flag(run, arguments, run.json.keepsBuffer);
-    return run.json.keepsBuffer;
+    of(run).keepsBuffer = flag(run, arguments, of(run).keepsBuffer);
+    return of(run).keepsBuffer;
   }
 
   private static Object encodeInvalidNumbers(LuaRun run, Object[] arguments) {
     Object value = Arguments.get(arguments, 1);
     if (value instanceof Bytes word && word.equals(NULL)) {
-      run.json.encodeInvalid = Invalid.NULL;
+      of(run).encodeInvalid = Invalid.NULL;
     } else if (value != Lua.NIL) {
-      run.json.encodeInvalid = flag(run, arguments, false) ? Invalid.ALLOWED : Invalid.ERROR;
+      of(run).encodeInvalid = flag(run, arguments, false) ? Invalid.ALLOWED : Invalid.ERROR;
     }
-    return run.json.encodeInvalid == Invalid.NULL
+    return of(run).encodeInvalid == Invalid.NULL
         ? Bytes.utf8("null")
-        : (Object) (run.json.encodeInvalid == Invalid.ALLOWED);
+        : (Object) (of(run).encodeInvalid == Invalid.ALLOWED);
   }
 
   private static Object decodeInvalidNumbers(LuaRun run, Object[] arguments) {
-    run.json.decodeInvalid = flag(run, arguments, run.json.decodeInvalid);
-    return run.json.decodeInvalid;
+    of(run).decodeInvalid = flag(run, arguments, of(run).decodeInvalid);
+    return of(run).decodeInvalid;
   }
 }

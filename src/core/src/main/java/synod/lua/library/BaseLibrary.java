@@ -1,11 +1,20 @@
-package synod.lua;
+package synod.lua.library;
 
-import static synod.lua.Library.add;
+import static synod.lua.library.Library.add;
 
 import java.util.Arrays;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.lua.Budget;
+import synod.lua.ByteOutput;
 import synod.lua.Expression.Constant;
+import synod.lua.Lua;
+import synod.lua.LuaException;
+import synod.lua.LuaFunction;
+import synod.lua.LuaRun;
+import synod.lua.LuaScript;
+import synod.lua.LuaTable;
+import synod.lua.Metamethods;
 
 /** The functions without a table of their own, such as {@code pairs} and {@code pcall}. */
 final class BaseLibrary {
@@ -85,8 +94,8 @@ final class BaseLibrary {
 
   private static Object getMetatable(LuaRun run, Object[] arguments) {
     Object value = Arguments.any(arguments, 1);
-    Object shown = Metamethods.handler(value, Metamethods.Event.METATABLE);
-    LuaTable metatable = Metamethods.metatable(value);
+    Object shown = Metamethods.handler(run, value, Metamethods.Event.METATABLE);
+    LuaTable metatable = Metamethods.metatable(run, value);
     return shown == Lua.NIL && metatable != null ? metatable : shown;
   }
 
@@ -96,13 +105,13 @@ final class BaseLibrary {
     if (arguments.length < 2 || (metatable != Lua.NIL && !(metatable instanceof LuaTable))) {
       throw LuaException.argument(2, "nil or table expected");
     }
-    if (Metamethods.handler(table, Metamethods.Event.METATABLE) != Lua.NIL) {
+    if (Metamethods.handler(run, table, Metamethods.Event.METATABLE) != Lua.NIL) {
       throw LuaException.message("cannot change a protected metatable");
     }
-    if (table.readOnly) {
+    if (table.isReadOnly()) {
       throw LuaException.plain("Attempt to modify a readonly table");
     }
-    table.metatable = metatable instanceof LuaTable found ? found : null;
+    table.setMetatable(metatable instanceof LuaTable found ? found : null);
     return table;
   }
 
@@ -311,7 +320,7 @@ final class BaseLibrary {
       if (run.rules.chargesForCopies()) {
         run.allocate(script.memory());
       }
-      return new LuaClosure(run, script.code(), LuaClosure.NO_CELLS);
+      return run.functionOf(script);
     } catch (LuaException error) {
       return new Object[] {Lua.NIL, error.value()};
     } finally {
