@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A command has reached a limit, or brings data that the store cannot take. Sessions and scripts get the code and the
- * fields, and only clients get a sentence. So a replica may word it differently from the others.
+ * A command has reached a limit, or brings data that the store cannot take. Sessions and scripts
+ * get the code and the fields, and only clients get a sentence. So a replica may word it
+ * differently from the others.
  *
  * @param place where the refusal has ended a script, as the error tells it; else empty
  */

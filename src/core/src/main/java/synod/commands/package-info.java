@@ -7,9 +7,9 @@
  * function that returns an error has changed nothing.
  *
  * <p>This package has the terms in which commands are written, and uses none of its sub-packages.
- * Each of those uses only the ones after it: {@code legacy}, {@code table}, {@code script}, {@code dump}, {@code
- * stream}, {@code combine}, {@code bits}, {@code hyperloglog}, {@code geo}, {@code hash}, {@code
- * types}, {@code usage}.
+ * Each of those uses only the ones after it: {@code legacy}, {@code table}, {@code script}, {@code
+ * dump}, {@code stream}, {@code combine}, {@code bits}, {@code hyperloglog}, {@code geo}, {@code
+ * hash}, {@code types}, {@code usage}.
  *
  * <p>{@link synod.commands.table.RedisCommands} lists all commands, and how to add one.
  */

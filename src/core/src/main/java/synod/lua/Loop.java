@@ -197,8 +197,7 @@ abstract class Loop extends Statement {
           source,
           known -> {
             Object[] start = Expression.list(walk.frame, known, 0);
-            return walkFrom(
-                Lua.first(start), Lua.nth(start, 2), Lua.nth(start, 3), walk);
+            return walkFrom(Lua.first(start), Lua.nth(start, 2), Lua.nth(start, 3), walk);
           });
     }
 

@@ -77,8 +77,7 @@ class RealsTest {
     for (int i = 0; i < 100_000; i++) {
       double number = Double.longBitsToDouble(random.nextLong());
       if (!Double.isNaN(number)) {
-        assertEquals(
-            OptionalDouble.of(number), Reals.parse(Bytes.utf8(Reals.text(number))));
+        assertEquals(OptionalDouble.of(number), Reals.parse(Bytes.utf8(Reals.text(number))));
       }
     }
   }

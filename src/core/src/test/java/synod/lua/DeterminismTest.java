@@ -33,7 +33,8 @@ final class DeterminismTest {
     LuaScript script = LuaFixture.compile("return math.random()");
 
     assertNotEquals(
-        LuaFixture.newRun(LuaFixture.SMALL, 1).call(script), LuaFixture.newRun(LuaFixture.SMALL, 2).call(script));
+        LuaFixture.newRun(LuaFixture.SMALL, 1).call(script),
+        LuaFixture.newRun(LuaFixture.SMALL, 2).call(script));
   }
 
   @Test

@@ -37,7 +37,9 @@ public final class ScriptFuzz {
 
   private static String run(byte[] script) {
     try {
-      Object result = new LuaRun(LIMITS, 0, Rules.NEWEST, Library.USUAL).call(LuaScript.compile(Bytes.of(script), "@script"));
+      Object result =
+          new LuaRun(LIMITS, 0, Rules.NEWEST, Library.USUAL)
+              .call(LuaScript.compile(Bytes.of(script), "@script"));
       return result instanceof Bytes text
           ? new String(text.array(), StandardCharsets.ISO_8859_1)
           : Lua.typeName(result);

@@ -57,8 +57,7 @@ class TableTemplateTest {
   void globalsCostTheSameWhetherTheyHavePlacesOrNot(int level) {
     List<String> names = List.of("KEYS", "ARGV", "redis", "server");
     LuaRun plain = run(level);
-    LuaRun prepared =
-        new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level), Library.with(names));
+    LuaRun prepared = new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level), Library.with(names));
 
     for (String name : names) {
       plain.global(name, 1.0);

@@ -33,8 +33,7 @@ public enum BitOperation {
 
   /** Reads the operation of a request, and checks the number of its strings. */
   public static BitOperation read(Arguments arguments) {
-    BitOperation operation =
-        arguments.choice(1, values()).orElseThrow(CommandError::syntax);
+    BitOperation operation = arguments.choice(1, values()).orElseThrow(CommandError::syntax);
     if (operation == NOT && arguments.size() > 4) {
       throw CommandError.of("BITOP NOT must be called with a single source key.");
     }

@@ -136,8 +136,7 @@ public final class BitfieldCommands {
             .mapToLong(each -> each.field().end())
             .max()
             .orElseThrow();
-    boolean areFarApart =
-        to - from > database.prices().quotas().nearBits() * operations.size();
+    boolean areFarApart = to - from > database.prices().quotas().nearBits() * operations.size();
     Bits shared = Bits.toChange(database.string(key), areFarApart ? to - 1 : from, to, database);
     if (areFarApart) {
       shared.save(key, database);

@@ -141,8 +141,7 @@ public final class CombineCommands {
             inputs.set(i, new Input(inputs.get(i).operand(), weight(arguments.get(++at))));
           }
         } else if (isWeighed && arguments.isOption(at, "AGGREGATE")) {
-          aggregate =
-              arguments.choice(++at, Aggregate.values()).orElseThrow(CommandError::syntax);
+          aggregate = arguments.choice(++at, Aggregate.values()).orElseThrow(CommandError::syntax);
         } else if (index == 1 && arguments.is(at, "WITHSCORES")) {
           withScores = true;
         } else {

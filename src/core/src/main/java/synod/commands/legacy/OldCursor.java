@@ -10,7 +10,8 @@ import synod.commands.Database.Names;
 import synod.commands.types.Scan;
 
 /**
- * The cursor of a scan below {@link Level#ENDING_SCANS}. A scan begins anew if its next name is gone.
+ * The cursor of a scan below {@link Level#ENDING_SCANS}. A scan begins anew if its next name is
+ * gone.
  *
  * <pre>
  *   37 bits   a hash of the name

@@ -18,10 +18,12 @@ final class OldExpiries {
       List.of(
           below(Level.TIMES_OF_DAY, "expiretime").runs(expiry(1000)),
           below(Level.TIMES_OF_DAY, "pexpiretime").runs(expiry(1)),
-          below(Level.REDIS_8, "hexpire", "hpexpire", "hexpireat", "hpexpireat").translates(request -> endingWithFields(request, 3, 1)),
+          below(Level.REDIS_8, "hexpire", "hpexpire", "hexpireat", "hpexpireat")
+              .translates(request -> endingWithFields(request, 3, 1)),
           below(Level.REDIS_8, "hsetex").translates(request -> endingWithFields(request, 2, 2)),
           below(Level.REDIS_8, "hgetex").translates(request -> endingWithFields(request, 2, 1)),
-          below(Level.EDGE_CASES, "expire", "pexpire", "expireat", "pexpireat").translates(OldExpiries::withoutEmptyCondition));
+          below(Level.EDGE_CASES, "expire", "pexpire", "expireat", "pexpireat")
+              .translates(OldExpiries::withoutEmptyCondition));
 
   private OldExpiries() {}
 

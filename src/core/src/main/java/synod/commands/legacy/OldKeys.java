@@ -22,7 +22,8 @@ final class OldKeys {
           below(Level.DATABASES, "select").runs(OldKeys::select),
           below(Level.SUBSCRIBERS, "publish").runs(OldKeys::publish),
           below(Level.EDGE_CASES, "ping").translates(request -> Translations.first(2, request)),
-          below(Level.EDGE_CASES, "memory usage").translates(request -> Translations.first(3, request)),
+          below(Level.EDGE_CASES, "memory usage")
+              .translates(request -> Translations.first(3, request)),
           below(Level.ARGUMENTS, "randomkey").runs(OldKeys::randomKey));
 
   private OldKeys() {}

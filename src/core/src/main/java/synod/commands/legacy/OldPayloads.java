@@ -17,7 +17,8 @@ import synod.commands.dump.PayloadFilter;
 final class OldPayloads {
   static final List<Difference> ALL =
       List.of(
-          below(Level.REDIS_8, "function restore").translates(request -> Translations.replace(request, 2, ifKnown(request.get(2)))),
+          below(Level.REDIS_8, "function restore")
+              .translates(request -> Translations.replace(request, 2, ifKnown(request.get(2)))),
           below(Level.REDIS_8, "restore").runs(DumpCommands.restore(new OfLevel8()::read)),
           below(Level.FIELD_EXPIRY, "restore").runs(DumpCommands.restore(new OfLevel7()::read)));
 

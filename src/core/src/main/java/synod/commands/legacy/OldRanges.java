@@ -20,9 +20,19 @@ final class OldRanges {
   static final List<Difference> ALL =
       List.of(
           scanned(),
-          below(Level.EDGE_CASES, "zrangebyscore", "zrevrangebyscore", "zcount", "zremrangebyscore").translates(OldRanges::withStrictScores),
-          below(Level.EDGE_CASES, "zrange").translates(request -> isByScore(request) ? withStrictScores(request) : request),
-          below(Level.DATA_COMMANDS, "zrange", "zrevrange", "zrangebyscore", "zrevrangebyscore", "zrangebylex", "zrevrangebylex").translates(OldRanges::withLastOptions),
+          below(Level.EDGE_CASES, "zrangebyscore", "zrevrangebyscore", "zcount", "zremrangebyscore")
+              .translates(OldRanges::withStrictScores),
+          below(Level.EDGE_CASES, "zrange")
+              .translates(request -> isByScore(request) ? withStrictScores(request) : request),
+          below(
+                  Level.DATA_COMMANDS,
+                  "zrange",
+                  "zrevrange",
+                  "zrangebyscore",
+                  "zrevrangebyscore",
+                  "zrangebylex",
+                  "zrevrangebylex")
+              .translates(OldRanges::withLastOptions),
           below(Level.DATA_COMMANDS, "zrank", "zrevrank").hasUsage(Usage::withoutOptions));
 
   private OldRanges() {}
@@ -31,7 +41,8 @@ final class OldRanges {
   private static Difference scanned() {
     List<RedisCommand> old = new RangeCommands(ScannedRanges::new).all();
     List<String> names = old.stream().map(command -> command.usage().name()).toList();
-    return new Difference(Level.RANKS, names, later -> old.get(names.indexOf(later.usage().name())));
+    return new Difference(
+        Level.RANKS, names, later -> old.get(names.indexOf(later.usage().name())));
   }
 
   private static boolean isByScore(Arguments arguments) {

@@ -24,7 +24,8 @@ class OldRedisTable extends RedisTable {
             return redis;
           });
 
-  private static final TableTemplate OF_LEVEL_1 = new TableTemplate((budget, rules) -> basics(budget));
+  private static final TableTemplate OF_LEVEL_1 =
+      new TableTemplate((budget, rules) -> basics(budget));
 
   OldRedisTable(Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
     super(database, run, values, calls);

@@ -49,7 +49,8 @@ final class OldScripts {
     }
 
     @Override
-    protected RedisTable table(Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
+    protected RedisTable table(
+        Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
       return new OldRedisTable(database, run, values, calls);
     }
 
@@ -72,7 +73,8 @@ final class OldScripts {
     }
 
     @Override
-    protected RedisTable table(Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
+    protected RedisTable table(
+        Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
       return new OldRedisTable.OfLevel1(database, run, values, calls);
     }
   }
@@ -87,7 +89,9 @@ final class OldScripts {
     @Override
     protected Reply dispatch(Arguments arguments) {
       String name = arguments.name();
-      return name.startsWith("eval") || name.startsWith("script") ? NOT_ALLOWED : callStore(arguments);
+      return name.startsWith("eval") || name.startsWith("script")
+          ? NOT_ALLOWED
+          : callStore(arguments);
     }
 
     @Override

@@ -19,10 +19,14 @@ final class OldSortedSets {
       List.of(
           below(Level.REDIS_8, "zunion", "zinter").translates(withoutAggregateCount(1)),
           below(Level.REDIS_8, "zunionstore", "zinterstore").translates(withoutAggregateCount(2)),
-          below(Level.RANKS, "zpopmin").runs(SortedSetCommands.pop(false, OldSortedSets::removeEach)),
-          below(Level.RANKS, "zpopmax").runs(SortedSetCommands.pop(true, OldSortedSets::removeEach)),
+          below(Level.RANKS, "zpopmin")
+              .runs(SortedSetCommands.pop(false, OldSortedSets::removeEach)),
+          below(Level.RANKS, "zpopmax")
+              .runs(SortedSetCommands.pop(true, OldSortedSets::removeEach)),
           below(Level.RANKS, "zmpop").runs(popOfSeveral(1)),
-          below(Level.RANKS, "bzmpop").runs(popOfSeveral(2)).checks((arguments, database) -> WaitingCommands.checkTimeout(arguments)),
+          below(Level.RANKS, "bzmpop")
+              .runs(popOfSeveral(2))
+              .checks((arguments, database) -> WaitingCommands.checkTimeout(arguments)),
           below(Level.EDGE_CASES, "zpopmin", "zpopmax").checks(OldSortedSets::checkCount),
           below(Level.EDGE_CASES, "zmpop").translates(OldLists.endingWithCount(1)),
           below(Level.EDGE_CASES, "bzmpop").translates(OldLists.endingWithCount(2)));

@@ -26,7 +26,8 @@ final class OldStreams {
   static final List<Difference> ALL =
       List.of(
           below(Level.APPLIED_LIMITS, "xgroup delconsumer").runs(OldStreams::deleteConsumer),
-          below(Level.EDGE_CASES, "xreadgroup").runs((arguments, database) -> new GroupRead(arguments, database).readAll()),
+          below(Level.EDGE_CASES, "xreadgroup")
+              .runs((arguments, database) -> new GroupRead(arguments, database).readAll()),
           below(Level.DATA_COMMANDS, "xread", "xreadgroup").translates(OldStreams::withoutNewest),
           below(Level.EDGE_CASES, "xclaim").runs(PendingEntryCommands.claim(UncountedClaim::new)),
           below(Level.EDGE_CASES, "xautoclaim").translates(OldStreams::withSmallerCount),
@@ -38,7 +39,8 @@ final class OldStreams {
   private OldStreams() {}
 
   private static Reply deleteConsumer(Arguments arguments, Database database) {
-    ConsumerGroup group = GroupCommands.group(GroupCommands.existing(arguments, database), arguments);
+    ConsumerGroup group =
+        GroupCommands.group(GroupCommands.existing(arguments, database), arguments);
     Optional<Consumer> consumer = group.consumer(arguments.get(4));
     long pending = consumer.map(Consumer::pending).orElse(0L);
     if (pending > MOST_FORGOTTEN) {
@@ -84,7 +86,8 @@ final class OldStreams {
     }
 
     @Override
-    protected void advance(ConsumerGroup group, StreamRead.Reader reader, List<StreamEntry> entries) {
+    protected void advance(
+        ConsumerGroup group, StreamRead.Reader reader, List<StreamEntry> entries) {
       group.advanceByLag(entries.get(entries.size() - 1).id(), entries.size());
       group.setActive(reader.consumer(), database.now());
     }

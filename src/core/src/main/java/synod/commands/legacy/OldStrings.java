@@ -25,13 +25,16 @@ import synod.commands.usage.Usage;
 final class OldStrings {
   static final List<Difference> ALL =
       List.of(
-          below(Level.REDIS_8, "set").translates(OldStrings::withoutDigests).hasUsage(usage -> usage.accesses(PutCommands.readsWith("GET", "IFEQ", "IFNE"))),
+          below(Level.REDIS_8, "set")
+              .translates(OldStrings::withoutDigests)
+              .hasUsage(usage -> usage.accesses(PutCommands.readsWith("GET", "IFEQ", "IFNE"))),
           below(Level.REDIS_8, "delex").runs(OldStrings::deleteIf).hasUsage(Usage::slow),
           below(Level.DRAFTS, "append").runs(StringCommands.append(OldStrings::copy)),
           below(Level.DRAFTS, "setrange").runs(StringCommands.setPart(OldStrings::copy)),
           below(Level.DRAFTS, "bitop").runs(OldStrings::combineBits),
           below(Level.DATA_COMMANDS, "strlen").runs(StringCommands.length(OldStrings::copy)),
-          below(Level.DATA_COMMANDS, "getrange", "substr").runs(StringCommands.part(OldStrings::copy)),
+          below(Level.DATA_COMMANDS, "getrange", "substr")
+              .runs(StringCommands.part(OldStrings::copy)),
           below(Level.EDGE_CASES, "set").translates(OldStrings::withLastComparison),
           below(Level.EDGE_CASES, "getex").checks(OldStrings::checkOneOption));
 

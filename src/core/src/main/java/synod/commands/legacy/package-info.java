@@ -6,8 +6,8 @@
  * its {@link synod.commands.Dialect} for the conventions that many commands share. A class that is
  * named after a level also serves the lower ones, unless it has a subclass for them.
  *
- * <p>No answer, charge or change of the state may differ from that of the released version, not even
- * the order of two errors: {@code RecordedLogsTest}.
+ * <p>No answer, charge or change of the state may differ from that of the released version, not
+ * even the order of two errors: {@code RecordedLogsTest}.
  */
 @NullMarked
 package synod.commands.legacy;

@@ -21,8 +21,7 @@ public class ScriptApi {
   /** The {@link RedisTable} has these names. */
   protected ScriptApi(List<String> names) {
     this.names = names;
-    this.globals =
-        Library.with(Stream.concat(Stream.of("KEYS", "ARGV"), names.stream()).toList());
+    this.globals = Library.with(Stream.concat(Stream.of("KEYS", "ARGV"), names.stream()).toList());
   }
 
   /** The globals of a script, in the order in which a run sets them. */
@@ -53,7 +52,8 @@ public class ScriptApi {
     return new ScriptCalls(database, run, isReadOnly);
   }
 
-  protected RedisTable table(Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
+  protected RedisTable table(
+      Database database, LuaRun run, ScriptValues values, ScriptCalls calls) {
     return new RedisTable(database, run, values, calls);
   }
 

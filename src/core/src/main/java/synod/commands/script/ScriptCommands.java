@@ -168,8 +168,7 @@ public final class ScriptCommands {
     ScriptRun.Input input = ScriptRun.Input.of(arguments, arguments.integer(2));
     CompiledScripts.Script script = database.scripts().compile(text);
     long steps = database.limits().maxSteps() - (database.work() - mode.workBefore());
-    boolean isReadOnly =
-        mode.isReadOnly() || mode.api().isReadOnly(script);
+    boolean isReadOnly = mode.isReadOnly() || mode.api().isReadOnly(script);
     return database.atomically(
         () -> ScriptRun.ofScript(mode.api(), database, isReadOnly, steps).run(script, input));
   }

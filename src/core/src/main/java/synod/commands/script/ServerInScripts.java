@@ -111,9 +111,7 @@ public final class ServerInScripts {
     Map<String, String> sections = new LinkedHashMap<>();
     sections.put(
         "Server",
-        "redis_version:"
-            + RedisCommand.REDIS_VERSION
-            + "\nredis_mode:standalone\narch_bits:64\n");
+        "redis_version:" + RedisCommand.REDIS_VERSION + "\nredis_mode:standalone\narch_bits:64\n");
     sections.put(
         "Memory",
         "used_memory:"

@@ -164,7 +164,7 @@ public final class ConsumerGroup {
     if (isCounting()) {
       moveTo(
           new Position(last, position.read() + Math.min(count, Long.MAX_VALUE - position.read())));
-      } else {
+    } else {
       advanceByLag(last, count);
     }
   }

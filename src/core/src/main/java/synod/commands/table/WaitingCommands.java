@@ -200,7 +200,8 @@ public final class WaitingCommands {
 
   private static Reply popMembers(Arguments arguments, Database database) {
     checkTimeout(arguments);
-    return SortedSetCommands.popOfSeveral(arguments, 2, SortedSetCommands.Removal.BY_RANK, database);
+    return SortedSetCommands.popOfSeveral(
+        arguments, 2, SortedSetCommands.Removal.BY_RANK, database);
   }
 
   // ---------------------------------------------------------------- for a client that waits

@@ -220,10 +220,13 @@ public final class HashCommands {
     HashFields hash = hash(arguments, database);
     Bytes before = hash.get(arguments.get(2)).orElse(Decimal.write(0));
     Bytes sum =
-        database.dialect().sum(
-            Reals.finite(before).orElseThrow(() -> CommandError.of("hash value is not a float")),
-            amount,
-            database);
+        database
+            .dialect()
+            .sum(
+                Reals.finite(before)
+                    .orElseThrow(() -> CommandError.of("hash value is not a float")),
+                amount,
+                database);
     hash.update(arguments.get(2), sum);
     return new Reply.Bulk(sum);
   }

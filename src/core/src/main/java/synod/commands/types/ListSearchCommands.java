@@ -122,7 +122,8 @@ public final class ListSearchCommands {
     long rank = options.rank();
     long count = options.count();
     Items list = ListCommands.list(arguments, database);
-    Search search = new Search(arguments.get(2), count < 0 ? 1 : count, Math.abs(rank) - 1, options.length());
+    Search search =
+        new Search(arguments.get(2), count < 0 ? 1 : count, Math.abs(rank) - 1, options.length());
     List<Long> found = search.run(list, rank > 0 ? End.FIRST : End.LAST, database).indexes;
     boolean isUp = rank > 0;
     List<Reply> indexes =

@@ -8,8 +8,7 @@ import synod.commands.Lifetime;
 
 /**
  * The options of {@code SET}, in any order. The last one counts if an option is repeated, but a
- * comparison may come only once. Different
- * options of one group exclude each other.
+ * comparison may come only once. Different options of one group exclude each other.
  */
 final class PutOptions {
   private final String command;

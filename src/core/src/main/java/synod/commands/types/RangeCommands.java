@@ -40,117 +40,106 @@ public final class RangeCommands {
 
   public List<RedisCommand> all() {
     return Category.SORTEDSET.of(
-          reads(
-              "zrange",
-              -4,
-              Keys.FIRST,
-              O_M,
-              "start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]: a range",
-              (arguments, database) ->
-                  range(arguments, database, new RangeOptions(arguments))),
-          adds(
-                  "zrangestore",
-                  -5,
-                  Keys.FIRST_TWO,
-                  O_M,
-                  "source start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count]: keeps a range",
-                  this::store)
-              .accesses(Access.STORES_IN_FIRST)
-              .mayTakeLong()
-              .since(Level.DATA_COMMANDS),
-          reads(
-              "zrevrange",
-              -4,
-              Keys.FIRST,
-              O_M,
-              "start stop [WITHSCORES]: a range of ranks, the highest scores first",
-              range(By.RANK, true)),
-          reads(
-              "zrangebyscore",
-              -4,
-              Keys.FIRST,
-              O_M,
-              "min max [WITHSCORES] [LIMIT offset count]: a range of scores",
-              range(By.SCORE, false)),
-          reads(
-              "zrevrangebyscore",
-              -4,
-              Keys.FIRST,
-              O_M,
-              "max min [WITHSCORES] [LIMIT offset count]: a range, the highest scores first",
-              range(By.SCORE, true)),
-          reads(
-              "zrangebylex",
-              -4,
-              Keys.FIRST,
-              O_M,
-              "min max [LIMIT offset count]: a range of members",
-              range(By.MEMBER, false)),
-          reads(
-              "zrevrangebylex",
-              -4,
-              Keys.FIRST,
-              O_M,
-              "max min [LIMIT offset count]: a range of members, the last first",
-              range(By.MEMBER, true)),
-          reads(
-                  "zcount",
-                  4,
-                  Keys.FIRST,
-                  O_LOG_N,
-                  "The number of members in a range of scores",
-                  count(By.SCORE))
-              .fast(),
-          reads(
-                  "zlexcount",
-                  4,
-                  Keys.FIRST,
-                  O_LOG_N,
-                  "The number of members in a range",
-                  count(By.MEMBER))
-              .fast(),
-          reads("zrank", -3, Keys.FIRST, O_LOG_N, "member [WITHSCORE]: its rank", rank(false))
-              .fast(),
-          reads(
-                  "zrevrank",
-                  -3,
-                  Keys.FIRST,
-                  O_LOG_N,
-                  "member [WITHSCORE]: its rank from the end",
-                  rank(true))
-              .fast(),
-          removes(
-                  "zremrangebyrank",
-                  4,
-                  Keys.FIRST,
-                  O_M,
-                  "Removes a range of ranks",
-                  remove(By.RANK))
-              .onlyWrites(),
-          removes(
-                  "zremrangebyscore",
-                  4,
-                  Keys.FIRST,
-                  O_M,
-                  "Removes a range of scores",
-                  remove(By.SCORE))
-              .onlyWrites(),
-          removes(
-                  "zremrangebylex",
-                  4,
-                  Keys.FIRST,
-                  O_M,
-                  "Removes a range of members",
-                  remove(By.MEMBER))
-              .onlyWrites());
+        reads(
+            "zrange",
+            -4,
+            Keys.FIRST,
+            O_M,
+            "start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]: a range",
+            (arguments, database) -> range(arguments, database, new RangeOptions(arguments))),
+        adds(
+                "zrangestore",
+                -5,
+                Keys.FIRST_TWO,
+                O_M,
+                "source start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count]: keeps a range",
+                this::store)
+            .accesses(Access.STORES_IN_FIRST)
+            .mayTakeLong()
+            .since(Level.DATA_COMMANDS),
+        reads(
+            "zrevrange",
+            -4,
+            Keys.FIRST,
+            O_M,
+            "start stop [WITHSCORES]: a range of ranks, the highest scores first",
+            range(By.RANK, true)),
+        reads(
+            "zrangebyscore",
+            -4,
+            Keys.FIRST,
+            O_M,
+            "min max [WITHSCORES] [LIMIT offset count]: a range of scores",
+            range(By.SCORE, false)),
+        reads(
+            "zrevrangebyscore",
+            -4,
+            Keys.FIRST,
+            O_M,
+            "max min [WITHSCORES] [LIMIT offset count]: a range, the highest scores first",
+            range(By.SCORE, true)),
+        reads(
+            "zrangebylex",
+            -4,
+            Keys.FIRST,
+            O_M,
+            "min max [LIMIT offset count]: a range of members",
+            range(By.MEMBER, false)),
+        reads(
+            "zrevrangebylex",
+            -4,
+            Keys.FIRST,
+            O_M,
+            "max min [LIMIT offset count]: a range of members, the last first",
+            range(By.MEMBER, true)),
+        reads(
+                "zcount",
+                4,
+                Keys.FIRST,
+                O_LOG_N,
+                "The number of members in a range of scores",
+                count(By.SCORE))
+            .fast(),
+        reads(
+                "zlexcount",
+                4,
+                Keys.FIRST,
+                O_LOG_N,
+                "The number of members in a range",
+                count(By.MEMBER))
+            .fast(),
+        reads("zrank", -3, Keys.FIRST, O_LOG_N, "member [WITHSCORE]: its rank", rank(false)).fast(),
+        reads(
+                "zrevrank",
+                -3,
+                Keys.FIRST,
+                O_LOG_N,
+                "member [WITHSCORE]: its rank from the end",
+                rank(true))
+            .fast(),
+        removes("zremrangebyrank", 4, Keys.FIRST, O_M, "Removes a range of ranks", remove(By.RANK))
+            .onlyWrites(),
+        removes(
+                "zremrangebyscore",
+                4,
+                Keys.FIRST,
+                O_M,
+                "Removes a range of scores",
+                remove(By.SCORE))
+            .onlyWrites(),
+        removes(
+                "zremrangebylex",
+                4,
+                Keys.FIRST,
+                O_M,
+                "Removes a range of members",
+                remove(By.MEMBER))
+            .onlyWrites());
   }
 
   private RedisCommand.Function range(By by, boolean descending) {
     return (arguments, database) ->
-        range(
-            arguments,
-            database,
-            new RangeOptions(arguments).with(by, descending));
+        range(arguments, database, new RangeOptions(arguments).with(by, descending));
   }
 
   private Reply range(Arguments arguments, Database database, RangeOptions options) {
@@ -242,7 +231,8 @@ public final class RangeCommands {
     return (arguments, database) -> {
       MemberRange range = MemberRange.parse(arguments, by, false);
       return new Reply.Int(
-          finder.apply(sortedSet(arguments, database), database)
+          finder
+              .apply(sortedSet(arguments, database), database)
               .remove(range, () -> sortedSet(arguments, database)));
     };
   }

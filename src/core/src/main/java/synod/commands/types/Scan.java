@@ -79,7 +79,8 @@ public final class Scan {
 
   /** Redis takes 64 bits without a sign. Synod's cursors are smaller, so no name has the others. */
   private static long parseCursor(Bytes argument) {
-    long bits = Decimal.parseUnsigned(argument).orElseThrow(() -> CommandError.of("invalid cursor"));
+    long bits =
+        Decimal.parseUnsigned(argument).orElseThrow(() -> CommandError.of("invalid cursor"));
     return bits < 0 ? Long.MAX_VALUE : bits;
   }
 

@@ -28,7 +28,10 @@ public enum SetOperation implements SetCommands.Combiner {
     MemoryLimit limit = MemoryLimit.ofWork(database);
     // A repeated key changes no result, and a request could name a large set thousands of times.
     Stream<Bytes> others =
-        keys.stream().skip(1).distinct().filter(key -> this == DIFFERENCE || !key.equals(keys.get(0)));
+        keys.stream()
+            .skip(1)
+            .distinct()
+            .filter(key -> this == DIFFERENCE || !key.equals(keys.get(0)));
     List<Elements> sets =
         Stream.concat(Stream.of(keys.get(0)), others).map(key -> set(key, database)).toList();
     return switch (this) {

@@ -151,7 +151,8 @@ public final class SortedSetCommands {
       Scan.checkCursor(arguments);
       SortedSet set = sortedSet(arguments, database);
       return Scan.ofElements(arguments, set.size(), database)
-          .runWithValues(paging, set.members(), member -> text(set.score(member).orElseThrow(), database));
+          .runWithValues(
+              paging, set.members(), member -> text(set.score(member).orElseThrow(), database));
     };
   }
 
@@ -358,7 +359,8 @@ public final class SortedSetCommands {
   }
 
   /** {@code index} is that of the number of keys. */
-  public static Reply popOfSeveral(Arguments arguments, int index, Removal removal, Database database) {
+  public static Reply popOfSeveral(
+      Arguments arguments, int index, Removal removal, Database database) {
     Several several = Several.of(arguments, index);
     boolean highest = arguments.is(several.end(), "MAX");
     if (!highest && !arguments.is(several.end(), "MIN")) {

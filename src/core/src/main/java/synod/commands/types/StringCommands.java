@@ -61,16 +61,9 @@ public final class StringCommands {
           adder("decr", 2, "Subtracts one from a number", arguments -> -1),
           adder("incrby", 3, "Adds to a number", arguments -> arguments.integer(2)),
           adder("decrby", 3, "Subtracts from a number", arguments -> negated(arguments.integer(2))),
-          reads(
-              "getrange", 4, Keys.FIRST, O_1, "start end: a part of a value", part(STORED)),
+          reads("getrange", 4, Keys.FIRST, O_1, "start end: a part of a value", part(STORED)),
           reads("substr", 4, Keys.FIRST, O_1, "start end: a part of a value", part(STORED)),
-          adds(
-                  "setrange",
-                  4,
-                  Keys.FIRST,
-                  O_1,
-                  "offset part: overwrites a part",
-                  setPart(STORED))
+          adds("setrange", 4, Keys.FIRST, O_1, "offset part: overwrites a part", setPart(STORED))
               .onlyWrites()
               .mayTakeLong(),
           adds("incrbyfloat", 3, Keys.FIRST, O_1, "Adds to a number", StringCommands::addReal)
@@ -254,8 +247,7 @@ public final class StringCommands {
   }
 
   private static Reply getAndExpire(Arguments arguments, Database database) {
-    Optional<Lifetime> lifetime =
-        lifetime(withoutRepeats(arguments));
+    Optional<Lifetime> lifetime = lifetime(withoutRepeats(arguments));
     Database.Key key = key(arguments, database);
     Optional<Bytes> value = key.string();
     if (value.isPresent()) {

@@ -18,12 +18,11 @@ import synod.commands.usage.Usage.Kind;
  *
  * @param level the first {@link Level} of the log that knows the command
  */
-public record RedisCommand(
-    Usage usage, Complexity complexity, int level, Function function) {
+public record RedisCommand(Usage usage, Complexity complexity, int level, Function function) {
 
   /**
-   * The version of Redis that Synod is compatible with. Clients choose their features by it. Scripts
-   * see it too, so it changes only with a level.
+   * The version of Redis that Synod is compatible with. Clients choose their features by it.
+   * Scripts see it too, so it changes only with a level.
    */
   public static final String REDIS_VERSION = "7.4.0";
 

@@ -75,7 +75,9 @@ final class JsonLexer {
         if (isNumber && !JsonOptions.of(run).decodeInvalid && isUnusualNumber()) {
           yield error("invalid number");
         }
-        yield isNumber || (isUnusual && JsonOptions.of(run).decodeInvalid) ? number() : error("invalid token");
+        yield isNumber || (isUnusual && JsonOptions.of(run).decodeInvalid)
+            ? number()
+            : error("invalid token");
       }
     };
   }

@@ -84,7 +84,8 @@ public final class Library {
   record State(JsonOptions json, MathLibrary.Random random) {}
 
   static State stateOf(LuaRun run) {
-    return (State) run.ofLibrary(seed -> new State(new JsonOptions(), new MathLibrary.Random(seed)));
+    return (State)
+        run.ofLibrary(seed -> new State(new JsonOptions(), new MathLibrary.Random(seed)));
   }
 
   private static void add(String name, LuaTable library) {

@@ -40,7 +40,11 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
   private long @Nullable [] gaps;
 
   public StoredHash(
-      ElementTables tables, StoredElements.Owner key, ElementsInfo before, SlotTime time, boolean isImporting) {
+      ElementTables tables,
+      StoredElements.Owner key,
+      ElementsInfo before,
+      SlotTime time,
+      boolean isImporting) {
     this.key = key;
     this.time = time;
     this.now = isImporting ? Long.MIN_VALUE : time.now();

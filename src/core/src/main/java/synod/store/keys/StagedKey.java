@@ -431,7 +431,8 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   @Override
   public HashFields fields() {
-    return new StoredHash(keys.elements(), owner(), elementsOf(DataType.HASH), keys.time(), space.isImporting());
+    return new StoredHash(
+        keys.elements(), owner(), elementsOf(DataType.HASH), keys.time(), space.isImporting());
   }
 
   @Override

@@ -64,7 +64,9 @@ final class TransactionReplies extends Reply.LazyItems {
         keptBytes += keys.isFrozen() ? bytes : ReplyCodec.size(reply);
       }
       if (keptBytes > keys.limits().maxReply()) {
-        return RefusalCode.TRANSACTION_REPLIES.error(keys.limits().maxReply()).reply(keys.dialect());
+        return RefusalCode.TRANSACTION_REPLIES
+            .error(keys.limits().maxReply())
+            .reply(keys.dialect());
       }
       if (keys.work() / MOST_WORK > keys.limits().maxSteps()) {
         return RefusalCode.TRANSACTION_STEPS.error().reply(keys.dialect());

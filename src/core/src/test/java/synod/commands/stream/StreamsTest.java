@@ -181,7 +181,10 @@ class StreamsTest {
 
     assertThrows(
         CommandError.class,
-        () -> new StreamEntry(EntryId.MAX, fields).checkSize(Dialect.PRESENT.maxEntryBytes(CommandLimits.DEFAULTS, Rules.NEWEST.prices())));
+        () ->
+            new StreamEntry(EntryId.MAX, fields)
+                .checkSize(
+                    Dialect.PRESENT.maxEntryBytes(CommandLimits.DEFAULTS, Rules.NEWEST.prices())));
   }
 
   @Test

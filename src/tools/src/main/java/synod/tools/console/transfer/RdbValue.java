@@ -238,9 +238,7 @@ final class RdbValue implements AutoCloseable {
       command = "ZADD";
       sorted
           .scores()
-          .forEach(
-              (member, one) ->
-                  elements.addAll(List.of(Reals.text(one), raw(member))));
+          .forEach((member, one) -> elements.addAll(List.of(Reals.text(one), raw(member))));
     }
     KeyReader.write(command, to, elements, commands);
   }
