@@ -28,8 +28,8 @@ import synod.store.recorded.RecordedLog.Slot;
 
 /**
  * A released level does what it did when it was released. Version 0.1.0 has computed the results of
- * levels 5 and 7, and version 0.2.0 those of level 8. If this test fails, the code is wrong: keep
- * the old behaviour below the newest level.
+ * levels 5 and 7, and version 0.2.0 those of level 8 and of all logs of rare arguments. If this
+ * test fails, the code is wrong: keep the old behaviour below the newest level.
  */
 class RecordedLogsTest {
   static final int NEWEST_RELEASED = 8;
