@@ -3,6 +3,7 @@ package synod.commands.legacy;
 import static synod.commands.legacy.Difference.below;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -11,7 +12,6 @@ import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Decimal;
 import synod.commands.Reply;
-import synod.commands.types.ListSearchCommands;
 
 /** The commands on lists. */
 final class OldLists {
@@ -65,9 +65,15 @@ final class OldLists {
 
   /** The lowest rank has a shorter error. The errors of the options before it come first. */
   private static void checkRank(Arguments arguments, Database database) {
-    for (int at = 3; at < arguments.size(); at += 2) {
-      if (arguments.isOption(at, "RANK") && arguments.get(at + 1).equals(LOWEST)) {
-        ListSearchCommands.options(Translations.first(at, arguments));
+    for (int at = 3; at + 1 < arguments.size(); at += 2) {
+      OptionalLong number = Decimal.parse(arguments.get(at + 1));
+      boolean isLimit = arguments.is(at, "COUNT") || arguments.is(at, "MAXLEN");
+      boolean isValid =
+          isLimit ? number.orElse(-1) >= 0 : arguments.is(at, "RANK") && number.orElse(0) != 0;
+      if (!isValid) {
+        return;
+      }
+      if (number.orElse(0) == Long.MIN_VALUE) {
         throw CommandError.of("value is out of range");
       }
     }

@@ -58,7 +58,8 @@ final class OldSets {
 
   /** Always by a scan, which is all that the command pays for. */
   private static List<Bytes> choose(long count, Elements set, Database database) {
-    int[] places = RandomElements.places(count, MAX_CHOSEN, set, database);
+    int drawn = RandomElements.howMany(count, MAX_CHOSEN, set);
+    int[] places = RandomElements.places(drawn, count < 0, set, database);
     return RandomElements.at(places, set, 0, MemoryLimit.none());
   }
 }

@@ -93,10 +93,7 @@ public final class ListSearchCommands {
     }
   }
 
-  /** The options of {@code LPOS}. {@code count} is -1 if the request has none. */
-  public record Options(long rank, long count, long length) {}
-
-  public static Options options(Arguments arguments) {
+  private static Reply positions(Arguments arguments, Database database) {
     long rank = 1;
     long count = -1;
     long length = 0;
@@ -114,16 +111,8 @@ public final class ListSearchCommands {
         throw CommandError.syntax();
       }
     }
-    return new Options(rank, count, length);
-  }
-
-  private static Reply positions(Arguments arguments, Database database) {
-    Options options = options(arguments);
-    long rank = options.rank();
-    long count = options.count();
     Items list = ListCommands.list(arguments, database);
-    Search search =
-        new Search(arguments.get(2), count < 0 ? 1 : count, Math.abs(rank) - 1, options.length());
+    Search search = new Search(arguments.get(2), count < 0 ? 1 : count, Math.abs(rank) - 1, length);
     List<Long> found = search.run(list, rank > 0 ? End.FIRST : End.LAST, database).indexes;
     boolean isUp = rank > 0;
     List<Reply> indexes =

@@ -18,7 +18,6 @@ import synod.commands.Reply;
 
 /** Draws elements of a set, a hash or a sorted set. All replicas draw the same ones. */
 public final class RandomElements {
-
   /** A scan finds one in so many members at less cost than a search for each. */
   private static final int DENSE = 8;
 
@@ -75,21 +74,25 @@ public final class RandomElements {
   /** A negative count allows repeated names. */
   static List<Bytes> choose(long count, Names set, Database database) {
     long most = database.limits().maxReply() / database.prices().heap().replyItem();
-    int[] places = places(count, most, set, database);
+    int drawn = howMany(count, most, set);
     // It pays first: a reply that turns out too large would cost a script nothing.
-    database.addWork((long) database.prices().steps().randomMember() * places.length);
+    database.addWork((long) database.prices().steps().randomMember() * drawn);
+    int[] places = places(drawn, count < 0, set, database);
     return at(places, set, set.size() / DENSE, MemoryLimit.ofReply(database));
   }
 
-  /** Draws ranks, and refuses to draw more than {@code most}. */
-  public static int[] places(long count, long most, Names set, Database database) {
+  /** The number of names that a count asks for. Refuses more than {@code most}. */
+  public static int howMany(long count, long most, Names set) {
     long drawn = count < 0 && set.size() > 0 ? -count : Math.min(Math.max(0, count), set.size());
     if (drawn > most) {
       throw RefusalCode.MANY_MEMBERS.error(most);
     }
-    return count < 0
-        ? anyPlaces((int) drawn, set, database)
-        : distinctPlaces((int) drawn, set, database);
+    return (int) drawn;
+  }
+
+  /** Draws ranks. */
+  public static int[] places(int count, boolean mayRepeat, Names set, Database database) {
+    return mayRepeat ? anyPlaces(count, set, database) : distinctPlaces(count, set, database);
   }
 
   private static int[] anyPlaces(int count, Names set, Database database) {
