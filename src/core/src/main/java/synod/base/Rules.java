@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The rules by which a slot is applied at one {@link Level}. The code that applies slots asks for a
- * rule by its name, and compares no levels. A rule is false for the logs that were written before
- * it, so these keep their results, charges and hashes.
+ * The rules by which a slot is applied at one {@link Level}. The store and the interpreter ask for
+ * a rule by its name, and compare no levels. A rule is false for the logs that were written before
+ * it, so these keep their results, charges and hashes. Commands ask for no rule: their history is
+ * in {@code commands.legacy}.
  */
 public record Rules(int level, Prices prices) {
   private static final List<Rules> BY_LEVEL =
@@ -25,11 +26,6 @@ public record Rules(int level, Prices prices) {
     return BY_LEVEL.get(Math.max(Level.FIRST, Math.min(level, Level.NEWEST)) - Level.FIRST);
   }
 
-  /** Whether the log knows the commands that were added at the given level. */
-  public boolean knowsCommandsOf(int firstLevel) {
-    return level >= firstLevel;
-  }
-
   /**
    * A saved outcome first ends the expired session with its id, so the checksum over all sessions
    * is exact.
@@ -38,7 +34,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /** A session recognises a repeat whatever its limits are. */
+  /** A session recognises a repeat whatever its limits and the case of its name are. */
   public boolean repeatsIgnoreLimits() {
     return level >= Level.ARGUMENTS;
   }
@@ -48,7 +44,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /** No command has a code of its own, and its name may have any case. */
+  /** No command has a code of its own. */
   public boolean logsArguments() {
     return level >= Level.ARGUMENTS;
   }
@@ -58,21 +54,8 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /**
-   * Scripts have flags, {@code acl_check_cmd}, the version of Redis, and enough stack for {@code
-   * loadstring}.
-   */
+  /** Scripts have enough stack for {@code loadstring}. */
   public boolean hasFullScriptApi() {
-    return level >= Level.ARGUMENTS;
-  }
-
-  /** A command is refused if its pattern compares too much. */
-  public boolean boundsPatterns() {
-    return level >= Level.ARGUMENTS;
-  }
-
-  /** {@code RANDOMKEY} also tells keys apart that begin alike. */
-  public boolean spreadsRandomKeys() {
     return level >= Level.ARGUMENTS;
   }
 
@@ -81,32 +64,14 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
-  /** Scripts can return all types of RESP3. */
-  public boolean returnsAllTypes() {
-    return level >= Level.ARGUMENTS;
-  }
-
-  /** Numbers and added members are charged what they cost. */
-  public boolean hasEvenCosts() {
-    return level >= Level.ARGUMENTS;
-  }
-
   /** A script or transaction that has removed data may use the reserve. */
   public boolean removalsUseReserve() {
     return level >= Level.LISTS;
   }
 
-  /**
-   * Scripts have {@code server}, {@code os.clock} and {@code INFO}, pass numbers to commands as
-   * Redis 7.2 does, and get its errors.
-   */
+  /** Scripts have {@code os.clock}. */
   public boolean hasScriptApiOfValkey() {
     return level >= Level.FUNCTIONS;
-  }
-
-  /** Fields of hashes can expire, also in a payload of {@code RESTORE}. */
-  public boolean expiresFields() {
-    return level >= Level.FIELD_EXPIRY;
   }
 
   /**
@@ -127,10 +92,7 @@ public record Rules(int level, Prices prices) {
     return level >= Level.APPLIED_LIMITS;
   }
 
-  /**
-   * Numbers have the digits that Redis gives them, and rare arguments get its replies and errors,
-   * in its order.
-   */
+  /** As in Redis, the score -0 is 0, and {@code EXEC} checks the rights of its commands again. */
   public boolean sharesEdgeCases() {
     return level >= Level.EDGE_CASES;
   }
@@ -140,48 +102,14 @@ public record Rules(int level, Prices prices) {
     return level >= Level.DATABASES;
   }
 
-  /** {@code PUBLISH} answers how many subscribers all replicas have. */
-  public boolean countsSubscribers() {
-    return level >= Level.SUBSCRIBERS;
-  }
-
   /** Commands find elements by rank, and remove ranges whole. */
   public boolean usesRanks() {
     return level >= Level.RANKS;
   }
 
-  /** Scans and operations on sets do only the work that they need, and pay for all of it. */
+  /** Scans of keys do only the work that they need, and pay for all of it. */
   public boolean chargesForActualWork() {
     return level >= Level.RANKS;
-  }
-
-  /**
-   * Older commands take {@code WITHSCORE}, {@code NOVALUES}, {@code NOSCORES} and the id {@code +},
-   * and check the options of a range as Redis does.
-   */
-  public boolean hasLaterOptions() {
-    return level >= Level.DATA_COMMANDS;
-  }
-
-  /**
-   * Older commands take {@code IFDEQ}, {@code IFDNE}, {@code AGGREGATE COUNT}, more operations on
-   * bits, options after {@code FIELDS}, and {@code KEEPREF}, {@code DELREF} and {@code ACKED}.
-   */
-  public boolean hasOptionsOfRedis8() {
-    return level >= Level.REDIS_8;
-  }
-
-  /**
-   * {@code RESTORE} takes any version of the format if it knows the type, and all hashes and
-   * streams of Redis 8.10. It counts the entries of a stream itself.
-   */
-  public boolean readsNewerPayloads() {
-    return level >= Level.REDIS_8;
-  }
-
-  /** A command that needs a part of a string reads and pays for that part. */
-  public boolean readsPartsOfStrings() {
-    return level >= Level.DATA_COMMANDS;
   }
 
   /** A string that a slot changes again is changed in place, at the cost of the part. */
@@ -189,29 +117,9 @@ public record Rules(int level, Prices prices) {
     return level >= Level.DRAFTS;
   }
 
-  /** {@code BITOP} reads long strings block by block, and pays only for the copies. */
-  public boolean combinesBitsInBlocks() {
-    return level >= Level.DRAFTS;
-  }
-
-  /** A cursor tells where its scan continues. */
-  public boolean cursorsHaveBlocks() {
-    return level >= Level.RANKS;
-  }
-
-  /** A scan never begins anew more than once, and gains on names that are added ahead of it. */
+  /** The state remembers the cursors of scripts and transactions, so their scans end. */
   public boolean scansAlwaysEnd() {
     return level >= Level.ENDING_SCANS;
-  }
-
-  /** A range of a list is empty if it ends before its start, even if the difference overflows. */
-  public boolean handlesExtremeIndexes() {
-    return level >= Level.RANKS;
-  }
-
-  /** An expiry is stored with its time of day, which {@code EXPIRETIME} rounds. */
-  public boolean keepsTimesOfDay() {
-    return level >= Level.TIMES_OF_DAY;
   }
 
   /** Scripts have the table {@code coroutine}. */
@@ -249,8 +157,8 @@ public record Rules(int level, Prices prices) {
     return level >= Level.CACHES;
   }
 
-  /** Sessions and scripts get a refusal as a code with fields, not as a sentence. */
-  public boolean codesRefusals() {
+  /** A script that cannot pay for its global variables gets a refusal, not a fault. */
+  public boolean refusesScriptsAtStart() {
     return level >= Level.COUNTED_LIMITS;
   }
 

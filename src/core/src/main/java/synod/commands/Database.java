@@ -115,8 +115,10 @@ public interface Database {
    */
   void expectWork(long steps);
 
-  /** The rules of the log at this slot. */
+  /** The rules of the log at this slot, for the interpreter. A command asks for none of them. */
   Rules rules();
+
+  Dialect dialect();
 
   default Prices prices() {
     return rules().prices();
@@ -216,6 +218,9 @@ public interface Database {
 
     /** Whether the store has room for a script that adds data. */
     boolean hasRoom();
+
+    /** Ends a script that lacks the memory, or else the steps, for its global variables. */
+    RuntimeException cannotBegin(boolean lacksMemory);
 
     /** The bytes that the state takes, as all replicas count them. */
     long usedMemory();

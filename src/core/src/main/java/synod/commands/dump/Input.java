@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
 import synod.commands.Database;
+import synod.commands.Dialect;
 import synod.commands.RefusalCode;
 import synod.commands.stream.StreamEntry;
 
@@ -31,14 +33,18 @@ final class Input extends ValueInput {
     private final int maxValueBytes;
     private final LongConsumer work;
     private final CommandLimits limits;
-    private final Rules rules;
+    private final Prices prices;
+    private final PayloadFilter filter;
+    private final Dialect dialect;
     private long left;
     private int elements;
 
     /** {@code work} counts what reading has cost, also if the payload turns out to be damaged. */
-    Budget(int maxValueBytes, CommandLimits limits, Rules rules, LongConsumer work) {
+    Budget(int maxValueBytes, CommandLimits limits, LongConsumer work) {
+      this.dialect = Dialect.PRESENT;
       this.limits = limits;
-      this.rules = rules;
+      this.prices = Rules.NEWEST.prices();
+      this.filter = PayloadFilter.NONE;
       this.left = limits.maxMemory();
       this.maxValueBytes = maxValueBytes;
       this.work = work;
@@ -46,12 +52,18 @@ final class Input extends ValueInput {
 
     /** With the default limits of a command. */
     Budget(int maxValueBytes, LongConsumer work) {
-      this(maxValueBytes, CommandLimits.DEFAULTS, Rules.NEWEST, work);
+      this(maxValueBytes, CommandLimits.DEFAULTS, work);
     }
 
-    static Budget of(Database database) {
-      return new Budget(
-          database.maxValueBytes(), database.limits(), database.rules(), database::addWork);
+    /** With the limits of a command, which pays. */
+    Budget(Database database, PayloadFilter filter) {
+      this.dialect = database.dialect();
+      this.limits = database.limits();
+      this.prices = database.prices();
+      this.filter = filter;
+      this.left = limits.maxMemory();
+      this.maxValueBytes = database.maxValueBytes();
+      this.work = database::addWork;
     }
 
     /** Before that many bytes are unpacked. */
@@ -60,11 +72,11 @@ final class Input extends ValueInput {
       if (size < 0 || left < 0) {
         throw RefusalCode.PAYLOAD_MEMORY.error();
       }
-      work.accept(size / rules.prices().steps().unpackedBytesPerStep());
+      work.accept(size / prices.steps().unpackedBytesPerStep());
     }
 
     void check(StreamEntry entry) {
-      entry.checkSize(limits, rules);
+      entry.checkSize(dialect.maxEntryBytes(limits, prices));
     }
 
     /** An element of the value, or a string. */
@@ -79,8 +91,8 @@ final class Input extends ValueInput {
     /** Before so many elements are read, or something that costs as much. */
     void count(int more) {
       elements += more;
-      work.accept((long) rules.prices().steps().unpackedElement() * more);
-      if (elements > limits.maxSteps() / rules.prices().steps().limitPerUnpacked()) {
+      work.accept((long) prices.steps().unpackedElement() * more);
+      if (elements > limits.maxSteps() / prices.steps().limitPerUnpacked()) {
         throw RefusalCode.PAYLOAD_STEPS.error();
       }
     }
@@ -193,7 +205,7 @@ final class Input extends ValueInput {
   }
 
   @Override
-  Rules rules() {
-    return budget.rules;
+  PayloadFilter filter() {
+    return budget.filter;
   }
 }

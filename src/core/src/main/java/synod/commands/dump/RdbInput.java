@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
 import synod.commands.RefusalCode;
@@ -139,7 +138,7 @@ final class RdbInput extends ValueInput {
   /** A block that is too large has no elements. */
   @Override
   <T> List<T> unpacked(Function<Input, List<T>> elements) {
-    Input.Budget budget = new Input.Budget(maxElementBytes, OF_PACKED, rules(), work -> {});
+    Input.Budget budget = new Input.Budget(maxElementBytes, OF_PACKED, work -> {});
     Optional<Bytes> block = block();
     try {
       return block
@@ -168,7 +167,7 @@ final class RdbInput extends ValueInput {
   void payForElements(int count) {}
 
   @Override
-  Rules rules() {
-    return Rules.NEWEST;
+  PayloadFilter filter() {
+    return PayloadFilter.NONE;
   }
 }

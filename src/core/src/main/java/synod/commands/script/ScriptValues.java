@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import synod.base.Bytes;
-import synod.base.Level;
-import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.Database;
+import synod.commands.Dialect;
 import synod.commands.Reals;
 import synod.commands.Refusal;
 import synod.commands.RefusalCode;
@@ -23,28 +22,26 @@ import synod.lua.LuaTable;
  * reference", Data type conversion). A script chooses by {@code redis.setresp(3)} whether maps,
  * sets and numbers with a point arrive as such, and booleans leave as such.
  */
-final class ScriptValues {
+public class ScriptValues {
   private static final int MAX_DEPTH = 128;
 
   private final LuaRun run;
-  private final Rules rules;
+  private final Dialect dialect;
   private final long maxReplyBytes;
-  private final boolean hasAllTypes;
   private boolean isResp3;
   private long replyBytes;
 
   /** The last refusal that the script was shown. It becomes one again if the script returns it. */
   private Optional<Refusal> shown = Optional.empty();
 
-  ScriptValues(LuaRun run, Database database) {
-    this.rules = database.rules();
+  protected ScriptValues(LuaRun run, Database database) {
+    this.dialect = database.dialect();
     this.maxReplyBytes = database.limits().maxReply();
     this.run = run;
-    this.hasAllTypes = rules.returnsAllTypes();
   }
 
   /** {@code redis.setresp} */
-  Object useProtocol(Object[] arguments) {
+  public Object useProtocol(Object[] arguments) {
     boolean valid =
         arguments.length == 1
             && arguments[0] instanceof Double version
@@ -57,9 +54,9 @@ final class ScriptValues {
   }
 
   /** A number or a string as an argument of a command. */
-  static Bytes text(Object value, Rules rules) {
+  public static Bytes text(Object value, Dialect dialect) {
     if (value instanceof Double number) {
-      return Bytes.utf8(Reals.text(number, rules));
+      return Bytes.utf8(dialect.text(number));
     }
     return value instanceof Bytes text ? text : Bytes.utf8(Lua.typeName(value));
   }
@@ -98,9 +95,9 @@ final class ScriptValues {
   /** The reply for an error that a script returns, or that ends it at a place. */
   Reply failure(String text, String place) {
     return Stream.concat(shown.stream(), Stream.of(RefusalCode.NO_ROOM.with()))
-        .filter(refusal -> rules.codesRefusals() && refusal.forScript().equals(text))
+        .filter(refusal -> refusal.forScript().equals(text))
         .findFirst()
-        .map(refusal -> refusal.at(place).reply(rules))
+        .map(refusal -> dialect.reply(refusal.at(place)))
         .orElseGet(() -> new Reply.Failure(text + place));
   }
 
@@ -138,7 +135,7 @@ final class ScriptValues {
     }
     if (reply instanceof Reply.Real real) {
       run.charge(isResp3 ? 0 : Reals.costOf(real.value()));
-      return isResp3 ? field("double", real.value()) : Bytes.utf8(Reals.text(real.value(), rules));
+      return isResp3 ? field("double", real.value()) : Bytes.utf8(dialect.text(real.value()));
     }
     return reply instanceof Reply.Verbatim text ? verbatim(text) : aggregate(reply);
   }
@@ -227,10 +224,14 @@ final class ScriptValues {
     if (value instanceof LuaTable table) {
       return toReply(table, depth + 1);
     }
-    if (value instanceof Boolean flag && isResp3 && hasAllTypes) {
+    return value instanceof Boolean flag ? ofBoolean(flag) : Reply.NIL;
+  }
+
+  protected Reply ofBoolean(boolean flag) {
+    if (isResp3) {
       return new Reply.Bool(flag);
     }
-    return Boolean.TRUE.equals(value) ? new Reply.Int(1) : Reply.NIL;
+    return flag ? new Reply.Int(1) : Reply.NIL;
   }
 
   private void count(int bytes) {
@@ -240,11 +241,9 @@ final class ScriptValues {
     }
   }
 
-  /** A status or an error was free before {@link Level#ARGUMENTS}. */
-  private void countLine(int size) {
-    if (hasAllTypes) {
-      count(size);
-    }
+  /** Counts a status or an error. */
+  protected void countLine(int size) {
+    count(size);
   }
 
   private Reply toReply(LuaTable table, int depth) {
@@ -260,12 +259,11 @@ final class ScriptValues {
     if (table.get("double") instanceof Double number) {
       return new Reply.Real(number);
     }
-    return (hasAllTypes ? typed(table) : Optional.<Reply>empty())
-        .orElseGet(() -> aggregate(table, depth));
+    return typed(table).orElseGet(() -> aggregate(table, depth));
   }
 
   /** A big number or a verbatim string. */
-  private Optional<Reply> typed(LuaTable table) {
+  protected Optional<Reply> typed(LuaTable table) {
     if (table.get("big_number") instanceof Bytes digits) {
       count(digits.size());
       return Optional.of(new Reply.BigNumber(oneLine(digits)));

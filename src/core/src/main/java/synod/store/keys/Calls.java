@@ -14,8 +14,8 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.legacy.ByLevel;
 import synod.commands.table.ImportCommands;
-import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
@@ -36,8 +36,6 @@ import synod.store.tables.TooLongForLock;
 
 /** Runs commands that come as arguments: single ones, transactions, and those that scripts call. */
 public final class Calls {
-  /** In bytes. With less, a script may fail while it gets its global variables. */
-  private static final int LEAST_OF_SCRIPT = 8192;
 
   private Calls() {}
 
@@ -93,7 +91,7 @@ public final class Calls {
   /** Such a command cannot fail half way, and pays for no reply: so it was when it was applied. */
   private static Bytes call(Command.OldCall old, Keyspace keys) {
     Arguments arguments = new Arguments(old.call().arguments());
-    RedisCommand command = RedisCommands.find(arguments).orElseThrow();
+    RedisCommand command = ByLevel.command(arguments, keys.rules()).orElseThrow();
     keys.begin(old.call().limits());
     return old.encoded().form().encode(run(command, arguments, keys));
   }
@@ -152,9 +150,9 @@ public final class Calls {
       keys.endRead();
       return reply;
     } catch (CommandError error) {
-      return new Reply.Failure(error.reply(keys.rules()).text());
+      return new Reply.Failure(error.reply(keys.dialect()).text());
     } catch (LimitExceeded limit) {
-      return new Reply.Failure(limit.refusal().reply(keys.rules()).text());
+      return new Reply.Failure(keys.dialect().reply(limit.refusal()).text());
     } catch (SlotNeeded due) {
       return Reply.NEEDS_SLOT;
     } catch (ChangeInRead change) {
@@ -172,11 +170,11 @@ public final class Calls {
   }
 
   private static RedisCommand find(Arguments arguments, Keyspace keys) {
-    Optional<RedisCommand> command = RedisCommands.find(arguments);
-    if (command.isEmpty() || !keys.rules().knowsCommandsOf(command.get().level())) {
+    Optional<RedisCommand> command = ByLevel.command(arguments, keys.rules());
+    if (command.isEmpty()) {
       throw unknown(arguments);
     }
-    return command.get().under(keys.rules());
+    return command.get();
   }
 
   private static Reply run(Arguments arguments, Keyspace keys) {
@@ -194,23 +192,11 @@ public final class Calls {
     if (command.usage().kind().isWrite() && keys.side().hasImports()) {
       ImportCommands.checkWrite(command, arguments, keys);
     }
-    if (keys.workingMemory() < LEAST_OF_SCRIPT && command.usage().has(Trait.RUNS_SCRIPT)) {
-      refuseScript(keys);
-    }
     keys.beginCall(command);
     Reply reply = command.function().run(arguments, keys);
     keys.endCall(command);
     keys.ran(command, arguments);
     return reply;
-  }
-
-  /** A slot of an older level goes on, and may answer with a fault. */
-  private static void refuseScript(Keyspace keys) {
-    if (keys.rules().codesRefusals() || keys.isReadOnly()) {
-      throw keys.workingMemory() < keys.limits().maxMemory()
-          ? LimitExceeded.ofHeap(keys.budget().room())
-          : keys.undo().tooLarge();
-    }
   }
 
   private static CommandError unknown(Arguments arguments) {
@@ -272,8 +258,8 @@ public final class Calls {
   }
 
   private static boolean isNoRoom(Reply reply, Keyspace keys) {
-    return reply instanceof Reply.Failure
-        && reply.equals(RefusalCode.NO_ROOM.with().reply(keys.rules()));
+    return reply instanceof Reply.Failure error
+        && keys.dialect().isReply(error, RefusalCode.NO_ROOM.with());
   }
 
   /** Runs any command of the store within another one. An error is a reply too. */
@@ -282,7 +268,7 @@ public final class Calls {
     try {
       return keys.atomically(() -> runNested(arguments, readOnly, keys));
     } catch (CommandError error) {
-      return error.reply(keys.rules());
+      return error.reply(keys.dialect());
     }
   }
 

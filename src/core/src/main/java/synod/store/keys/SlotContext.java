@@ -10,8 +10,10 @@ import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandLimits;
 import synod.commands.Database;
+import synod.commands.Dialect;
 import synod.commands.Reply;
 import synod.commands.Topic;
+import synod.commands.legacy.ByLevel;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.paxos.Batch;
@@ -20,6 +22,7 @@ import synod.store.legacy.StagingCharges;
 import synod.store.tables.LastTime;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.SlotBudget;
+import synod.store.tables.SlotTime;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
@@ -84,6 +87,11 @@ public abstract sealed class SlotContext implements Database permits Keyspace {
   @Override
   public Rules rules() {
     return rules;
+  }
+
+  @Override
+  public Dialect dialect() {
+    return ByLevel.dialect(rules);
   }
 
   @Override

@@ -13,11 +13,14 @@ import synod.commands.CommandLimits;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Libraries;
+import synod.commands.RefusalCode;
+import synod.commands.legacy.ByLevel;
 import synod.commands.script.ServerInScripts;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;
+import synod.store.tables.LimitExceeded;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
@@ -196,14 +199,27 @@ public final class StoredScripts implements Database.Scripts {
   }
 
   @Override
+  public RuntimeException cannotBegin(boolean lacksMemory) {
+    if (!keys.rules().refusesScriptsAtStart() && !keys.isReadOnly()) {
+      // A slot of an older level answers with a fault.
+      return new IllegalStateException("the limits are too small for a script to begin");
+    }
+    if (!lacksMemory) {
+      return RefusalCode.COMMAND_STEPS.error(keys.limits().maxSteps());
+    }
+    return keys.workingMemory() < keys.limits().maxMemory()
+        ? LimitExceeded.ofHeap(keys.budget().room())
+        : keys.undo().tooLarge();
+  }
+
+  @Override
   public long usedMemory() {
     return keys.limit().used();
   }
 
   @Override
   public Optional<Boolean> hasArity(Arguments arguments) {
-    return RedisCommands.find(arguments)
-        .filter(command -> keys.rules().knowsCommandsOf(command.level()))
+    return ByLevel.command(arguments, keys.rules())
         .map(command -> command.usage().accepts(arguments.size()));
   }
 

@@ -1,0 +1,226 @@
+package synod.store.elements;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import synod.base.Bytes;
+import synod.base.Level;
+import synod.base.Prices;
+import synod.base.Rules;
+import synod.store.tables.ByteReader;
+import synod.store.tables.ByteWriter;
+import synod.store.tables.LoggedTable;
+import synod.store.tables.Table;
+import synod.store.tables.Tables;
+import synod.store.tables.Undo;
+
+/**
+ * The elements of all hashes, sets, sorted sets, lists and streams. The record of a key holds the
+ * id of its elements, so a key with a million of them is renamed and deleted at once.
+ *
+ * <pre>
+ *   ELEMENTS   id (8 bytes), name              value of a field, or score of a member (8 bytes)
+ *              id (8 bytes), place (8)     item of a list
+ *   ORDER      id (8 bytes), score (8), member empty; for sorted sets only
+ *   GARBAGE    id (8 bytes), prefix of names   empty: these elements are to be deleted
+ * </pre>
+ *
+ * <p>Each slot deletes some elements whose key is gone, the more the more such keys there are.
+ * Since {@link Level#RANKS}, a command that writes elements also deletes twice as many bytes of
+ * them, so the tables do not grow while they hold any.
+ */
+public final class ElementTables {
+  private static final int SAMPLED_PARTS = 4;
+  private static final int SAMPLED_PART = 16;
+
+  private final Prices prices;
+  private final boolean hasRanks;
+  private final boolean hasOneZero;
+  private final LoggedTable elements;
+  private final LoggedTable order;
+  private final LoggedTable garbage;
+  private LongConsumer onDiscard = id -> {};
+
+  /** What the slot had written before the present command, in bytes. */
+  private long writtenBefore;
+
+  /** The garbage that is still to be deleted for the last command, in bytes. */
+  private long owedBytes;
+
+  public ElementTables(Tables tables, Undo undo, Rules rules) {
+    this.prices = undo.prices();
+    this.hasRanks = rules.usesRanks();
+    this.hasOneZero = rules.sharesEdgeCases();
+    this.elements = new LoggedTable(tables, Table.ELEMENTS, undo);
+    this.order = new LoggedTable(tables, Table.ORDER, undo);
+    this.garbage = new LoggedTable(tables, Table.GARBAGE, undo);
+  }
+
+  Prices prices() {
+    return prices;
+  }
+
+  /** Whether the rules of {@link Level#RANKS} hold. */
+  boolean hasRanks() {
+    return hasRanks;
+  }
+
+  /** How many records all scans have visited. */
+  public long visited() {
+    return elements.visited() + order.visited();
+  }
+
+  /** What all operations have cost, in steps of a script. */
+  public long work() {
+    return elements.work() + order.work();
+  }
+
+  /** The records of one id in the table of elements. */
+  LoggedTable elements() {
+    return elements;
+  }
+
+  /** A sorted set stores the score -0 as 0. */
+  boolean hasOneZero() {
+    return hasOneZero;
+  }
+
+  LoggedTable order() {
+    return order;
+  }
+
+  static Bytes key(long id, Bytes name) {
+    return new ByteWriter(Long.BYTES + name.size()).putLong(id).raw(name).done();
+  }
+
+  /** The part of a key after the id; empty if the key belongs to another id. */
+  static Optional<Bytes> name(long id, Bytes key) {
+    ByteReader from = ByteReader.of(key);
+    return from.readLong() == id ? Optional.of(from.readRest()) : Optional.empty();
+  }
+
+  /** The memory of the elements with an id. Of many, a few parts stand for all. */
+  public long footprint(long id) {
+    return footprint(elements, id) + footprint(order, id);
+  }
+
+  private static long footprint(LoggedTable table, long id) {
+    long first = table.rank(key(id, Bytes.EMPTY));
+    long count = table.rank(key(id + 1, Bytes.EMPTY)) - first;
+    if (count <= SAMPLED_PARTS * SAMPLED_PART) {
+      return table.footprint(first, count);
+    }
+    long sum = 0;
+    for (int part = 0; part < SAMPLED_PARTS; part++) {
+      long start = (count - SAMPLED_PART) * part / (SAMPLED_PARTS - 1);
+      sum += table.footprint(first + start, SAMPLED_PART);
+    }
+    return sum / (SAMPLED_PARTS * SAMPLED_PART) * count;
+  }
+
+  /** No key refers to this id any more. */
+  public void discard(long id) {
+    discard(id, Bytes.EMPTY);
+    onDiscard.accept(id);
+  }
+
+  /** The same for the elements whose names have this prefix. */
+  public void discard(long id, Bytes prefix) {
+    garbage.put(key(id, prefix), Bytes.EMPTY);
+  }
+
+  /** The listener hears of each id that loses all its elements, even if that is undone later. */
+  public void reportDiscardsTo(LongConsumer listener) {
+    onDiscard = listener;
+  }
+
+  public boolean isDiscarded(long id) {
+    return garbage.get(key(id, Bytes.EMPTY)).isPresent();
+  }
+
+  /** The prefixes of those records with this id that are only waiting for their deletion. */
+  List<Bytes> discarded(long id) {
+    Bytes all = key(id, Bytes.EMPTY);
+    return firstKeys(garbage, all, key -> key.startsWith(all), Integer.MAX_VALUE);
+  }
+
+  /** {@code waiting}: the size of {@link Table#GARBAGE} before the slot. */
+  public void deleteGarbage(long waiting) {
+    int left = prices.quotas().garbage() + (int) waiting / prices.quotas().garbageKeysPerExtra();
+    for (Bytes prefix : firstKeys(garbage, Bytes.EMPTY, key -> true, left)) {
+      left -= 1 + deleteFrom(elements, prefix, left);
+      left -= deleteFrom(order, prefix, left);
+      if (left <= 0) {
+        return;
+      }
+      garbage.delete(prefix);
+    }
+  }
+
+  /** Deletes garbage for what the last command has written. Runs between commands. */
+  public void deleteGarbageForWrites() {
+    long written = elements.written() + order.written();
+    owedBytes = hasRanks ? prices.quotas().garbagePerWritten() * (written - writtenBefore) : 0;
+    writtenBefore = written;
+    while (owedBytes > 0 && garbage.size() > 0) {
+      Bytes prefix = garbage.keyAt(0);
+      if (cutOwed(elements, prefix) && cutOwed(order, prefix)) {
+        garbage.delete(prefix);
+      }
+    }
+  }
+
+  /** Deletes the elements with a prefix while bytes are owed. Returns whether all are gone. */
+  private boolean cutOwed(LoggedTable table, Bytes prefix) {
+    Bytes[] last = {Bytes.EMPTY};
+    table.scan(
+        prefix,
+        (key, value) -> {
+          boolean isDue = key.startsWith(prefix) && owedBytes > 0;
+          if (isDue) {
+            last[0] = key;
+            owedBytes -= key.size() + value.size() + Tables.RECORD_OVERHEAD;
+          }
+          return isDue;
+        });
+    if (last[0].size() > 0) {
+      table.cut(prefix, last[0]);
+    }
+    return owedBytes > 0;
+  }
+
+  /** Deletes some elements with a prefix, and returns for how many they count. */
+  private int deleteFrom(LoggedTable table, Bytes prefix, int most) {
+    if (most <= 0) {
+      return 0;
+    }
+    List<Bytes> keys = new ArrayList<>();
+    int[] count = {0};
+    table.scan(
+        prefix,
+        (key, value) -> {
+          if (!key.startsWith(prefix)) {
+            return false;
+          }
+          keys.add(key);
+          count[0] += 1 + (hasRanks ? key.size() / prices.quotas().garbageNameBytes() : 0);
+          return count[0] < most;
+        });
+    keys.forEach(table::delete);
+    return count[0];
+  }
+
+  private static List<Bytes> firstKeys(
+      LoggedTable table, Bytes from, Predicate<Bytes> isWanted, int count) {
+    List<Bytes> keys = new ArrayList<>();
+    table.scan(from, (key, value) -> isWanted.test(key) && keys.add(key) && keys.size() < count);
+    return keys;
+  }
+
+  /** What the changes so far add to the digest. */
+  public long digestChange() {
+    return elements.digestChange();
+  }
+}

@@ -1,0 +1,162 @@
+package synod.store.elements;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import synod.base.Bytes;
+import synod.commands.Database.DataType;
+import synod.commands.Database.Elements;
+import synod.commands.Database.SortedSet;
+import synod.store.tables.StoredValue.ElementsInfo;
+
+/** The elements of one key, in {@link ElementTables}. */
+public final class StoredElements implements Elements {
+  /** The elements get an id with the first of them. */
+  static final long NO_ID = 0;
+
+  private final ElementTables tables;
+  private final Owner owner;
+  private final DataType type;
+  private long id;
+  private long size;
+
+  /** The key of the elements. */
+  public interface Owner {
+    long newId();
+
+    void changed(ElementsInfo now);
+  }
+
+  public StoredElements(ElementTables tables, Owner owner, ElementsInfo before) {
+    this.tables = tables;
+    this.owner = owner;
+    this.type = before.type();
+    this.id = before.id();
+    this.size = before.size();
+  }
+
+  /** Of a key that does not exist. */
+  public static ElementsInfo none(DataType type) {
+    return new ElementsInfo(type, NO_ID, 0);
+  }
+
+  @Override
+  public long size() {
+    return size;
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes name) {
+    return size == 0 ? Optional.empty() : tables.elements().get(ElementTables.key(id, name));
+  }
+
+  @Override
+  public Optional<Bytes> put(Bytes name, Bytes value) {
+    ensureId();
+    Optional<Bytes> before = get(name);
+    tables.elements().put(ElementTables.key(id, name), value);
+    size += before.isPresent() ? 0 : 1;
+    owner.changed(new ElementsInfo(type, id, size));
+    return before;
+  }
+
+  /** Is {@link #NO_ID} before {@link #ensureId}, if there are no elements. */
+  long id() {
+    return id;
+  }
+
+  void ensureId() {
+    id = id == NO_ID ? owner.newId() : id;
+  }
+
+  @Override
+  public Optional<Bytes> remove(Bytes name) {
+    Optional<Bytes> before = get(name);
+    if (before.isPresent()) {
+      tables.elements().delete(ElementTables.key(id, name));
+      removed(1);
+    }
+    return before;
+  }
+
+  @Override
+  public void removeAll(List<Bytes> names) {
+    if (!names.isEmpty()) {
+      tables.elements().delete(names.stream().map(name -> ElementTables.key(id, name)).toList());
+      removed(names.size());
+    }
+  }
+
+  @Override
+  public void removeRange(long rank, long count) {
+    tables.elements().cut(rankOfFirst() + rank, count);
+    removed(count);
+  }
+
+  /** The number of records of other keys before these. */
+  private long rankOfFirst() {
+    return tables.elements().rank(ElementTables.key(id, Bytes.EMPTY));
+  }
+
+  @Override
+  public long rank(Bytes name) {
+    return size == 0 ? 0 : tables.elements().rank(ElementTables.key(id, name)) - rankOfFirst();
+  }
+
+  @Override
+  public Bytes nameAt(long rank) {
+    return ElementTables.name(id, tables.elements().keyAt(rankOfFirst() + rank)).orElseThrow();
+  }
+
+  @Override
+  public void scanNames(Bytes from, Predicate<Bytes> visitor) {
+    scan(from, (name, value) -> visitor.test(name));
+  }
+
+  @Override
+  public void scan(Bytes from, Visitor visitor) {
+    if (size > 0) {
+      tables
+          .elements()
+          .scan(ElementTables.key(id, from), (key, value) -> visit(key, value, visitor));
+    }
+  }
+
+  @Override
+  public void scanDown(Bytes before, Visitor visitor) {
+    if (size > 0) {
+      tables
+          .elements()
+          .scanDown(ElementTables.key(id, before), (key, value) -> visit(key, value, visitor));
+    }
+  }
+
+  private boolean visit(Bytes key, Bytes value, Visitor visitor) {
+    return ElementTables.name(id, key).filter(name -> visitor.visit(name, value)).isPresent();
+  }
+
+  @Override
+  public void discard(Bytes prefix, long count) {
+    if (count > 0) {
+      tables.discard(id, prefix);
+      removed(count);
+    }
+  }
+
+  /** Removes all elements at once. Later slots delete their records. */
+  void clear() {
+    tables.discard(id);
+    id = NO_ID;
+    removed(size);
+  }
+
+  private void removed(long count) {
+    size -= count;
+    owner.changed(new ElementsInfo(type, id, size));
+  }
+
+  /** The same elements with their scores. */
+  public SortedSet sorted() {
+    return new StoredSortedSet(this, tables);
+  }
+}
