@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- For synod.akka, which an application without Akka never loads. -->
+    <!-- For synod.akka and synod.lease, which an application without leases never loads. -->
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-cluster-typed_2.13</artifactId>

@@ -85,7 +85,8 @@ class ArchitectureTest {
       Map.ofEntries(
           entry("tls"),
           entry("client", "tls"),
-          entry("akka", "client"),
+          entry("lease", "client"),
+          entry("akka", "client", "lease"),
           entry("base"),
           entry("heap"),
           entry("paxos"),
@@ -415,7 +416,8 @@ class ArchitectureTest {
             "synod", "synod.replica", "synod.replica.actors", "synod.replica.remote", "synod.akka"),
         "akka..");
     onlyIn(
-        List.of("synod", "synod.replica..", "synod.config", "synod.akka"), "com.typesafe.config..");
+        List.of("synod", "synod.replica..", "synod.config", "synod.akka", "synod.lease"),
+        "com.typesafe.config..");
     onlyIn(List.of("synod.replica.remote", "synod.tools.sim"), "com.fasterxml..");
     onlyIn(List.of("synod.server", "synod.server.net", "synod.transport"), "io.netty..");
     onlyIn(List.of("synod.tools.console", "synod.tools.console.top"), "org.jline..");

@@ -1,17 +1,14 @@
-package synod.akka;
+package synod.lease;
 
-import akka.actor.AbstractExtensionId;
-import akka.actor.ExtendedActorSystem;
-import akka.actor.Extension;
-import akka.coordination.lease.LeaseSettings;
-import akka.event.LoggingAdapter;
 import com.typesafe.config.Config;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import synod.client.Access;
 import synod.client.ClientSettings;
 import synod.client.Endpoint;
@@ -19,43 +16,44 @@ import synod.client.SynodClient;
 
 /** The connections of an actor system to the clusters that keep its leases, one for each. */
 @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
-final class LeaseClients implements Extension {
-  private static final Id ID = new Id();
+public final class LeaseClients {
   private static final Duration PROBE = Duration.ofSeconds(10);
 
   private final Map<ClientSettings, SynodClient> clients = new ConcurrentHashMap<>();
-  private final LoggingAdapter log;
+  private final Toolkit toolkit;
+  private final Consumer<String> info;
+  private final Consumer<String> error;
 
-  private LeaseClients(ExtendedActorSystem system) {
-    this.log = system.log();
-    system.registerOnTermination(() -> clients.values().forEach(SynodClient::close));
+  /** {@code info} and {@code error} write to the log of the actor system. */
+  public LeaseClients(Toolkit toolkit, Consumer<String> info, Consumer<String> error) {
+    this.toolkit = toolkit;
+    this.info = info;
+    this.error = error;
   }
 
-  private static final class Id extends AbstractExtensionId<LeaseClients> {
-    @Override
-    public LeaseClients createExtension(ExtendedActorSystem system) {
-      return new LeaseClients(system);
-    }
+  /**
+   * The client for a lease with this configuration.
+   *
+   * @param timeout of one operation
+   * @throws IllegalArgumentException if the configuration has a wrong value
+   */
+  public SynodClient client(Config config, Duration timeout) {
+    return clients.computeIfAbsent(clientSettings(config, timeout), this::connect);
   }
 
-  static LeaseClients of(ExtendedActorSystem system) {
-    return ID.get(system);
+  public void close() {
+    clients.values().forEach(SynodClient::close);
   }
 
-  SynodClient connect(LeaseSettings settings) {
-    return clients.computeIfAbsent(clientSettings(settings), this::connect);
-  }
-
-  private static ClientSettings clientSettings(LeaseSettings settings) {
-    Config config = settings.leaseConfig();
+  private ClientSettings clientSettings(Config config, Duration timeout) {
     try {
       return ClientSettings.of(replicas(config))
-          .withTimeout(settings.timeoutSettings().getOperationTimeout())
+          .withTimeout(timeout)
           .withClockDrift(config.getDouble("clock-drift"))
           .withAccess(access(config));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "the configuration of the lease (synod.lease): " + e.getMessage(), e);
+          "the configuration of the lease (" + toolkit.path() + "): " + e.getMessage(), e);
     }
   }
 
@@ -82,12 +80,15 @@ final class LeaseClients implements Extension {
         .whenComplete(
             (isReleased, failure) -> {
               if (failure == null) {
-                log.info("Leases are kept by the replicas {}", settings.addresses());
+                info.accept("Leases are kept by the replicas " + settings.addresses());
               } else {
-                log.error(
-                    "No lease can be acquired: check synod.lease.replicas, now {}. {}",
-                    settings.addresses(),
-                    failure.getMessage());
+                error.accept(
+                    String.format(
+                        Locale.ROOT,
+                        "No lease can be acquired: check %s.replicas, now %s. %s",
+                        toolkit.path(),
+                        settings.addresses(),
+                        failure.getMessage()));
               }
             });
     return client;
