@@ -24,6 +24,7 @@
     <module>src/server</module>
     <module>src/tools</module>
     <module>src/testing</module>
+    <module>src/pekko</module>
     <module>src/simulator</module>
     <module>src/dist</module>
     <module>src/acceptance</module>

@@ -57,7 +57,7 @@ class ArtifactsIT {
         List.of(
             "deploy",
             "-Pquick",
-            "--projects=src/testing,src/simulator",
+            "--projects=src/pekko,src/testing,src/simulator",
             "--also-make",
             "-DaltDeploymentRepository=directory::" + deployed.toUri()));
     // The applications must find Synod in the deployed directory.
@@ -128,6 +128,7 @@ class ArtifactsIT {
     "synod, synod",
     "synod-client, synod.client",
     "synod-testing, synod.testing",
+    "synod-pekko, synod.pekko",
     "synod-core, synod.core",
     "synod-tools, synod.tools",
     "synod-sim, synod.simulator"

@@ -1,0 +1,103 @@
+package synod.pekko;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.coordination.lease.LeaseSettings;
+import org.apache.pekko.coordination.lease.LeaseTimeoutException;
+import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+import synod.client.SynodClient;
+import synod.lease.LockLease;
+
+/**
+ * A lease that is a lock in a Synod cluster. Pekko creates it, if {@code synod.pekko-lease} is
+ * configured as the path of a lease implementation.
+ */
+public final class SynodLease extends Lease {
+  private final LeaseSettings settings;
+  private final LockLease lease;
+
+  /** For Pekko, which looks for a constructor with exactly these parameters. */
+  public SynodLease(LeaseSettings settings, ExtendedActorSystem system) {
+    SynodClient client = PekkoExtension.client(settings, system);
+    LockLease.Terms terms =
+        new LockLease.Terms(
+            settings.leaseName(),
+            settings.ownerName(),
+            settings.timeoutSettings().getHeartbeatTimeout(),
+            settings.timeoutSettings().getHeartbeatInterval());
+    this.settings = settings;
+    this.lease = new LockLease(PekkoExtension.TOOLKIT, terms, client, LockLease::later);
+  }
+
+  /**
+   * The lease of a cluster singleton, for its fencing token.
+   *
+   * @param name of the singleton, as in {@code SingletonActor.of}
+   */
+  public static SynodLease ofSingleton(ActorSystem<?> system, String name) {
+    String manager = "pekko://" + system.name() + "/system/singletonManager" + name;
+    return (SynodLease)
+        LeaseProvider.get(system)
+            .getLease(
+                system.name() + "-singleton-" + manager,
+                system.settings().config().getString("pekko.cluster.singleton.use-lease"),
+                Cluster.get(system).selfMember().address().hostPort());
+  }
+
+  @Override
+  public LeaseSettings getSettings() {
+    return settings;
+  }
+
+  @Override
+  public CompletionStage<Boolean> acquire() {
+    return acquire(reason -> {});
+  }
+
+  /**
+   * Acquires the lease if it is free.
+   *
+   * @param onLost is called when the lease is lost before it is released, and never before the
+   *     answer. The call is repeated until this lease is acquired or released, for 41 s at most
+   * @return true only if the lease is held at that moment; false if another owner has it, or if it
+   *     has been released or lost meanwhile. It fails with a {@link LeaseTimeoutException} if the
+   *     outcome is not known in time; then the lease is given back as soon as that is possible
+   */
+  @Override
+  public CompletionStage<Boolean> acquire(Consumer<Optional<Throwable>> onLost) {
+    return lease.acquire(onLost);
+  }
+
+  /**
+   * Releases the lease. An acquisition under way is given up, and answered with false.
+   *
+   * @return whether this owner still had the lease
+   */
+  @Override
+  public CompletionStage<Boolean> release() {
+    return lease.release();
+  }
+
+  /**
+   * Whether the lease is certainly held at this moment. Sends nothing and never blocks; the time
+   * counts from the sending of the last renewal that was confirmed.
+   */
+  @Override
+  public boolean checkLease() {
+    return lease.isHeld();
+  }
+
+  /**
+   * The fencing token, if the lease is held: greater than those of all earlier owners. A store that
+   * refuses lower ones is safe from an owner that was paused.
+   */
+  public OptionalLong token() {
+    return lease.token();
+  }
+}
