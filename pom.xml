@@ -42,7 +42,7 @@
 
     <!-- The newest Akka on Maven Central that is under Apache-2.0: its change date has passed. -->
     <akka.version>2.8.5</akka.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <jedis.version>7.5.3</jedis.version>
@@ -95,7 +95,7 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
-        <version>2.0.17</version>
+        <version>2.0.20</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
