@@ -33,7 +33,7 @@
     <dependency>
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>
-      <version>1.4.2</version>
+      <version>1.4.10</version>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
