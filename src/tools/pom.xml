@@ -28,7 +28,7 @@
     <dependency>
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
-      <version>4.5.0</version>
+      <version>4.7.1</version>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
