@@ -43,7 +43,7 @@
     <!-- The newest Akka on Maven Central that is under Apache-2.0: its change date has passed. -->
     <akka.version>2.8.5</akka.version>
     <logback.version>1.6.10</logback.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <jedis.version>7.5.3</jedis.version>
     <lettuce.version>7.5.2.RELEASE</lettuce.version>
