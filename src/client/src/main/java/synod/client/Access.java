@@ -3,18 +3,18 @@ package synod.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import synod.client.resp.RespReader;
+import synod.client.resp.RespWriter;
 import synod.tls.CertificateFileException;
 import synod.tls.PemFiles;
 
@@ -130,30 +130,15 @@ public record Access(
 
   private void logIn(Socket socket) throws IOException {
     ByteArrayOutputStream request = new ByteArrayOutputStream();
-    request.writeBytes("*3\r\n".getBytes(UTF_8));
-    for (String argument : List.of("AUTH", user, password)) {
-      byte[] bytes = argument.getBytes(UTF_8);
-      request.writeBytes(("$" + bytes.length + "\r\n").getBytes(UTF_8));
-      request.writeBytes(bytes);
-      request.writeBytes("\r\n".getBytes(UTF_8));
-    }
+    RespWriter.write(
+        Stream.of("AUTH", user, password).map(word -> word.getBytes(UTF_8)).toList(), request);
     socket.getOutputStream().write(request.toByteArray());
-    String reply = line(socket.getInputStream());
-    if (!reply.equals("+OK")) {
+    RespReader.Header reply = new RespReader(socket.getInputStream(), MAX_LINE).header();
+    String line = (reply.type() + reply.text()).stripTrailing();
+    if (!line.equals("+OK")) {
       throw new RefusedException(
-          "it refuses the user " + user + ": " + reply.replaceFirst("^-", ""));
+          "it refuses the user " + user + ": " + line.replaceFirst("^-", ""));
     }
-  }
-
-  private static String line(InputStream in) throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0 || line.size() > MAX_LINE) {
-        throw new EOFException("the connection was closed");
-      }
-      line.write(next);
-    }
-    return line.toString(UTF_8).stripTrailing();
   }
 
   /** Without the password, which would otherwise end up in logs. */

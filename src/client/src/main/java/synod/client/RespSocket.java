@@ -1,22 +1,19 @@
 package synod.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.regex.Pattern;
+import synod.client.resp.RespReader;
+import synod.client.resp.RespWriter;
 
 /**
  * A connection that speaks RESP3. Replies are a {@link Long}, a {@code byte[]}, a {@code List}, a
@@ -30,7 +27,9 @@ final class RespSocket implements Connection {
 
   private static final int CONNECT_MS = 1000;
   private static final int MAX_LENGTH = 512 << 20;
-  private static final Pattern LENGTH = Pattern.compile("[0-9]{1,9}");
+  private static final RespReader.Values<Object> VALUES =
+      new RespReader.Values<>(
+          bytes -> bytes, Failure::new, Long::valueOf, items -> items, Push::new, NIL);
 
   /** The replies to renewals of locks wait behind the changes that fill this buffer. */
   private static final int RECEIVE_BYTES = 1 << 17;
@@ -40,6 +39,7 @@ final class RespSocket implements Connection {
 
   private final Socket socket;
   private final InputStream in;
+  private final RespReader reader;
 
   /** A reply that has begun must go on within this time. */
   private final int silenceMs;
@@ -83,6 +83,7 @@ final class RespSocket implements Connection {
       plain.close();
       throw e;
     }
+    this.reader = new RespReader(in, MAX_LENGTH);
     Thread writer = new Thread(this::write, "synod-client-writer");
     writer.setDaemon(true);
     writer.start();
@@ -91,12 +92,7 @@ final class RespSocket implements Connection {
   @Override
   public void send(List<byte[]> arguments) {
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
-    frame.writeBytes(("*" + arguments.size() + "\r\n").getBytes(UTF_8));
-    for (byte[] argument : arguments) {
-      frame.writeBytes(("$" + argument.length + "\r\n").getBytes(UTF_8));
-      frame.writeBytes(argument);
-      frame.writeBytes("\r\n".getBytes(UTF_8));
-    }
+    RespWriter.write(arguments, frame);
     outbox.add(frame.toByteArray());
   }
 
@@ -121,63 +117,19 @@ final class RespSocket implements Connection {
   @Override
   public Object read(int ms) throws IOException {
     socket.setSoTimeout(ms);
-    int type = in.read();
+    awaitFirstByte();
     socket.setSoTimeout(silenceMs);
     try {
-      return read((char) type, line());
+      return reader.read(VALUES);
     } catch (SocketTimeoutException e) {
       throw new IOException("a reply was not finished in time", e);
     }
   }
 
-  private Object read(char type, String line) throws IOException {
-    return switch (type) {
-      case '+', ',', '(' -> line.getBytes(UTF_8);
-      case '-' -> new Failure(line);
-      case ':' -> Long.parseLong(line);
-      case '#' -> line.equals("t") ? 1L : 0L;
-      case '_' -> NIL;
-      case '$', '=' -> string(length(line));
-      case '*', '~' -> list(length(line));
-      case '%' -> list(2 * length(line));
-      case '>' -> new Push(list(length(line)));
-      default -> throw new IOException("this is no RESP3 reply: " + type + line);
-    };
-  }
-
-  private static int length(String line) throws IOException {
-    if (!LENGTH.matcher(line).matches() || Integer.parseInt(line) > MAX_LENGTH) {
-      throw new IOException("invalid length: " + line);
-    }
-    return Integer.parseInt(line);
-  }
-
-  private byte[] string(int length) throws IOException {
-    byte[] bytes = in.readNBytes(length);
-    if (bytes.length < length || in.read() != '\r' || in.read() != '\n') {
-      throw new EOFException("the connection ended within a reply");
-    }
-    return bytes;
-  }
-
-  private List<Object> list(int count) throws IOException {
-    List<Object> items = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      items.add(read((char) in.read(), line()));
-    }
-    return items;
-  }
-
-  private String line() throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0) {
-        throw new EOFException("the connection was closed");
-      }
-      line.write(next);
-    }
-    String text = line.toString(UTF_8);
-    return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
+  private void awaitFirstByte() throws IOException {
+    in.mark(1);
+    in.read();
+    in.reset();
   }
 
   @Override

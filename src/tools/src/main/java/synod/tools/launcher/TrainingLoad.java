@@ -1,15 +1,12 @@
 package synod.tools.launcher;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import java.io.BufferedReader;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
 
 /** Typical commands, which a replica serves while its {@link ClassArchives archive} is recorded. */
 final class TrainingLoad {
@@ -17,7 +14,6 @@ final class TrainingLoad {
   private static final int KEYS = 5_000;
   private static final int DEPTH = 64;
   private static final String VALUE = "v".repeat(100);
-  private static final String END = "end-of-the-pipeline";
 
   /** Stands for the number of a key. */
   private static final String NUMBER = "@";
@@ -44,15 +40,11 @@ final class TrainingLoad {
           "MULTI;ZADD|due|@|job:@;SADD|queues|jobs;XADD|events|MAXLEN|~|100|*|job|@;EXEC",
           "EVAL|" + SCRIPT + "|1|limit:@|job");
 
-  private final Socket socket;
-  private final BufferedReader replies;
+  private final RespConnection connection;
   private int sent;
 
-  private TrainingLoad(Socket socket) throws IOException {
-    socket.setSoTimeout(TIMEOUT_MS);
-    socket.setTcpNoDelay(true);
-    this.socket = socket;
-    this.replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
+  private TrainingLoad(RespConnection connection) {
+    this.connection = connection;
   }
 
   /**
@@ -61,20 +53,20 @@ final class TrainingLoad {
    * @return the number of replies that were errors
    */
   static int run(int port, Duration length) throws IOException {
-    try (Socket socket = connect(port)) {
-      return new TrainingLoad(socket).repeat(length);
+    try (RespConnection connection = connect(port)) {
+      return new TrainingLoad(connection).repeat(length);
     }
   }
 
   /** Asks a replica to lead. A refusal only makes the archive less complete. */
   static void lead(int port) throws IOException {
-    try (Socket socket = connect(port)) {
-      var unused = new TrainingLoad(socket).send("SYNOD|LEAD", 1);
+    try (RespConnection connection = connect(port)) {
+      connection.call(List.of("SYNOD", "LEAD"));
     }
   }
 
-  private static Socket connect(int port) throws IOException {
-    return new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port);
+  private static RespConnection connect(int port) throws IOException {
+    return new RespConnection(new Address(0, "127.0.0.1", port), TIMEOUT_MS);
   }
 
   private int repeat(Duration length) throws IOException {
@@ -89,33 +81,20 @@ final class TrainingLoad {
   }
 
   private int send(String pipeline, int times) throws IOException {
-    StringBuilder requests = new StringBuilder();
+    List<List<String>> requests = new ArrayList<>();
     for (int i = 0; i < times; i++) {
       String number = Integer.toString(sent++ % KEYS);
       for (String command : pipeline.replace(NUMBER, number).split(";", -1)) {
-        encode(requests, command.split("\\|", -1));
+        requests.add(List.of(command.split("\\|", -1)));
       }
     }
-    encode(requests, "ECHO", END);
-    socket.getOutputStream().write(requests.toString().getBytes(ISO_8859_1));
-    return errorsUntilTheEnd();
+    return errors(new RespReply.Items(connection.callAll(requests)));
   }
 
-  private static void encode(StringBuilder to, String... words) {
-    to.append('*').append(words.length).append("\r\n");
-    for (String word : words) {
-      to.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+  private static int errors(RespReply reply) {
+    if (reply instanceof RespReply.Items array) {
+      return array.items().stream().mapToInt(TrainingLoad::errors).sum();
     }
-  }
-
-  private int errorsUntilTheEnd() throws IOException {
-    int errors = 0;
-    for (String line = replies.readLine(); !END.equals(line); line = replies.readLine()) {
-      if (line == null) {
-        throw new EOFException("the replica has closed the connection");
-      }
-      errors += line.startsWith("-") ? 1 : 0;
-    }
-    return errors;
+    return reply instanceof RespReply.Failure ? 1 : 0;
   }
 }

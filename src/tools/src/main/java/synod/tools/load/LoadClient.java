@@ -1,13 +1,13 @@
 package synod.tools.load;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.GatheringByteChannel;
-import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.WritableByteChannel;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ final class LoadClient implements Runnable {
   private final Clients.Shared shared;
   private final Requests requests;
   private final SplittableRandom random;
-  private final ByteBuffer buffer;
+  private final int replyBytes;
   private int replica;
   private volatile Optional<SocketChannel> connection = Optional.empty();
   private volatile long sentNs = NO_REQUEST;
@@ -40,7 +40,7 @@ final class LoadClient implements Runnable {
     this.shared = shared;
     this.requests = new Requests(value);
     this.random = new SplittableRandom(number);
-    this.buffer = Replies.newBuffer(shared.plan().kind().reads() ? shared.plan().valueBytes() : 0);
+    this.replyBytes = shared.plan().kind().reads() ? shared.plan().valueBytes() : 0;
     this.replica = number;
   }
 
@@ -52,7 +52,7 @@ final class LoadClient implements Runnable {
         connect(channel);
         Socket admitted = shared.access().admit(channel.socket(), address().getHostString());
         shared.gate().arriveAndAwaitStart();
-        sendRequests(output(admitted, channel), new Replies(input(admitted, channel), buffer));
+        sendRequests(output(admitted, channel), new Replies(input(admitted, channel), replyBytes));
       } catch (IOException e) {
         replica++;
         LockSupport.parkNanos(RETRY_DELAY_NS);
@@ -72,9 +72,8 @@ final class LoadClient implements Runnable {
   }
 
   /** The channel itself, unless the socket encrypts. */
-  private static ReadableByteChannel input(Socket socket, SocketChannel channel)
-      throws IOException {
-    return socket == channel.socket() ? channel : Channels.newChannel(socket.getInputStream());
+  private static InputStream input(Socket socket, SocketChannel channel) throws IOException {
+    return socket == channel.socket() ? Channels.newInputStream(channel) : socket.getInputStream();
   }
 
   private static WritableByteChannel output(Socket socket, SocketChannel channel)

@@ -7,47 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.ReadableByteChannel;
 import org.junit.jupiter.api.Test;
 
 final class RepliesTest {
   private static Replies of(String wire) {
-    ReadableByteChannel whole =
-        Channels.newChannel(new ByteArrayInputStream(wire.getBytes(US_ASCII)));
-    return new Replies(whole, Replies.newBuffer(0));
+    return new Replies(new ByteArrayInputStream(wire.getBytes(US_ASCII)), 0);
   }
 
   /** Delivers one byte with each read. */
   private static Replies slowly(String wire) {
-    return new Replies(new Slow(wire.getBytes(US_ASCII)), Replies.newBuffer(0));
-  }
-
-  private static final class Slow implements ReadableByteChannel {
-    private final byte[] bytes;
-    private int at;
-
-    Slow(byte[] bytes) {
-      this.bytes = bytes;
-    }
-
-    @Override
-    public int read(ByteBuffer to) {
-      if (at == bytes.length) {
-        return -1;
-      }
-      to.put(bytes[at++]);
-      return 1;
-    }
-
-    @Override
-    public boolean isOpen() {
-      return true;
-    }
-
-    @Override
-    public void close() {}
+    return new Replies(
+        new ByteArrayInputStream(wire.getBytes(US_ASCII)) {
+          @Override
+          public synchronized int read(byte[] to, int from, int count) {
+            return super.read(to, from, 1);
+          }
+        },
+        0);
   }
 
   @Test

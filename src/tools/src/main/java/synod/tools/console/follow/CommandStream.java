@@ -1,12 +1,12 @@
 package synod.tools.console.follow;
 
 import java.io.BufferedInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import synod.client.resp.RespReader;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.spool.DiskQueue;
 import synod.tools.console.spool.TemporaryFile;
@@ -23,7 +23,7 @@ final class CommandStream {
   private static final long LARGEST_COMMAND = Runtime.getRuntime().maxMemory() / 8;
 
   private static final int ARGUMENT_OVERHEAD = 48;
-  private static final int LONGEST_LINE = 4096;
+  static final int LONGEST_LINE = 4096;
 
   /** A server sends these also while no program writes: for expiry, sentinels and its replicas. */
   private static final List<String> OF_AN_IDLE_SOURCE =
@@ -43,7 +43,6 @@ final class CommandStream {
   private final DiskQueue queue;
   private final InputStream in;
   private Position position;
-  private long bytesRead;
 
   /**
    * A command of the stream.
@@ -104,64 +103,40 @@ final class CommandStream {
   }
 
   private Received next() throws IOException {
-    bytesRead = 0;
-    long count = length('*');
+    RespReader reader = new RespReader(in, LONGEST_LINE);
+    long count = length(reader.header(), '*');
     List<String> arguments = new ArrayList<>();
     for (long i = 0; i < count; i++) {
-      long length = length('$');
-      if (bytesRead + length + i * ARGUMENT_OVERHEAD <= LARGEST_COMMAND && arguments.size() == i) {
-        arguments.add(RawText.fromBytes(in.readNBytes((int) Math.min(length, 1 << 30))));
+      long length = length(reader.header(), '$');
+      long size = reader.position() + length + i * ARGUMENT_OVERHEAD;
+      if (size <= LARGEST_COMMAND && arguments.size() == i) {
+        arguments.add(RawText.fromBytes(reader.string((int) Math.min(length, 1 << 30))));
       } else {
-        in.skipNBytes(length);
-      }
-      bytesRead += length;
-      if (!line().isEmpty()) {
-        throw new IOException("an argument in the replication stream has a wrong length");
+        reader.skipString(length);
       }
     }
     if (arguments.isEmpty()) {
       throw new IOException("the replication stream has an empty command");
     }
     boolean selects = arguments.size() == 2 && arguments.get(0).equalsIgnoreCase("SELECT");
-    int database = selects ? (int) number(arguments.get(1)) : position.database();
-    position = new Position(position.replicationId(), position.offset() + bytesRead, database);
+    int database = selects ? number(arguments.get(1)) : position.database();
+    position =
+        new Position(position.replicationId(), position.offset() + reader.position(), database);
     return new Received(arguments, arguments.size() == count, position);
   }
 
-  private long length(char kind) throws IOException {
-    String line = line();
-    if (line.isEmpty() || line.charAt(0) != kind) {
-      throw new IOException("not a replication stream: " + RawText.display(line));
+  private static long length(RespReader.Header header, char type) throws IOException {
+    if (header.type() != type) {
+      throw header.unexpected();
     }
-    return number(line.substring(1));
+    return header.length();
   }
 
-  private static long number(String text) throws IOException {
+  private static int number(String text) throws IOException {
     try {
-      return Integer.toUnsignedLong(Integer.parseUnsignedInt(text));
+      return Integer.parseUnsignedInt(text);
     } catch (NumberFormatException e) {
       throw new IOException("not a number in the replication stream: " + RawText.display(text), e);
     }
-  }
-
-  private String line() throws IOException {
-    String line = line(in);
-    bytesRead += line.length() + 1;
-    return line.stripTrailing();
-  }
-
-  /** Reads a newline, and returns all before it. */
-  static String line(InputStream in) throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0) {
-        throw new EOFException("the source has closed the connection");
-      }
-      if (line.length() == LONGEST_LINE) {
-        throw new IOException("not a replication stream: a line has no end");
-      }
-      line.append((char) next);
-    }
-    return line.toString();
   }
 }

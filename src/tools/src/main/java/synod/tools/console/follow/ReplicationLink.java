@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import synod.client.resp.RespReader;
 import synod.tools.console.remote.Daemon;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.shell.RawText;
@@ -184,7 +185,7 @@ final class ReplicationLink implements AutoCloseable {
   private String nextLine() throws IOException {
     String line = "";
     while (line.isEmpty()) {
-      line = CommandStream.line(in).stripTrailing();
+      line = new RespReader(in, CommandStream.LONGEST_LINE).line().stripTrailing();
     }
     return line;
   }

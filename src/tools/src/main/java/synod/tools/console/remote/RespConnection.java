@@ -1,11 +1,8 @@
 package synod.tools.console.remote;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +12,8 @@ import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.util.ArrayList;
 import java.util.List;
+import synod.client.resp.RespReader;
+import synod.client.resp.RespWriter;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -25,6 +24,14 @@ public final class RespConnection implements Closeable {
   private static final int CONNECT_TIMEOUT_MS = 1000;
   private static final int MAX_LENGTH = 64 << 20;
   private static final int PIPELINED_BYTES = 32 << 10;
+  private static final RespReader.Values<RespReply> VALUES =
+      new RespReader.Values<>(
+          bytes -> new RespReply.Text(RawText.fromBytes(bytes)),
+          RespReply.Failure::new,
+          RespReply.Whole::new,
+          RespReply.Items::new,
+          RespReply.Items::new,
+          new RespReply.Nil());
 
   private final Socket plain = new Socket();
   private final Socket socket;
@@ -75,8 +82,7 @@ public final class RespConnection implements Closeable {
 
   /** Sends a command and waits for its reply. {@code arguments}: as in {@link RawText}. */
   public RespReply call(List<String> arguments) throws IOException {
-    send(arguments);
-    return read();
+    return callAll(List.of(arguments)).get(0);
   }
 
   /** Makes a new connection use a database. If that fails, the connection is closed. */
@@ -127,94 +133,14 @@ public final class RespConnection implements Closeable {
     }
   }
 
-  private void send(List<String> arguments) throws IOException {
-    ByteArrayOutputStream request = new ByteArrayOutputStream();
-    write(arguments, request);
-    socket.getOutputStream().write(request.toByteArray());
-  }
-
   /** Writes a command as clients send it. */
   public static void write(List<String> arguments, ByteArrayOutputStream request) {
-    request.writeBytes(("*" + arguments.size() + "\r\n").getBytes(US_ASCII));
-    for (String argument : arguments) {
-      request.writeBytes(("$" + argument.length() + "\r\n").getBytes(US_ASCII));
-      request.writeBytes(RawText.toBytes(argument));
-      request.writeBytes("\r\n".getBytes(US_ASCII));
-    }
+    RespWriter.write(arguments.stream().map(RawText::toBytes).toList(), request);
   }
 
   /** Waits for the next reply, or the next message of a stream. */
   public RespReply read() throws IOException {
-    String line = readLine();
-    String rest = line.isEmpty() ? "" : line.substring(1);
-    return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
-      case '+' -> new RespReply.Text(rest);
-      case '-' -> new RespReply.Failure(RawText.decode(rest));
-      case ':' -> new RespReply.Whole(parseNumber(rest, Long.MAX_VALUE));
-      case '$' -> readString(parseNumber(rest, Long.MAX_VALUE));
-      case '*' -> readArray((int) parseNumber(rest, MAX_LENGTH));
-      default -> throw new IOException("not a RESP2 reply: '" + line + "'");
-    };
-  }
-
-  /** A string of a reply is too long to be read. */
-  public static final class LongReply extends IOException {
-    private static final long serialVersionUID = 1;
-
-    private LongReply() {
-      super("a string is longer than " + (MAX_LENGTH >> 20) + " MiB");
-    }
-  }
-
-  private RespReply readString(long length) throws IOException {
-    if (length > MAX_LENGTH) {
-      throw new LongReply();
-    }
-    if (length < 0) {
-      return new RespReply.Nil();
-    }
-    byte[] bytes = in.readNBytes((int) length);
-    if (bytes.length < length || in.read() != '\r' || in.read() != '\n') {
-      throw new EOFException("the connection closed within a reply");
-    }
-    return new RespReply.Text(RawText.fromBytes(bytes));
-  }
-
-  private RespReply readArray(int count) throws IOException {
-    if (count < 0) {
-      return new RespReply.Nil();
-    }
-    List<RespReply> items = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      items.add(read());
-    }
-    return new RespReply.Items(items);
-  }
-
-  private String readLine() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int b = in.read(); b != '\r'; b = in.read()) {
-      if (b < 0 || line.length() > 1 << 16) {
-        throw new EOFException("the connection closed");
-      }
-      line.append((char) b);
-    }
-    if (in.read() != '\n') {
-      throw new IOException("not a RESP2 reply: a line does not end with CRLF");
-    }
-    return line.toString();
-  }
-
-  private static long parseNumber(String text, long max) throws IOException {
-    try {
-      long number = Long.parseLong(text);
-      if (number <= max) {
-        return number;
-      }
-    } catch (NumberFormatException e) {
-      // Reported below.
-    }
-    throw new IOException("not a RESP2 reply: invalid number '" + text + "'");
+    return new RespReader(in, MAX_LENGTH).read(VALUES);
   }
 
   @Override

@@ -12,6 +12,7 @@ import synod.base.TextInput;
 import synod.client.Access;
 import synod.client.Endpoint;
 import synod.client.ErrorCode;
+import synod.client.resp.RespReader;
 import synod.tools.console.keys.DatabaseSizes;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
@@ -179,7 +180,7 @@ public final class ImportSource implements Pipeline, AutoCloseable {
   public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
     try {
       return connection.callAll(commands);
-    } catch (RespConnection.LongReply e) {
+    } catch (RespReader.LongString e) {
       connection.close();
       connection = open(at, environment, false).connection;
       select(selected);
