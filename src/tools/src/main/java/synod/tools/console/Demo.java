@@ -1,5 +1,6 @@
 package synod.tools.console;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.EventStream;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
 
@@ -277,14 +279,8 @@ final class Demo {
 
   /** Waits until a condition holds, or until the time is over. */
   private static void await(int timeoutMs, BooleanSupplier condition) throws Command.Failed {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-    try {
-      while (System.nanoTime() < end && !condition.getAsBoolean()) {
-        TimeUnit.MILLISECONDS.sleep(50);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Command.Failed("interrupted");
+    if (!new Await(Duration.ofMillis(timeoutMs), 50).until(condition::getAsBoolean)) {
+      Await.failIfInterrupted("interrupted");
     }
   }
 

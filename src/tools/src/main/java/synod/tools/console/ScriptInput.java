@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import synod.base.TextInput;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 
 /**
@@ -53,10 +53,7 @@ final class ScriptInput {
   }
 
   private boolean hasMore(int withinMs) throws IOException {
-    for (int ms = 0; ms < withinMs && !text.ready(); ms++) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-    }
-    return text.ready();
+    return new Await(Duration.ofMillis(withinMs), 1).until(text::ready);
   }
 
   private String checked(String line, long number) throws Command.Failed {

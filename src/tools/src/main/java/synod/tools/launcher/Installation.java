@@ -6,20 +6,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import synod.base.TextInput;
 import synod.base.UserText;
 import synod.config.Settings;
 import synod.storage.DataDirectory;
+import synod.tools.console.shell.Await;
 
 /**
  * Where Synod is installed, and which files this call uses.
@@ -233,13 +233,9 @@ record Installation(
   static FileChannel lock(Path file, String holder) throws Refused, IOException {
     FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOCK_SECONDS);
-    while (System.nanoTime() < end) {
-      Optional<FileLock> lock = Optional.ofNullable(channel.tryLock());
-      if (lock.isPresent()) {
-        return channel;
-      }
-      pause(POLL_MS);
+    if (new Await(Duration.ofSeconds(LOCK_SECONDS), POLL_MS)
+        .until(() -> channel.tryLock() != null)) {
+      return channel;
     }
     channel.close();
     throw new Refused(Refused.FAILED, holder + " and has not ended after " + LOCK_SECONDS + " s");

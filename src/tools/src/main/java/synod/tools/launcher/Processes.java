@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import synod.tools.console.shell.Await;
 
 /** The processes of the replicas that were started for one run directory. */
 record Processes(Path run) {
@@ -170,11 +172,7 @@ record Processes(Path run) {
   }
 
   private static List<ProcessHandle> await(List<ProcessHandle> processes, int milliseconds) {
-    List<ProcessHandle> left = processes.stream().filter(Processes::lives).toList();
-    for (int waited = 0; waited < milliseconds && !left.isEmpty(); waited += POLL_MS) {
-      Installation.pause(POLL_MS);
-      left = left.stream().filter(Processes::lives).toList();
-    }
-    return left;
+    return new Await(Duration.ofMillis(milliseconds), POLL_MS)
+        .answer(() -> processes.stream().filter(Processes::lives).toList(), List::isEmpty);
   }
 }

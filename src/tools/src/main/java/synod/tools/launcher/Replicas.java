@@ -14,6 +14,7 @@ import synod.config.Listen;
 import synod.config.Settings;
 import synod.config.Settings.Member;
 import synod.storage.DataDirectory;
+import synod.tools.console.shell.Await;
 import synod.tools.offline.Ports;
 
 /** Starts, stops and signals the configured replicas on this machine. */
@@ -159,10 +160,10 @@ final class Replicas {
     String served = "";
     boolean allServe = true;
     boolean hasDiverged = false;
-    long progressAt = began;
-    while (!open.isEmpty() && !serving.isTooLate(progressAt)) {
+    Await await = new Await(serving.limit(), POLL_MS);
+    do {
       if (!Logs.starts(installation.run().resolve("logs")).isEmpty()) {
-        progressAt = System.nanoTime();
+        await.renew();
       }
       for (Map.Entry<String, Started> entry : List.copyOf(open.entrySet())) {
         String id = entry.getKey();
@@ -191,10 +192,7 @@ final class Replicas {
           open.remove(id);
         }
       }
-      if (!open.isEmpty()) {
-        Installation.pause(POLL_MS);
-      }
-    }
+    } while (!open.isEmpty() && await.pause());
     if (nonVoters.size() == started.size()) {
       return;
     }

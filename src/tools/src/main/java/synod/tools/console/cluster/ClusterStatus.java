@@ -1,5 +1,6 @@
 package synod.tools.console.cluster;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,14 +10,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import synod.tools.console.follow.UnfinishedImport;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.Table;
 import synod.tools.top.Problem;
@@ -28,12 +28,12 @@ public final class ClusterStatus {
   private static final int TIMEOUT_MS = 3000;
 
   /** As long as a command of a client waits for a leader. */
-  private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final Duration ELECTION = Duration.ofSeconds(10);
 
   /** A start admits all disks within this time, also if some machines are dead. */
-  private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(3);
+  private static final Duration SETTLING = Duration.ofSeconds(3);
 
-  private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long POLL_MS = 200;
 
   private final List<Address> replicas;
   private final Map<Integer, ReplicaStatus> statuses;
@@ -72,7 +72,7 @@ public final class ClusterStatus {
 
   /** Asks again for a while if replicas answer and the store does not serve. */
   static ClusterStatus queryAfterElection(List<Address> replicas) {
-    return queryWhile(replicas, ELECTION_NS, status -> !status.serves() && !status.up.isEmpty());
+    return queryWhile(replicas, ELECTION, status -> !status.serves() && !status.up.isEmpty());
   }
 
   /**
@@ -80,29 +80,21 @@ public final class ClusterStatus {
    * does the same for one that may have just ended: if the others still reach it then, it runs.
    */
   public static ClusterStatus querySettled(List<Address> replicas) {
-    ClusterStatus first = queryWhile(replicas, SETTLING_NS, status -> status.verdict.isSettling());
+    ClusterStatus first = queryWhile(replicas, SETTLING, status -> status.verdict.isSettling());
     Set<Integer> disputed = first.verdict.disputed();
     if (disputed.isEmpty()) {
       return first;
     }
     ClusterStatus last =
-        queryWhile(replicas, SETTLING_NS, status -> !status.verdict.disputed().isEmpty());
+        queryWhile(replicas, SETTLING, status -> !status.verdict.disputed().isEmpty());
     return disputed.containsAll(last.verdict.disputed())
         ? new ClusterStatus(replicas, last.statuses, last.verdict.believingPeers())
         : last;
   }
 
   private static ClusterStatus queryWhile(
-      List<Address> replicas, long nanos, Predicate<ClusterStatus> again) {
-    long began = System.nanoTime();
-    ClusterStatus status = query(replicas);
-    while (again.test(status)
-        && System.nanoTime() - began < nanos
-        && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(POLL_NS);
-      status = query(replicas);
-    }
-    return status;
+      List<Address> replicas, Duration limit, Predicate<ClusterStatus> again) {
+    return new Await(limit, POLL_MS).answer(() -> query(replicas), again.negate());
   }
 
   public Verdict verdict() {

@@ -2,8 +2,8 @@ package synod.tools.console.cluster;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -11,6 +11,7 @@ import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
 import synod.tools.top.ReplicaStatus;
@@ -127,17 +128,9 @@ public final class RepairCommand {
   private static void await(
       Address replica, long seconds, Predicate<ReplicaFields> done, String otherwise)
       throws Command.Failed {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    while (!done.test(status(replica))) {
-      if (System.nanoTime() - end > 0) {
-        throw new Command.Failed("replica " + replica.id() + " " + otherwise);
-      }
-      try {
-        Thread.sleep(POLL_MS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new Command.Failed("interrupted: type 'repair " + replica.id() + "' again");
-      }
+    if (!new Await(Duration.ofSeconds(seconds), POLL_MS).until(() -> done.test(status(replica)))) {
+      Await.failIfInterrupted("interrupted: type 'repair " + replica.id() + "' again");
+      throw new Command.Failed("replica " + replica.id() + " " + otherwise);
     }
   }
 

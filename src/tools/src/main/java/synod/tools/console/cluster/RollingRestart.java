@@ -1,15 +1,16 @@
 package synod.tools.console.cluster;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
 
@@ -23,7 +24,7 @@ public final class RollingRestart {
   private static final int POLL_MS = 200;
 
   /** A replica that was away for long first fetches a snapshot. */
-  private static final long VOTES_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(10);
+  private static final Duration VOTES_WITHIN = Duration.ofMinutes(10);
 
   private final ClusterClient client;
   private final Screen screen;
@@ -91,27 +92,15 @@ public final class RollingRestart {
 
   private void restart(Address replica) throws Command.Failed {
     launcher.run("restart", replica);
-    long begun = System.nanoTime();
-    Optional<String> reason = whyNotVoting(replica);
-    while (reason.isPresent()) {
-      if (System.nanoTime() - begun > VOTES_WITHIN_NANOS) {
-        throw new Command.Failed(
-            "replica "
-                + replica.id()
-                + " does not vote again, so no other one is restarted: "
-                + reason.get());
-      }
-      pause();
-      reason = whyNotVoting(replica);
-    }
-  }
-
-  private static void pause() throws Command.Failed {
-    try {
-      Thread.sleep(POLL_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Command.Failed("interrupted");
+    Optional<String> reason =
+        new Await(VOTES_WITHIN, POLL_MS).answer(() -> whyNotVoting(replica), Optional::isEmpty);
+    if (reason.isPresent()) {
+      Await.failIfInterrupted("interrupted");
+      throw new Command.Failed(
+          "replica "
+              + replica.id()
+              + " does not vote again, so no other one is restarted: "
+              + reason.get());
     }
   }
 

@@ -1,5 +1,6 @@
 package synod.tools.console.cluster;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,13 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.Table;
@@ -29,7 +29,7 @@ public final class Verification {
   private static final int HASH_TIMEOUT_MS = 5000;
   private static final int CATCH_UP_MS = 30_000;
   private static final int AUDIT_TIMEOUT_MS = 600_000;
-  private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long RETRY_DELAY_MS = 50;
 
   private final List<Address> replicas;
   private final Screen screen;
@@ -77,16 +77,10 @@ public final class Verification {
 
   /** A replica that has just restarted may first have to catch up. */
   private Hashes awaitCommonSlots() {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CATCH_UP_MS);
-    Hashes hashes = Hashes.query(replicas);
-    while (!hashes.replicas().isEmpty()
-        && hashes.commonSlots().isEmpty()
-        && !Thread.currentThread().isInterrupted()
-        && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(RETRY_DELAY_NS);
-      hashes = Hashes.query(replicas);
-    }
-    return hashes;
+    return new Await(Duration.ofMillis(CATCH_UP_MS), RETRY_DELAY_MS)
+        .answer(
+            () -> Hashes.query(replicas),
+            hashes -> hashes.replicas().isEmpty() || hashes.commonSlots().isPresent());
   }
 
   private void compare(Hashes hashes, SlotRange slots) {

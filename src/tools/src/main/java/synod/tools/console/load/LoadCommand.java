@@ -4,14 +4,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +18,7 @@ import synod.client.ErrorCode;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -204,8 +204,8 @@ public final class LoadCommand {
   public static final class Keys {
     private static final int MAX_PER_REQUEST = 200;
     private static final int MAX_REQUEST_BYTES = 256 << 10;
-    private static final long BUSY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(20);
+    private static final long RETRY_DELAY_MS = 200;
 
     private final ClusterClient client;
     private final Plan plan;
@@ -241,16 +241,15 @@ public final class LoadCommand {
 
     /** Retries while the store is still busy with the load. */
     private void call(List<String> arguments) throws Command.Failed {
-      long end = System.nanoTime() + BUSY_TIMEOUT_NS;
+      Await await = new Await(BUSY_TIMEOUT, RETRY_DELAY_MS);
       while (true) {
         try {
           client.callRepeatable(arguments.toArray(String[]::new));
           return;
         } catch (Command.Failed e) {
-          if (!e.code().equals(Optional.of(ErrorCode.BUSY)) || System.nanoTime() - end > 0) {
+          if (!e.code().equals(Optional.of(ErrorCode.BUSY)) || !await.pause()) {
             throw e;
           }
-          LockSupport.parkNanos(RETRY_DELAY_NS);
         }
       }
     }
