@@ -1,16 +1,16 @@
 package synod.tools.console.keys;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.Advice;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 
 /**
@@ -20,8 +20,8 @@ import synod.tools.console.shell.Command;
  */
 public final class StoreWriter implements Pipeline, AutoCloseable {
   private static final int TIMEOUT_MS = 15_000;
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
-  private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(300);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final long DELAY_MS = 300;
 
   /** Errors that pass: the store is overloaded, elects a leader, or does not know the outcome. */
   private static final List<ErrorCode> PASSING =
@@ -60,22 +60,14 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
 
   @Override
   public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
-    long end = System.nanoTime() + PATIENCE_NS;
-    while (true) {
-      String problem;
-      try {
-        List<RespReply> replies = connection.callAll(commands);
-        if (replies.stream().noneMatch(StoreWriter::mayPass)) {
+    return repeat(
+        open -> {
+          List<RespReply> replies = open.callAll(commands);
+          for (RespReply reply : replies) {
+            repeatIfPassing(reply);
+          }
           return replies;
-        }
-        problem = replies.stream().filter(StoreWriter::mayPass).findFirst().orElseThrow().display();
-      } catch (IOException e) {
-        problem = String.valueOf(e.getMessage());
-        connection.close();
-      }
-      pause(end, problem);
-      reconnect();
-    }
+        });
   }
 
   @Override
@@ -83,32 +75,25 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
       int size, List<List<String>> commands, KeyReader.Sink<List<RespReply>> replies)
       throws Command.Failed {
     int[] done = {0};
-    long end = System.nanoTime() + PATIENCE_NS;
-    while (done[0] < commands.size()) {
-      int before = done[0];
-      List<RespReply> group = new ArrayList<>();
-      try {
-        connection.callAll(
-            commands.subList(before, commands.size()),
-            (RespConnection.Replies<Command.Failed>)
-                reply -> {
-                  if (mayPass(reply)) {
-                    throw new IOException(reply.display());
-                  }
-                  group.add(reply);
-                  if (group.size() == size) {
-                    replies.accept(List.copyOf(group));
-                    group.clear();
-                    done[0] += size;
-                  }
-                });
-      } catch (IOException e) {
-        connection.close();
-        end = done[0] > before ? System.nanoTime() + PATIENCE_NS : end;
-        pause(end, String.valueOf(e.getMessage()));
-        reconnect();
-      }
-    }
+    Await await = new Await(PATIENCE, DELAY_MS);
+    repeat(
+        await,
+        open -> {
+          List<RespReply> group = new ArrayList<>();
+          open.<Command.Failed>callAll(
+              commands.subList(done[0], commands.size()),
+              reply -> {
+                repeatIfPassing(reply);
+                group.add(reply);
+                if (group.size() == size) {
+                  replies.accept(List.copyOf(group));
+                  group.clear();
+                  done[0] += size;
+                  await.renew();
+                }
+              });
+          return done[0];
+        });
   }
 
   /** Requests that depend on the state of one connection, such as those after {@code WATCH}. */
@@ -118,13 +103,21 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
 
   /** Runs an exchange, and again on a new connection after each {@link IOException}. */
   public <T> T repeat(Exchange<T> exchange) throws Command.Failed {
-    long end = System.nanoTime() + PATIENCE_NS;
+    return repeat(new Await(PATIENCE, DELAY_MS), exchange);
+  }
+
+  private <T> T repeat(Await await, Exchange<T> exchange) throws Command.Failed {
     while (true) {
       try {
         return exchange.run(connection);
       } catch (IOException e) {
         connection.close();
-        pause(end, String.valueOf(e.getMessage()));
+        if (!await.pause()) {
+          throw new Command.Failed(
+              Thread.interrupted()
+                  ? "interrupted"
+                  : "the store does not take the data: " + e.getMessage());
+        }
         reconnect();
       }
     }
@@ -135,21 +128,15 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
     return reply instanceof RespReply.Failure failure && PASSING.contains(failure.code());
   }
 
-  private static void pause(long end, String problem) throws Command.Failed {
-    if (System.nanoTime() - end > 0) {
-      throw new Command.Failed("the store does not take the data: " + problem);
-    }
-    LockSupport.parkNanos(DELAY_NS);
-    if (Thread.interrupted()) {
-      throw new Command.Failed("interrupted");
+  private static void repeatIfPassing(RespReply reply) throws IOException {
+    if (mayPass(reply)) {
+      throw new IOException(reply.display());
     }
   }
 
   private void reconnect() {
     try {
-      RespConnection next = connect();
-      connection.close();
-      connection = next;
+      connection = connect();
     } catch (Command.Failed notYet) {
       // The next attempt fails on the old connection, and waits again.
     }
