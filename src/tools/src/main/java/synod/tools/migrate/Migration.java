@@ -21,8 +21,8 @@ import synod.store.SnapshotWriter;
 import synod.store.StateImport;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.Ports;
-import synod.tools.offline.RunningReplicas;
 
 /**
  * The command {@code migrate}: {@code CONFIGURATION-FILE [--to FILE] [SOURCE...]}.
@@ -35,9 +35,6 @@ import synod.tools.offline.RunningReplicas;
  * cannot be used or written.
  */
 public final class Migration {
-  private static final int BAD_SETTINGS = 2;
-  private static final int CANNOT_MIGRATE = 3;
-
   private final Settings settings;
   private final Database.Opener databases;
 
@@ -51,31 +48,20 @@ public final class Migration {
 
   /** See {@link Migration}. */
   public static void main(String[] commandLine, Database.Opener databases) {
-    try {
-      List<String> arguments = new ArrayList<>(List.of(commandLine));
-      Settings settings = Settings.loadForTool(Path.of(arguments.remove(0)), System.getenv());
-      Optional<Path> to = target(arguments);
-      List<Path> sources = arguments.stream().map(Path::of).toList();
-      Migration migration = new Migration(settings, databases);
-      if (to.isPresent()) {
-        migration.export(sources, to.get());
-      } else if (sources.isEmpty()) {
-        migration.replace();
-      } else {
-        throw new BadSettings(List.of("--to FILE is missing: it names the new backup"));
-      }
-    } catch (BadSettings e) {
-      end(BAD_SETTINGS, e);
-    } catch (RunningReplicas.Found e) {
-      end(RunningReplicas.EXIT_CODE, e);
-    } catch (StoreException e) {
-      end(CANNOT_MIGRATE, e);
-    }
+    OfflineCommand.run(
+        commandLine, (settings, rest) -> new Migration(settings, databases).run(rest));
   }
 
-  private static void end(int code, Exception why) {
-    System.err.println("synod: " + why.getMessage());
-    System.exit(code);
+  private void run(List<String> commandLine) throws BadSettings {
+    List<String> arguments = new ArrayList<>(commandLine);
+    Optional<Path> to = target(arguments);
+    if (to.isPresent()) {
+      export(arguments.stream().map(Path::of).toList(), to.get());
+    } else if (arguments.isEmpty()) {
+      replace();
+    } else {
+      throw new BadSettings(List.of("--to FILE is missing: it names the new backup"));
+    }
   }
 
   /** Removes the option from the arguments. */

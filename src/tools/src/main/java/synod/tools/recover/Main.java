@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.backup.replay.HeapAdvice;
 import synod.base.StoreException;
 import synod.config.BadSettings;
 import synod.config.Settings;
@@ -15,9 +14,8 @@ import synod.storage.DirectorySwap;
 import synod.storage.DirectorySwap.Command;
 import synod.storage.RecoveredState;
 import synod.storage.Recovery;
-import synod.store.HeapTooSmall;
 import synod.tools.offline.KnownBackups;
-import synod.tools.offline.RunningReplicas;
+import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.SharedId;
 import synod.tools.offline.Surroundings;
 
@@ -28,9 +26,6 @@ import synod.tools.offline.Surroundings;
  * directory that cannot be used.
  */
 public final class Main {
-  private static final int BAD_SETTINGS = 2;
-  private static final int CANNOT_RECOVER = 3;
-
   private final Settings settings;
   private final Arguments arguments;
   private final Surroundings around;
@@ -47,24 +42,8 @@ public final class Main {
 
   /** See {@link Main}. */
   public static void main(String[] arguments) {
-    try {
-      Settings settings = Settings.loadForTool(Path.of(arguments[0]), System.getenv());
-      List<String> rest = List.of(arguments).subList(1, arguments.length);
-      new Main(settings, rest, Surroundings.ofProcess()).run();
-    } catch (BadSettings e) {
-      end(BAD_SETTINGS, String.valueOf(e.getMessage()));
-    } catch (HeapTooSmall e) {
-      end(CANNOT_RECOVER, HeapAdvice.of(e));
-    } catch (RunningReplicas.Found e) {
-      end(RunningReplicas.EXIT_CODE, String.valueOf(e.getMessage()));
-    } catch (StoreException e) {
-      end(CANNOT_RECOVER, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static void end(int code, String why) {
-    System.err.println("synod: " + why);
-    System.exit(code);
+    OfflineCommand.run(
+        arguments, (settings, rest) -> new Main(settings, rest, Surroundings.ofProcess()).run());
   }
 
   /**

@@ -9,14 +9,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import synod.backup.BackupDirectory;
 import synod.backup.replay.Catalog;
-import synod.backup.replay.HeapAdvice;
 import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.PastRestore;
 import synod.backup.replay.PastState;
 import synod.backup.replay.Target;
 import synod.backup.replay.Times;
 import synod.base.StoreException;
-import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.BackupRestore;
@@ -24,9 +22,9 @@ import synod.storage.BackupRestore.Known;
 import synod.storage.DataDirectory.Owner;
 import synod.storage.DirectoryContent;
 import synod.storage.DirectorySwap;
-import synod.store.HeapTooSmall;
 import synod.store.tables.StateSummary;
 import synod.tools.offline.KnownBackups;
+import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.RunningReplicas;
 import synod.tools.offline.SharedId;
 import synod.tools.offline.Surroundings;
@@ -39,9 +37,6 @@ import synod.tools.offline.Surroundings;
  * an id or a directory that cannot be used. Nothing is restored after an error.
  */
 public final class Main {
-  private static final int BAD_SETTINGS = 2;
-  private static final int CANNOT_RESTORE = 3;
-
   private final Times times = Times.ofMachine();
   private final Settings settings;
   private final Arguments arguments;
@@ -62,24 +57,8 @@ public final class Main {
 
   /** See {@link Main}. */
   public static void main(String[] arguments) {
-    try {
-      Settings settings = Settings.loadForTool(Path.of(arguments[0]), System.getenv());
-      List<String> rest = List.of(arguments).subList(1, arguments.length);
-      new Main(settings, rest, Surroundings.ofProcess()).run();
-    } catch (BadSettings | WrongUse e) {
-      end(BAD_SETTINGS, String.valueOf(e.getMessage()));
-    } catch (HeapTooSmall | OutOfMemoryError e) {
-      end(CANNOT_RESTORE, HeapAdvice.of(e));
-    } catch (RunningReplicas.Found e) {
-      end(RunningReplicas.EXIT_CODE, String.valueOf(e.getMessage()));
-    } catch (StoreException e) {
-      end(CANNOT_RESTORE, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static void end(int code, String why) {
-    System.err.println("synod: " + why);
-    System.exit(code);
+    OfflineCommand.run(
+        arguments, (settings, rest) -> new Main(settings, rest, Surroundings.ofProcess()).run());
   }
 
   /**
