@@ -130,6 +130,15 @@ find_run() {
   fi
 }
 
+# A checkout gives help without Java or a build: the paragraph of a command, or else the overview.
+show_help() {
+  case $1 in
+    '' | *[!a-z]*) ;;
+    *) ! sed -n "1,/^----/d; /^$1\( .*\)*\$/,/^\$/p" "$help" | grep . || exit 0 ;;
+  esac
+  exec sed '/^----/,$d' "$help"
+}
+
 main() {
   script=$(target_of "$0")
   called=$0
@@ -144,7 +153,7 @@ main() {
     find_run
   fi
   help=$here/src/tools/src/main/resources/synod/tools/launcher/help.txt
-  case ${1:-} in help | -h | --help) [ ! -r "$help" ] || exec cat "$help" ;; esac
+  case ${1:-} in help | -h | --help) [ ! -r "$help" ] || show_help "${2:-}" ;; esac
   # Under C, Java takes no letter but those of ASCII from a command line.
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
   find_java

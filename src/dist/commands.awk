@@ -1,5 +1,6 @@
-# Reads the launcher's help, and prints it for another reader.
-#   -v as=words   a command and its description a line, with a tab between, for completion
+# Prints the launcher's table of commands for another reader. CommandTable.java has its format.
+#   -v as=words   for completion, a line for each command: NAME:WORD,WORD, a tab, and its first
+#                 sentence. A word is a flag, N for the id of a replica, or FILE
 #   -v as=man     the part of a manual page, with the headings COMMANDS and ENVIRONMENT
 function quote(text) {
   gsub(/\\/, "\\e", text)
@@ -7,39 +8,40 @@ function quote(text) {
   return text ~ /^[.']/ ? "\\&" text : text
 }
 
-function item(name, text, i, count, names) {
-  if (as == "man") {
-    printf ".TP\n.B %s\n%s\n", quote(name), quote(text)
-  } else if (section == "COMMANDS") {
-    count = split(name, names, ", ")
-    for (i = 1; i <= count; i++) {
-      sub(/ .*/, "", names[i])
-      if (names[i] ~ /^[a-z]+$/ && !(names[i] in known)) {
-        known[names[i]] = 1
-        # Its first sentence or clause.
-        sub(/[:;(].*/, "", text)
-        sub(/ +$/, "", text)
-        printf "%s\t%s\n", names[i], text
-      }
-    }
-  }
+function words(synopsis, all, count, word, i) {
+  if (synopsis ~ /FILE|DIR|BACKUP|SOURCE/) all = "FILE,"
+  count = split(synopsis, word, /[^A-Za-z-]+/)
+  for (i = 2; i <= count; i++)
+    if (word[i] ~ /^--/ || (word[i] == "N" && word[i - 1] !~ /^--/)) all = all word[i] ","
+  return word[1] ":" all
 }
 
 function finish() {
-  if (name != "") item(name, text)
+  if (name != "" && as == "man") {
+    printf ".TP\n.B %s\n%s\n", quote(name), quote(text)
+  } else if (name != "" && section == "COMMANDS") {
+    sub(/\.( .*)?$/, "", text)
+    printf "%s\t%s\n", words(name), text
+  }
   name = text = ""
 }
 
-BEGIN { section = "COMMANDS"; if (as == "man") print ".SH COMMANDS" }
-/^environment:/ { finish(); section = "ENVIRONMENT"; if (as == "man") print ".SH ENVIRONMENT"; next }
-/^  [^ ]/ {
+function begin(heading) {
   finish()
-  line = substr($0, 3)
-  at = match(line, /   *[^ ]/)
-  name = at ? substr(line, 1, at - 1) : line
-  text = at ? substr(line, at) : ""
-  sub(/^ +/, "", text)
-  next
+  section = heading
+  if (as == "man") print ".SH " heading
 }
-/^   / { sub(/^ +/, ""); text = text (text == "" ? "" : " ") $0 }
+
+/^----/ { begin("COMMANDS"); next }
+/^environment$/ { begin("ENVIRONMENT"); next }
+section == "" || $0 == "" { next }
+/^[a-z]/ { finish(); name = $0; next }
+section == "COMMANDS" && /^    / { name = name substr($0, 4); next }
+section == "ENVIRONMENT" && /^  [^ ]/ {
+  finish()
+  name = substr($0, 3)
+  sub(/  .*/, "", name)
+  $0 = substr($0, 3 + length(name))
+}
+{ sub(/^ +/, ""); text = text (text == "" ? "" : " ") $0 }
 END { finish() }

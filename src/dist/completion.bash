@@ -1,29 +1,29 @@
-# Completes the commands of synod, and the ids of the replicas in its configuration.
+# Completes the commands of synod, their flags, and the ids of the replicas in its configuration.
 _synod() {
-  local word=${COMP_WORDS[COMP_CWORD]} home configuration
+  local word=${COMP_WORDS[COMP_CWORD]} home configuration table entry takes=
+  # NAME:WORD,WORD, for each command. A word is a flag, N for the id of a replica, or FILE.
+  IFS=' ' read -ra table <<<'@COMMANDS@'
+  for entry in "${table[@]}"; do
+    [ "${entry%%:*}" != "${COMP_WORDS[1]}" ] || takes=${entry#*:}
+  done
   COMPREPLY=()
   if [ "$COMP_CWORD" -eq 1 ]; then
-    mapfile -t COMPREPLY < <(compgen -W '@COMMANDS@ --help --version' -- "$word")
-    return
+    mapfile -t COMPREPLY < <(compgen -W "${table[*]%%:*} --help --version" -- "$word")
+  elif [ "${COMP_WORDS[1]}" = help ]; then
+    mapfile -t COMPREPLY < <(compgen -W "${table[*]%%:*} environment" -- "$word")
+  elif [[ $word == -* ]]; then
+    mapfile -t COMPREPLY < <(compgen -W "${takes//,/ }" -- "$word")
+  elif [[ $takes == *FILE,* ]]; then
+    compopt -o default
+  elif [[ $takes == *N,* ]]; then
+    home=$(dirname "$(dirname "$(readlink -f "$(type -P "${COMP_WORDS[0]}")")")")
+    configuration=${SYNOD_CONF:-$home/conf/synod.conf}
+    # Digits only, so that no text of the file is ever run.
+    mapfile -t COMPREPLY < <(
+      sed 's/#.*//; s|//.*||' "$configuration" 2>/dev/null |
+        grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$' |
+        grep -- "^${word//[^0-9]/x}"
+    )
   fi
-  case ${COMP_WORDS[1]} in
-    start | join | stop | restart | kill | pause | resume | logs | metrics | reload | replica)
-      home=$(dirname "$(dirname "$(readlink -f "$(type -P "${COMP_WORDS[0]}")")")")
-      configuration=${SYNOD_CONF:-$home/conf/synod.conf}
-      # Digits only, so that no text of the file is ever run.
-      mapfile -t COMPREPLY < <(
-        sed 's/#.*//; s|//.*||' "$configuration" 2>/dev/null |
-          grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$' |
-          grep -- "^${word//[^0-9]/x}"
-      )
-      ;;
-    restore | recover)
-      local options='--until --until-slot --cluster-id'
-      [ "${COMP_WORDS[1]}" = restore ] || options='--to --from --no-backups --dry-run'
-      [[ $word != -* ]] || mapfile -t COMPREPLY < <(compgen -W "--above $options" -- "$word")
-      compopt -o default 2>/dev/null || true
-      ;;
-    backups | migrate | check | export | certificates) compopt -o default ;;
-  esac
 }
 complete -F _synod synod

@@ -1,26 +1,29 @@
 #compdef synod
-# Completes the commands of synod, and the ids of the replicas in its configuration.
-local -a subcommands ids flags
-local configuration
-if (( CURRENT == 2 )); then
-  subcommands=(
+# Completes the commands of synod, their flags, and the ids of the replicas in its configuration.
+local -a table subcommands ids flags
+local configuration entry takes tab=$'\t'
+# NAME:WORD,WORD, a tab, and a description. A word is a flag, N for the id of a replica, or FILE.
+table=(
 @COMMANDS@
-  )
+)
+for entry in $table; do
+  subcommands+=("${entry%%:*}:${entry#*$tab}")
+  [[ ${entry%%:*} != "$words[2]" ]] || takes=${${entry#*:}%%$tab*}
+done
+if (( CURRENT == 2 )); then
   _describe command subcommands
-  return
+elif [[ $words[2] == help ]]; then
+  subcommands+=(environment)
+  _describe command subcommands
+elif [[ $words[CURRENT] == -* ]]; then
+  flags=(${(M)${(s:,:)takes}:#--*})
+  compadd -a flags
+elif [[ $takes == *FILE,* ]]; then
+  _files
+elif [[ $takes == *N,* ]]; then
+  configuration=${SYNOD_CONF:-${$(whence -p $words[1]):A:h:h}/conf/synod.conf}
+  # Digits only, so that no text of the file is ever run.
+  ids=(${(f)"$(sed 's/#.*//; s|//.*||' $configuration 2>/dev/null |
+    grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$')"})
+  compadd -a ids
 fi
-case $words[2] in
-  start|join|stop|restart|kill|pause|resume|logs|metrics|reload|replica)
-    configuration=${SYNOD_CONF:-${$(whence -p $words[1]):A:h:h}/conf/synod.conf}
-    # Digits only, so that no text of the file is ever run.
-    ids=(${(f)"$(sed 's/#.*//; s|//.*||' $configuration 2>/dev/null |
-      grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$')"})
-    compadd -a ids
-    ;;
-  restore|recover)
-    flags=(--above --until --until-slot --cluster-id)
-    [[ $words[2] == restore ]] || flags=(--above --to --from --no-backups --dry-run)
-    if [[ $words[CURRENT] == -* ]]; then compadd -a flags; else _files; fi
-    ;;
-  backups|migrate|check|export|certificates) _files ;;
-esac

@@ -35,7 +35,7 @@ final class ShellCompletionTest {
     String script =
         ". \"$0\"; COMP_WORDS=(synod stop ''); COMP_CWORD=2; _synod; echo \"${COMPREPLY[*]}\"";
 
-    assertEquals("1 2 13\n", run(directory, "bash", "-c", script, DIST + "/completion.bash"));
+    assertEquals("1 2 13\n", run(directory, "bash", "-c", script, completion(directory, "bash")));
   }
 
   @Test
@@ -43,7 +43,7 @@ final class ShellCompletionTest {
     Tools.need("zsh", "zsh");
     String script = "compadd() { echo ${(P)2}; }; words=(synod stop ''); CURRENT=3; . \"$0\"";
 
-    assertEquals("1 2 13\n", run(directory, "zsh", "-fc", script, DIST + "/completion.zsh"));
+    assertEquals("1 2 13\n", run(directory, "zsh", "-fc", script, completion(directory, "zsh")));
   }
 
   @Test
@@ -52,7 +52,7 @@ final class ShellCompletionTest {
     String script =
         ". \"$0\"; COMP_WORDS=(synod recover --a); COMP_CWORD=2; _synod; echo \"${COMPREPLY[*]}\"";
 
-    assertEquals("--above\n", run(directory, "bash", "-c", script, DIST + "/completion.bash"));
+    assertEquals("--above\n", run(directory, "bash", "-c", script, completion(directory, "bash")));
   }
 
   @Test
@@ -61,8 +61,22 @@ final class ShellCompletionTest {
     String script = "compadd() { echo ${(P)2}; }; words=(synod restore -); CURRENT=3; . \"$0\"";
 
     assertEquals(
-        "--above --until --until-slot --cluster-id\n",
-        run(directory, "zsh", "-fc", script, DIST + "/completion.zsh"));
+        "--until --until-slot --above --cluster-id\n",
+        run(directory, "zsh", "-fc", script, completion(directory, "zsh")));
+  }
+
+  /** Fills the table of commands into a template, as {@code build.sh} does. */
+  private static String completion(Path directory, String shell) throws Exception {
+    String table = DIST + "/../tools/src/main/resources/synod/tools/launcher/help.txt";
+    String words = run(directory, "awk", "-v", "as=words", "-f", DIST + "/commands.awk", table);
+    String commands =
+        shell.equals("bash")
+            ? words.replaceAll("\t.*\n", " ")
+            : words.replace("'", "'\\''").replaceAll(".+", "'$0'");
+    String template = Files.readString(DIST.resolve("completion." + shell));
+    return Files.writeString(
+            directory.resolve("completion"), template.replace("@COMMANDS@", commands))
+        .toString();
   }
 
   private static String run(Path directory, String... command) throws Exception {

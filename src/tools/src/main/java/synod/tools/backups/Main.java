@@ -13,6 +13,7 @@ import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.Times;
 import synod.base.StoreException;
 import synod.store.HeapTooSmall;
+import synod.tools.console.shell.CommandTable;
 
 /**
  * {@code backups DIR [OPTION...]}. Without options it lists and verifies; with them it searches.
@@ -24,7 +25,7 @@ public final class Main {
   private static final int INCOMPLETE = 1;
   private static final int WRONG_USE = 2;
   private static final int CANNOT_READ = 3;
-  private static final String USAGE = "backups DIR " + Query.USAGE;
+  private static final String USAGE = CommandTable.synopsis("backups");
 
   private Main() {}
 

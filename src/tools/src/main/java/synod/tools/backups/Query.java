@@ -25,9 +25,6 @@ record Query(
     Optional<Times.Typed> since,
     Optional<Times.Typed> until) {
 
-  static final String USAGE =
-      "[--command NAME] " + KeySelection.USAGE + " [--deleted] [--since TIME] [--until TIME]";
-
   /** The log has these as a command of its own, without arguments. */
   static final String SET_USER = "acl setuser";
 

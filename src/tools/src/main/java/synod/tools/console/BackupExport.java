@@ -17,6 +17,7 @@ import synod.client.Endpoint;
 import synod.store.HeapTooSmall;
 import synod.tools.console.keys.KeySelection;
 import synod.tools.console.shell.Command;
+import synod.tools.console.shell.CommandTable;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.transfer.BackupKeys;
@@ -30,8 +31,7 @@ import synod.tools.console.transfer.ExportCommand;
 public final class BackupExport {
   private static final int NOT_WRITTEN = 1;
   private static final int WRONG_USE = 2;
-  private static final String USAGE =
-      "export FILE BACKUP " + Target.USAGE + " " + KeySelection.USAGE;
+  private static final String USAGE = CommandTable.synopsis("export");
 
   private BackupExport() {}
 

@@ -1,9 +1,6 @@
 package synod.tools.launcher;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +16,12 @@ import synod.client.Endpoint;
 import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.storage.FileKind;
+import synod.tools.console.shell.CommandTable;
 import synod.tools.offline.Surroundings;
 
 /**
- * The commands of {@code run-cluster.sh} and of {@code java -jar target/synod.jar}. The file {@code
- * help.txt} describes them.
+ * The commands of {@code run-cluster.sh} and of {@code java -jar target/synod.jar}. {@link
+ * CommandTable} describes them.
  */
 public final class Main {
   private static final String START_SECONDS = "60";
@@ -107,7 +105,7 @@ public final class Main {
       case "resume" -> replicas().resume(first);
       case "logs" -> logs(first);
       case "clean" -> clean(arguments);
-      case "help", "-h", "--help" -> help();
+      case "help", "-h", "--help" -> help(first);
       case "version", "--version" -> System.out.println(installation.version());
       // For the build of the container image.
       case "archives" -> new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(serving);
@@ -133,9 +131,8 @@ public final class Main {
         }
         yield exitCode;
       }
-      case "train", "top", "explain", "history", "costs", "metrics", "import" ->
-          console(command, arguments);
-      case "config", "cache" -> console(command, arguments);
+      // For the archive of classes.
+      case "train" -> console(command, arguments);
       case "reload" ->
           arguments.size() == 2 && arguments.get(0).equals("--pid")
               ? reloadBySignal(arguments.get(1))
@@ -162,18 +159,12 @@ public final class Main {
         if (Installation.isCalledByScript()) {
           System.setOut(System.err); // the script reads the command line from the standard output
         }
-        if (arguments.size() != 1) {
-          throw usage("which replica? usage: %s replica N");
-        }
+        require(arguments.size() == 1, "which replica?", command);
         new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(serving);
         yield programs.replica(arguments.get(0), out);
       }
       case "restore" -> {
-        if (arguments.isEmpty()) {
-          throw usage(
-              "which backup? usage: %s restore BACKUP [N] [--until TIME | --until-slot N]"
-                  + " [--above TOKEN] [--cluster-id ID]");
-        }
+        require(!arguments.isEmpty(), "which backup?", command);
         yield StandardStreams.run(
             arguments,
             0,
@@ -186,24 +177,24 @@ public final class Main {
       case "recover" -> programs.recover(StandardStreams.refuse(arguments));
       case "migrate" -> StandardStreams.run(arguments, 0, programs::migrate);
       case "certificates" -> {
-        if (arguments.isEmpty()) {
-          throw usage("which directory? usage: %s certificates DIR [NAME...]");
-        }
+        require(!arguments.isEmpty(), "which directory?", command);
         yield programs.certificates(StandardStreams.refuse(arguments));
       }
       case "check" -> {
-        if (arguments.size() != 1) {
-          throw usage("which history? usage: %s check FILE");
-        }
+        require(arguments.size() == 1, "which history?", command);
         yield simulator(programs, "synod.tools.check.Main", arguments);
       }
       case "simulate" -> simulator(programs, "synod.tools.sim.Main", arguments);
       case "compare" -> simulator(programs, "synod.tools.sim.CompareMain", arguments);
-      default ->
-          throw usage(
-              "there is no command '"
-                  + command
-                  + "': '%s help' names them all; 'exec' runs those of the console");
+      default -> {
+        if (Target.takesUrl(command)) {
+          yield console(command, arguments);
+        }
+        throw usage(
+            "there is no command '"
+                + command
+                + "': '%s help' names them all; 'exec' runs those of the console");
+      }
     };
   }
 
@@ -218,6 +209,12 @@ public final class Main {
     Processes.signal("HUP", Processes.replica(pid));
     System.out.println("the replica reads its file again; its log says what has changed");
     return 0;
+  }
+
+  private void require(boolean isRight, String problem, String command) throws Refused {
+    if (!isRight) {
+      throw usage(problem + " usage: %s " + CommandTable.synopsis(command));
+    }
   }
 
   private Refused usage(String format) {
@@ -273,9 +270,7 @@ public final class Main {
 
   private void join(List<String> arguments) throws Refused, IOException {
     List<String> wanted = arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).toList();
-    if (wanted.isEmpty()) {
-      throw usage("which replica joins? usage: %s join N...");
-    }
+    require(!wanted.isEmpty(), "which replica joins?", "join");
     installation.environment().put(Settings.JOIN, "true");
     start(arguments);
     Replicas replicas = replicas();
@@ -310,8 +305,9 @@ public final class Main {
     Clean clean = new Clean(installation.run());
     if (arguments.isEmpty()) {
       clean.requireConsent(Terminal.person());
-    } else if (!arguments.equals(List.of(Clean.YES))) {
-      throw usage("clean deletes the data of all replicas; usage: %s clean [--yes]");
+    } else {
+      require(
+          arguments.equals(List.of(Clean.YES)), "clean deletes the data of all replicas;", "clean");
     }
     Replicas.stopAll(installation);
     DataInUse.refuseAny(installation.run());
@@ -339,17 +335,13 @@ public final class Main {
     Logs.tail(installation.log(id), 0, LOG_LINES).forEach(System.out::println);
   }
 
-  private void help() throws IOException {
-    try (InputStream text = Main.class.getResourceAsStream("help.txt")) {
-      if (text != null) {
-        System.out.print(
-            new String(text.readAllBytes(), UTF_8)
-                .replace("run-cluster.sh", installation.scriptName())
-                .replace("target/synod.jar", installation.jarName())
-                .replace("(conf/synod.conf)", "(" + installation.configuration() + ")")
-                .replace("(run)", "(" + installation.run() + ")"));
-      }
-    }
+  private void help(String command) {
+    System.out.print(
+        CommandTable.help(command)
+            .replace("run-cluster.sh", installation.scriptName())
+            .replace("target/synod.jar", installation.jarName())
+            .replace("(conf/synod.conf)", "(" + installation.configuration() + ")")
+            .replace("(run)", "(" + installation.run() + ")"));
   }
 
   /** Starts all replicas, then does commands on the standard input, or opens the console. */

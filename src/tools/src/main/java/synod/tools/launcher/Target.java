@@ -3,12 +3,12 @@ package synod.tools.launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import synod.client.Endpoint;
 import synod.config.Settings;
 import synod.paxos.Epoch;
+import synod.tools.console.shell.CommandTable;
 
 /** The replicas that a console talks to: those at a URL, or those of the configuration file. */
 final class Target {
@@ -17,16 +17,12 @@ final class Target {
 
   private static final String OPTION = "--url";
 
-  /** Commands whose own arguments are never URLs, so that one there needs no option. */
-  private static final Set<String> WITHOUT_ARGUMENTS =
-      Set.of("console", "status", "top", "bench", "metrics");
-
-  /** Commands that need no replica on this machine. */
-  private static final Set<String> OTHERS =
-      Set.of(
-          "exec", "explain", "history", "costs", "import", "export", "config", "cache", "reload");
-
   private Target() {}
+
+  /** Whether the console runs this command, so that it needs no replica on this machine. */
+  static boolean takesUrl(String command) {
+    return CommandTable.synopsis(command).contains(OPTION);
+  }
 
   /**
    * Takes the URL off a command line.
@@ -38,13 +34,14 @@ final class Target {
   static Optional<String> takeUrl(List<String> line, String otherwise) throws Refused {
     Optional<String> given = takeOption(line);
     String command = line.isEmpty() ? "" : line.get(0);
-    if (given.isEmpty() && line.size() > 1 && WITHOUT_ARGUMENTS.contains(command)) {
+    boolean takesBareUrl = CommandTable.synopsis(command).contains("[" + OPTION + "]");
+    if (given.isEmpty() && takesBareUrl) {
       given = line.stream().filter(one -> one.contains(":")).findFirst();
       given.ifPresent(line::remove);
     }
     if (given.isPresent() && line.isEmpty()) {
       line.add("console");
-    } else if (!WITHOUT_ARGUMENTS.contains(command) && !OTHERS.contains(command)) {
+    } else if (!takesUrl(command)) {
       if (given.isPresent() || line.stream().anyMatch(Endpoint::isUrl)) {
         throw new Refused(
             Refused.WRONG_USE,

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import synod.config.BadSettings;
 import synod.paxos.ReplicaId;
 import synod.storage.BackupRestore;
+import synod.tools.console.shell.CommandTable;
 import synod.tools.offline.Surroundings;
 
 /**
@@ -29,9 +30,7 @@ record Arguments(
     boolean isDryRun) {
   static final String NO_BACKUPS = "--no-backups";
 
-  private static final String USAGE =
-      "usage: recover [N] [DIRECTORY...] [--to DIR | --from DIR] [--above TOKEN]"
-          + " [--no-backups] [--dry-run]";
+  private static final String USAGE = CommandTable.synopsis("recover");
 
   static Arguments parse(List<String> arguments, Surroundings around) throws BadSettings {
     List<String> rest = new ArrayList<>(arguments);
@@ -82,6 +81,6 @@ record Arguments(
   }
 
   private static BadSettings wrong(String why) {
-    return new BadSettings(List.of(why + "; " + USAGE));
+    return new BadSettings(List.of(why + "; usage: " + USAGE));
   }
 }

@@ -13,6 +13,7 @@ import synod.base.UserText;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.BackupRestore.Known;
+import synod.tools.console.shell.CommandTable;
 import synod.tools.offline.Surroundings;
 
 /**
@@ -31,8 +32,7 @@ record Arguments(
     OptionalLong clusterId) {
   static final String CLUSTER_ID = "--cluster-id";
 
-  private static final String USAGE =
-      "restore BACKUP [REPLICA] " + Target.USAGE + " [--above TOKEN] [--cluster-id ID]";
+  private static final String USAGE = CommandTable.synopsis("restore");
 
   static Arguments parse(List<String> arguments, Settings settings, Surroundings around)
       throws WrongUse {

@@ -17,9 +17,6 @@ import synod.base.UserText;
 public record KeySelection(Bytes start, boolean isOneName, Optional<Integer> database) {
   public static final KeySelection ALL = new KeySelection(Bytes.EMPTY, false, Optional.empty());
 
-  /** The options that {@link #of} takes. */
-  public static final String USAGE = "[--key KEY | --prefix PREFIX] [--database N]";
-
   /** Takes its options from the command line. */
   public static KeySelection of(Options options) throws WrongUse {
     Optional<String> key = options.text("--key");
