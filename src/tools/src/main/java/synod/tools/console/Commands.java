@@ -152,15 +152,10 @@ public final class Commands {
   /** Runs one line. Returns false and prints the reason if it fails. */
   public boolean run(String line) {
     String stripped = line.stripTrailing();
-    if (!stripped.endsWith(" " + JSON)) {
-      return runCommand(line);
-    }
-    screen.beginJson();
-    try {
-      return runCommand(stripped.substring(0, stripped.length() - JSON.length()));
-    } finally {
-      screen.endJson();
-    }
+    return stripped.endsWith(" " + JSON)
+        ? runAsJson(
+            () -> RawText.parseWords(stripped.substring(0, stripped.length() - JSON.length())))
+        : runCommand(() -> RawText.parseWords(line));
   }
 
   /** Runs the lines of a script up to {@code exit}. Returns false if one of them fails. */
@@ -200,19 +195,18 @@ public final class Commands {
   /** Runs a command whose arguments are known, as from a command line. */
   boolean run(List<String> arguments) {
     boolean isJson = arguments.size() > 1 && arguments.get(arguments.size() - 1).equals(JSON);
-    if (!isJson) {
-      return runCommand(() -> arguments);
-    }
+    return isJson
+        ? runAsJson(() -> arguments.subList(0, arguments.size() - 1))
+        : runCommand(() -> arguments);
+  }
+
+  private boolean runAsJson(Line line) {
     screen.beginJson();
     try {
-      return runCommand(() -> arguments.subList(0, arguments.size() - 1));
+      return runCommand(line);
     } finally {
       screen.endJson();
     }
-  }
-
-  private boolean runCommand(String line) {
-    return runCommand(() -> RawText.parseWords(line));
   }
 
   private interface Line {

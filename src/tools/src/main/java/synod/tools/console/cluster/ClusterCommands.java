@@ -3,7 +3,6 @@ package synod.tools.console.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -227,14 +226,8 @@ public final class ClusterCommands {
 
   private static void tell(Address replica, List<String> silent, String... arguments)
       throws Command.Failed {
-    Map<Integer, RespReply> replies = Poll.ask(List.of(replica), LINK_TIMEOUT_MS, arguments);
-    if (replies.isEmpty()) {
+    if (Poll.ask(replica, LINK_TIMEOUT_MS, arguments).orFail() instanceof RespReply.Nil) {
       silent.add(String.valueOf(replica.id()));
-    }
-    for (RespReply reply : replies.values()) {
-      if (reply instanceof RespReply.Failure failure) {
-        throw new Command.Failed(failure.message());
-      }
     }
   }
 

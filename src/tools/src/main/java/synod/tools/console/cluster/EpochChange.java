@@ -140,8 +140,7 @@ final class EpochChange {
   }
 
   private static RespReply ask(Address replica, List<String> arguments) {
-    return Poll.ask(List.of(replica), QUESTION_TIMEOUT_MS, arguments.toArray(String[]::new))
-        .getOrDefault(replica.id(), new RespReply.Nil());
+    return Poll.ask(replica, QUESTION_TIMEOUT_MS, arguments.toArray(String[]::new));
   }
 
   private RespReply makeAt(Address replica, List<String> arguments) throws Command.Failed {

@@ -36,9 +36,7 @@ final class MetricsCommand {
     }
     Map<String, StringBuilder> metrics = new LinkedHashMap<>();
     for (RespReply reply : replies.values()) {
-      if (reply instanceof RespReply.Failure failure) {
-        throw new Command.Failed(failure.message());
-      }
+      reply.orFail();
       add(reply.text(), metrics);
     }
     metrics.values().forEach(lines -> screen.print(lines.toString().stripTrailing()));

@@ -10,7 +10,6 @@ import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
-import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
@@ -105,10 +104,7 @@ public final class RepairCommand {
     if (incarnation.isEmpty()) {
       throw new Command.Failed("replica " + replica.id() + " does not answer: start it first");
     }
-    RespReply reply = Poll.ask(List.of(replica), TIMEOUT_MS, "SYNOD", "REPAIR").get(replica.id());
-    if (reply instanceof RespReply.Failure failure) {
-      throw new Command.Failed(failure.message());
-    }
+    Poll.ask(replica, TIMEOUT_MS, "SYNOD", "REPAIR").orFail();
     await(
         replica,
         END_SECONDS,

@@ -3,7 +3,6 @@ package synod.tools.console.cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -106,10 +105,8 @@ public final class RollingRestart {
 
   /** Empty if the replica has caught up and votes. */
   private static Optional<String> whyNotVoting(Address replica) {
-    Map<Integer, RespReply> replies =
-        Poll.ask(List.of(replica), TIMEOUT_MS, "SYNOD", "READY", "VOTER");
-    RespReply reply = replies.get(replica.id());
-    if (reply == null) {
+    RespReply reply = Poll.ask(replica, TIMEOUT_MS, "SYNOD", "READY", "VOTER");
+    if (reply instanceof RespReply.Nil) {
       return Optional.of("it does not answer");
     }
     return reply instanceof RespReply.Failure failure

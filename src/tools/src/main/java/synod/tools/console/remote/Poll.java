@@ -41,7 +41,8 @@ public final class Poll {
     return inParallel(addresses, address -> ask(address, timeoutMs, arguments));
   }
 
-  private static RespReply ask(Address replica, int timeoutMs, String... arguments) {
+  /** Asks one replica. Returns {@link RespReply.Nil} if it does not answer in time. */
+  public static RespReply ask(Address replica, int timeoutMs, String... arguments) {
     try (RespConnection connection = new RespConnection(replica, timeoutMs)) {
       return connection.call(List.of(arguments));
     } catch (IOException e) {

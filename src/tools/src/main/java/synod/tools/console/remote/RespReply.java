@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import synod.base.UserText;
 import synod.client.ErrorCode;
+import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
 
 /** A reply in RESP2. */
@@ -38,6 +39,14 @@ public sealed interface RespReply {
 
   /** An array. */
   record Items(List<RespReply> items) implements RespReply {}
+
+  /** Fails with the message of an error, and returns any other reply. */
+  default RespReply orFail() throws Command.Failed {
+    if (this instanceof Failure failure) {
+      throw new Command.Failed(failure.message());
+    }
+    return this;
+  }
 
   /** The decoded text of a string. */
   default String text() {

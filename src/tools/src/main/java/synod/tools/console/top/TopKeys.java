@@ -219,9 +219,7 @@ final class TopKeys implements AutoCloseable {
     if (reply == null) {
       throw new Command.Failed("replica " + replica + " does not answer");
     }
-    if (reply instanceof RespReply.Failure failure) {
-      throw new Command.Failed(failure.message());
-    }
+    reply.orFail();
   }
 
   /** Completes the actions that were begun, and ends the load. */

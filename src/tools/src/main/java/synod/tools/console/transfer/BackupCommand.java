@@ -181,8 +181,7 @@ public final class BackupCommand {
   }
 
   private static RespReply ask(Address replica, String subcommand) {
-    return Poll.ask(List.of(replica), CONFIRM_TIMEOUT_MS, "SYNOD", subcommand)
-        .getOrDefault(replica.id(), new RespReply.Nil());
+    return Poll.ask(replica, CONFIRM_TIMEOUT_MS, "SYNOD", subcommand);
   }
 
   // ---------------------------------------------------------------- the file
@@ -209,13 +208,10 @@ public final class BackupCommand {
   private static Optional<ReplicaFields> fetch(Address replica, Path file) throws Command.Failed {
     try (RespConnection connection = new RespConnection(replica, 0)) {
       RespReply offer = connection.call(List.of("SYNOD", "BACKUP"));
-      if (offer instanceof RespReply.Failure failure) {
-        if (failure.is(ErrorCode.NOPERM)) {
-          return Optional.empty();
-        }
-        throw new Command.Failed(failure.message());
+      if (offer instanceof RespReply.Failure failure && failure.is(ErrorCode.NOPERM)) {
+        return Optional.empty();
       }
-      ReplicaFields fields = new ReplicaFields(replica.id(), offer.fields());
+      ReplicaFields fields = new ReplicaFields(replica.id(), offer.orFail().fields());
       connection.setTimeout(PIECE_TIMEOUT_MS);
       save(connection, fields, file);
       return Optional.of(fields);
