@@ -15,7 +15,6 @@ import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.config.BadSettings;
 import synod.config.Settings;
-import synod.storage.FileKind;
 import synod.tools.console.shell.CommandTable;
 import synod.tools.offline.Surroundings;
 
@@ -50,32 +49,20 @@ public final class Main {
   }
 
   public static void main(String[] commandLine) {
-    int exitCode;
     try {
-      exitCode = new Main().run(commandLine);
+      System.exit(new Main().run(commandLine));
     } catch (Refused e) {
-      System.err.println(
-          Installation.find().name()
-              + ": "
-              + UserText.inLine(Endpoint.hidePasswords(String.valueOf(e.getMessage()))));
-      exitCode = e.exitCode();
+      end(e.exitCode(), Endpoint.hidePasswords(String.valueOf(e.getMessage())));
     } catch (StoreException e) {
-      System.err.println(
-          Installation.find().name() + ": " + UserText.inLine(String.valueOf(e.getMessage())));
-      exitCode = Refused.FAILED;
+      end(Refused.FAILED, String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      System.err.println(Installation.find().name() + ": " + UserText.inLine(e.toString()));
-      exitCode = Refused.FAILED;
+      end(Refused.FAILED, e.toString());
     }
-    System.exit(exitCode);
   }
 
-  /** Before the advice to stop the replicas: an import needs them. */
-  private static void refuseRdbFile(String file) throws Refused {
-    Optional<String> refusal = FileKind.refusalAsBackup(Path.of(file));
-    if (refusal.isPresent()) {
-      throw new Refused(Refused.CANNOT_RESTORE, refusal.get());
-    }
+  private static void end(int exitCode, String why) {
+    System.err.println(Installation.find().name() + ": " + UserText.inLine(why));
+    System.exit(exitCode);
   }
 
   private int run(String[] commandLine) throws Refused, IOException {
@@ -165,13 +152,7 @@ public final class Main {
       }
       case "restore" -> {
         require(!arguments.isEmpty(), "which backup?", command);
-        yield StandardStreams.run(
-            arguments,
-            0,
-            given -> {
-              refuseRdbFile(given.get(0));
-              return programs.restore(given);
-            });
+        yield StandardStreams.run(arguments, 0, programs::restore);
       }
       case "backups" -> StandardStreams.run(arguments, 0, programs::backups);
       case "recover" -> programs.recover(StandardStreams.refuse(arguments));

@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import synod.storage.FileKind;
 import synod.tools.offline.RunningReplicas;
 
 /** The commands that run in a JVM of their own, in the foreground. */
@@ -62,6 +65,11 @@ record Programs(Installation installation) {
   }
 
   int restore(List<String> arguments) throws Refused, IOException {
+    // Before the advice to stop the replicas: an RDB file is imported, which needs them.
+    Optional<String> refusal = FileKind.refusalAsBackup(Path.of(arguments.get(0)));
+    if (refusal.isPresent()) {
+      throw new Refused(Refused.CANNOT_RESTORE, refusal.get());
+    }
     Closeable lock = installation.lockData();
     try (lock) {
       needNoReplica(
@@ -69,10 +77,9 @@ record Programs(Installation installation) {
               + installation.run().resolve("data")
               + ", unless configured otherwise). "
               + RunningReplicas.FOR_ONE_DISK);
-      List<String> options =
-          withConfiguration(installation.classPath(), "synod.tools.restore.Main", arguments);
-      options.add(options.indexOf("-cp"), EXPLAINS_FULL_HEAP);
-      int exitCode = Jvm.run(installation, options);
+      List<String> options = large();
+      options.add(EXPLAINS_FULL_HEAP);
+      int exitCode = run(options, "synod.tools.restore.Main", configured(arguments));
       if (exitCode == 0) {
         new Clean(installation.run()).protect();
         System.out.println(installation.howToStart());
@@ -85,10 +92,7 @@ record Programs(Installation installation) {
     Closeable lock = installation.lockData();
     try (lock) {
       needNoReplica("");
-      int exitCode =
-          Jvm.run(
-              installation,
-              withConfiguration(installation.classPath(), "synod.tools.recover.Main", arguments));
+      int exitCode = run(large(), "synod.tools.recover.Main", configured(arguments));
       if (exitCode == 0 && !arguments.contains("--dry-run")) {
         new Clean(installation.run()).protect();
       }
@@ -102,14 +106,6 @@ record Programs(Installation installation) {
           Refused.FAILED,
           "replicas run: stop them first ('" + installation.name() + " stop')" + then);
     }
-  }
-
-  private List<String> withConfiguration(String classPath, String program, List<String> arguments) {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
-    options.addAll(Jvm.userOptions(installation));
-    options.addAll(List.of("-cp", classPath, program, installation.configuration().toString()));
-    options.addAll(arguments);
-    return options;
   }
 
   /** Only this command needs RocksDB, so only this command fetches it. */
@@ -130,8 +126,7 @@ record Programs(Installation installation) {
     try (lock) {
       String classPath = installation.classPath() + File.pathSeparator + libraries.resolve("*");
       Path program = installation.home().resolve("src/migrate/RocksTables.java");
-      int exitCode =
-          Jvm.run(installation, withConfiguration(classPath, program.toString(), arguments));
+      int exitCode = run(large(), classPath, program.toString(), configured(arguments));
       if (exitCode == 0) {
         System.out.println(
             "'"
@@ -187,35 +182,17 @@ record Programs(Installation installation) {
 
   /** Writes the keys of a backup. */
   int export(List<String> arguments) throws IOException {
-    return withAllKeys("synod.tools.console.BackupExport", arguments);
+    return run(large(EXPLAINS_FULL_HEAP), "synod.tools.console.BackupExport", arguments);
   }
 
   /** Lists, verifies or searches a backup directory. */
   int backups(List<String> arguments) throws IOException {
-    return withAllKeys("synod.tools.backups.Main", arguments);
-  }
-
-  /** Runs a program that has all keys in memory, and so may take the heap of a replica. */
-  private int withAllKeys(String program, List<String> arguments) throws IOException {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
-    options.add(EXPLAINS_FULL_HEAP);
-    options.addAll(Jvm.userOptions(installation));
-    options.addAll(List.of("-cp", installation.classPath(), program));
-    options.addAll(arguments);
-    return Jvm.run(installation, options);
+    return run(large(EXPLAINS_FULL_HEAP), "synod.tools.backups.Main", arguments);
   }
 
   /** The configuration may be one that cannot start yet, since its hosts need certificates. */
   int certificates(List<String> arguments) throws IOException {
-    List<String> options = new ArrayList<>(SMALL);
-    options.addAll(
-        List.of(
-            "-cp",
-            installation.classPath(),
-            "synod.tools.certificates.Main",
-            installation.configuration().toString()));
-    options.addAll(arguments);
-    return Jvm.run(installation, options);
+    return run(SMALL, "synod.tools.certificates.Main", configured(arguments));
   }
 
   /** No replica has the simulator's jar on its class path. */
@@ -226,9 +203,31 @@ record Programs(Installation installation) {
           Refused.WRONG_USE,
           "there is no " + jar + ": run 'mvn package', or copy target/lib with its directories");
     }
-    List<String> options = new ArrayList<>(SMALL);
-    options.addAll(List.of("-cp", jar + File.pathSeparator + installation.classPath(), program));
-    options.addAll(arguments);
-    return Jvm.run(installation, options);
+    return run(SMALL, jar + File.pathSeparator + installation.classPath(), program, arguments);
+  }
+
+  /** For a program that has all keys in memory, and so may take the heap of a replica. */
+  private List<String> large(String... defaults) {
+    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
+    options.addAll(List.of(defaults));
+    options.addAll(Jvm.userOptions(installation));
+    return options;
+  }
+
+  private List<String> configured(List<String> arguments) {
+    String file = installation.configuration().toString();
+    return Stream.concat(Stream.of(file), arguments.stream()).toList();
+  }
+
+  private int run(List<String> options, String program, List<String> arguments) throws IOException {
+    return run(options, installation.classPath(), program, arguments);
+  }
+
+  private int run(List<String> options, String classPath, String program, List<String> arguments)
+      throws IOException {
+    List<String> line = new ArrayList<>(options);
+    line.addAll(List.of("-cp", classPath, program));
+    line.addAll(arguments);
+    return Jvm.run(installation, line);
   }
 }
