@@ -134,15 +134,35 @@ class OperatorPagesIT {
   @Test
   void theImageRunsAndIsRestoredInAContainerAndInPods() throws IOException, InterruptedException {
     Tools.need("prometheus-node-exporter", "prometheus-node-exporter");
+    buildImage();
+    type("image.sh");
+  }
+
+  /** The second tag keeps it out of the profile "full", which the class belongs to. */
+  @Test
+  @Tag("soak")
+  @Tag("variant")
+  void theServicesOfTheComposeFilesServe() throws IOException, InterruptedException {
+    Tools.need("docker-compose", "docker-compose");
+    Tools.need("jq", "jq");
+    Tools.need("busybox", "busybox");
+    for (Path file : OperatorPages.files(HOME.resolve("docs/compose"))) {
+      Path parsed = shared.resolve(file.getFileName() + ".json");
+      run("docker-compose", "-f", file, "config", "--format=json", "-o", parsed).assertSuccess();
+    }
+    buildImage();
+    type("compose.sh");
+  }
+
+  private static void buildImage() throws IOException, InterruptedException {
     Ended built =
         run(
             HOME.resolve("src/dist/image/build.sh"),
             shared.resolve("dist/synod-" + VERSION + ".tar.gz"),
-            Files.createDirectory(shared.resolve("image"))
+            Files.createDirectories(shared.resolve("image"))
                 .resolve("synod-" + VERSION + "-image.tar"));
     assumeTrue(built.exitCode() != CANNOT_MAKE_AN_IMAGE, built.output());
     built.assertSuccess();
-    type("image.sh");
   }
 
   /** A JVM writes its warnings to standard output, as it does this log. */

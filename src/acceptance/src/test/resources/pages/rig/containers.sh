@@ -48,6 +48,7 @@ docker() {
   local name=container address=$own mounts=() variables=() program=synod mode=$1 line=("$@")
   shift
   case $mode in
+    compose) compose "$@"; return ;;
     load)
       mkdir -p $image/root $volumes
       tar -C $image -xf "$2"
@@ -84,12 +85,12 @@ docker() {
   esac
 }
 
-# Prints the text below a line of the manifest that ends with a bar.
+# Prints the text below a line of the manifest that ends with a bar: block HEAD [OCCURRENCE]
 block() {
-  awk -v head="$1 |" '
+  awk -v head="$1 |" -v left="${2:-1}" '
     found && !indent { match($0, /^ */); indent = RLENGTH }
     found { match($0, /^ */); if ($0 != "" && RLENGTH < indent) exit; print substr($0, indent + 1) }
-    { line = $0; sub(/^ */, "", line); if (line == head) found = 1 }' $manifest
+    { line = $0; sub(/^ */, "", line); if (line == head && !--left) found = 1 }' $manifest
 }
 
 in_pod() {
@@ -102,7 +103,7 @@ in_pod() {
     esac
   done < <(sed -n 's/.*{ name: \(.*\), mountPath: \([^ ,]*\) }/\1 \2/p' $manifest)
   mapfile -t variables < <(
-    sed -n 's/$(NAMESPACE)/shop/; s/.*{ name: \(.*\), value: \(.*\) }/\1=\2/p' $manifest
+    sed -n 's/"//g; s/$(NAMESPACE)/shop/; s/.*{ name: \(.*\), value: \(.*\) }/\1=\2/p' $manifest
     grep -B1 secretKeyRef $manifest | sed -n "s#.*- name: \(.*\)#\1=$(cat $volumes/password)#p"
   )
   variables+=("${pod_variables[@]}")

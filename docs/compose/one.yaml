@@ -1,0 +1,30 @@
+# One replica of Synod in the place of a Redis: see operate/compose.md.
+services:
+  redis:
+    image: synod:0.3.0
+    pull_policy: never # 'docker load' brings the image
+    entrypoint: [sh, -c, 'printf %s "$$SETTINGS" >"$$SYNOD_CONF" && exec synod "$$@"', synod]
+    command: [replica, "1"]
+    environment:
+      SYNOD_CONF: /tmp/synod.conf
+      SETTINGS: |
+        replicas = [
+          { id = 1, host = 127.0.0.1, artery-port = 2551, link-port = 2561, client-port = 6379, announce.host = redis }
+        ]
+        listen.client-host = 0.0.0.0
+        # As with the image of Redis, clients need no password.
+        insecure = true
+    ports: ["127.0.0.1:6379:6379"]
+    volumes: ["synod:/var/lib/synod"]
+    # The heap follows this limit. Keys may take 266 MiB.
+    mem_limit: 1g
+    healthcheck:
+      test: [CMD, synod-ready, 127.0.0.1, "6379"]
+      interval: 5s
+      start_period: 2m
+    # A graceful stop writes the state to disk, for at most 25 s.
+    stop_grace_period: 40s
+    restart: unless-stopped
+
+volumes:
+  synod:
