@@ -1,5 +1,39 @@
 # Five replicas of Synod, in any namespace: operate/kubernetes.md has the commands around this file.
 # Adapt the name of the image, the size of the volumes, and the memory.
+# src/dist/manifest.sh makes this file from the Helm chart.
+---
+# Only replicas reach the ports of replicas.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: synod
+  labels: { app.kubernetes.io/name: synod }
+spec:
+  podSelector:
+    matchLabels: { app.kubernetes.io/name: synod }
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - port: 7001
+        - port: 9100
+    - ports:
+        - port: 2561
+        - port: 2551
+      from:
+        - podSelector:
+            matchLabels: { app.kubernetes.io/name: synod }
+---
+# A pod is evicted, by a drain or for an update, only while all others are ready.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: synod
+  labels: { app.kubernetes.io/name: synod }
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app.kubernetes.io/name: synod }
+---
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -25,7 +59,7 @@ data:
     # From the secret synod-certificates.
     tls.certificates = "/etc/synod-certificates"
 
-    # Of the heap that SYNOD_JAVA_OPTS sets below: 409 MiB for keys.
+    # Of the heap that SYNOD_JAVA_OPTS sets.
     store.max-memory = 40 %
 
     # Each pod keeps a copy. Four snapshots a day, and the log between them, have to fit its volume.
@@ -69,38 +103,6 @@ spec:
   ports:
     - { name: clients, port: 7001 }
 ---
-# A pod is evicted, by a drain or by scripts/restart-pods.sh, only while all others are ready.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: synod
-  labels: { app.kubernetes.io/name: synod }
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: { app.kubernetes.io/name: synod }
----
-# Only replicas reach the ports of replicas.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: synod
-  labels: { app.kubernetes.io/name: synod }
-spec:
-  podSelector:
-    matchLabels: { app.kubernetes.io/name: synod }
-  policyTypes: [Ingress]
-  ingress:
-    - ports:
-        - port: 7001
-        - port: 9100
-    - ports:
-        - port: 2561
-        - port: 2551
-      from:
-        - podSelector:
-            matchLabels: { app.kubernetes.io/name: synod }
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -114,7 +116,7 @@ spec:
   # One replica alone never gets ready, so none waits for another.
   podManagementPolicy: Parallel
   # With Parallel, a rolling update would delete a pod while another one is down, whatever the
-  # disruption budget says. scripts/restart-pods.sh evicts the pods instead.
+  # disruption budget says. The chart's job, or scripts/restart-pods.sh, evicts the pods instead.
   updateStrategy: { type: OnDelete }
   selector:
     matchLabels: { app.kubernetes.io/name: synod }
@@ -128,16 +130,17 @@ spec:
     spec:
       # Other Services would add variables whose names begin with SYNOD_.
       enableServiceLinks: false
-      automountServiceAccountToken: false
-      # A graceful stop writes the state to disk, for at most 25 s.
-      terminationGracePeriodSeconds: 40
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      automountServiceAccountToken: false
+      # A leader hands over within 20 s. A graceful stop then writes the state, for at most 25 s.
+      terminationGracePeriodSeconds: 60
       affinity:
         podAntiAffinity:
           # Each replica has a node of its own, as far as there are enough.
@@ -168,13 +171,27 @@ spec:
               grep -q "{ id = $SYNOD_ID," "$SYNOD_CONF" ||
                 export SYNOD_JOIN=true SYNOD_CONF=/etc/synod/newcomer.conf
               exec synod replica "$SYNOD_ID"
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - |
+                    # A leader hands over before it stops, so that no client waits for an election. Pods restart in
+                    # the order of their numbers, so the first other voter is the most likely to stay.
+                    [ -z "${HOLD:-}" ] || exit 0
+                    successor=$(timeout 10 synod exec members | awk -v self="${HOSTNAME##*-}" '
+                      $1 == self && $3 == "*" { leads = 1 }
+                      $2 == "voter" && $3 == "yes" && !first { first = $1 }
+                      END { if (leads) print first }')
+                    [ -z "$successor" ] || timeout 10 synod exec "lead $successor"
           env:
             - { name: SYNOD_CONF, value: /etc/synod/synod.conf }
-            - { name: SYNOD_JAVA_OPTS, value: -Xmx1g }
             - name: NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
-            # Change it here if the cluster has another domain than cluster.local.
             - { name: SYNOD_DOMAIN, value: synod.$(NAMESPACE).svc.cluster.local }
+            - { name: SYNOD_JAVA_OPTS, value: "-Xmx1g" }
             # The first password of the user 'default'; with the second, the console logs in.
             - name: SYNOD_REQUIREPASS
               valueFrom: { secretKeyRef: { name: synod, key: password } }
@@ -186,8 +203,11 @@ spec:
             - { name: artery, containerPort: 2551 }
           # Twice the heap. The rest is for the JVM, buffers, the page cache and the console.
           resources:
-            requests: { cpu: 500m, memory: 2Gi }
-            limits: { memory: 2Gi }
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 500m
+              memory: 2Gi
           # Loading a large state takes its time.
           startupProbe:
             tcpSocket: { port: clients }
@@ -241,7 +261,9 @@ spec:
         - name: configuration
           configMap: { name: synod }
         - name: certificates
-          secret: { secretName: synod-certificates, defaultMode: 0440 }
+          secret:
+            secretName: synod-certificates
+            defaultMode: 0440
         - name: tmp
           emptyDir: { sizeLimit: 16Mi }
   volumeClaimTemplates:

@@ -66,6 +66,11 @@ repack() (
   cd .. && rm -r jar entries
 )
 
+pack() {
+  tar -C "$dist" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner \
+    --format=gnu -cf - "$1" | gzip -1n
+}
+
 archive() {
   mkdir -p "$root/bin" "$root/lib/sim"
   cp run-cluster.sh "$root/bin/synod"
@@ -87,8 +92,16 @@ archive() {
   fill src/dist/completion.zsh "$dist/commands" >"$share/zsh/site-functions/_synod"
 
   normalize "$root" "$root/bin/synod"
-  tar -C "$dist" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner \
-    --format=gnu -cf - "$name" | gzip -1n >"$dist/$name.tar.gz"
+  pack "$name" >"$dist/$name.tar.gz"
+}
+
+# A packaged chart is an archive of its directory, so the build needs no Helm.
+chart() {
+  cp -R src/dist/chart "$dist/synod"
+  sed -E "s/^(version|appVersion): .*/\1: $version/" src/dist/chart/Chart.yaml >"$dist/synod/Chart.yaml"
+  normalize "$dist/synod" "$dist/synod"
+  pack synod >"$dist/$name-chart.tgz"
+  rm -r "$dist/synod"
 }
 
 # The same files, where Debian has them.
@@ -131,6 +144,7 @@ package() {
 rm -rf "$dist"
 mkdir -p "$dist"
 archive
+chart
 if command -v dpkg-deb >/dev/null; then
   package
 else

@@ -30,6 +30,10 @@ prometheus-node-exporter $(sed -n 's/^ *- \(--.*\)/\1/p' $manifest) >/tmp/export
 await scrape $own 'synod_keys{.*} 1'
 await has_snapshot $volumes/synod-1-backups
 
+# What a pod runs before it stops.
+hands_over() { [[ $(kubectl exec synod-$1 -- sh -c "$(block - 2)") == *"replica $2 leads"* ]]; }
+await eval 'hands_over 2 1 || hands_over 1 2'
+
 typed {{kubernetes.md#upgrade-and-settings: backup}} {{kubernetes.md#upgrade-and-settings: finish}}
 typed {{kubernetes.md#backup-and-restore: backup .. cat}}
 kubectl exec synod-1 -- synod exec 'put greeting mistake'

@@ -88,6 +88,17 @@ class KubernetesTest {
     assertEquals(ports, all("[ {]port: (\\d+)"));
   }
 
+  /** Kubernetes refuses to change these, and finds the volumes by these names. */
+  @Test
+  void theStatefulSetStillFitsThatOfReleasedManifests() {
+    assertEquals("synod", only("kind: StatefulSet\nmetadata:\n  name: (.*)"));
+    assertEquals("synod", only("serviceName: (.*)"));
+    assertEquals("{ app.kubernetes.io/name: synod }", only("matchLabels: (.*)"));
+    assertEquals("Parallel", only("podManagementPolicy: (.*)"));
+    assertEquals(Set.of("data", "backups"), all("- metadata:\n +name: (.*)"));
+    assertEquals(Set.of("4Gi", "8Gi"), all("storage: (\\w+)"));
+  }
+
   @Test
   void certificatesAreWhereTheSecretIsMounted() throws BadSettings {
     assertEquals(
@@ -98,7 +109,7 @@ class KubernetesTest {
   /** The manual asks for 1 GiB with the default share, and the JVM needs room beside the heap. */
   @Test
   void theHeapFitsTheKeysAndThePod() {
-    int heap = Integer.parseInt(only("SYNOD_JAVA_OPTS, value: -Xmx(\\d+)g"));
+    int heap = Integer.parseInt(only("SYNOD_JAVA_OPTS, value: \"-Xmx(\\d+)g"));
     int share = Integer.parseInt(only("store.max-memory = (\\d+) %"));
 
     assertTrue(heap * 1024 * (100 - 2 * share) / 100 >= 200, "the state, copies of it, and queues");
@@ -177,6 +188,9 @@ class KubernetesTest {
             .matcher(read("pom.xml"));
     assertTrue(version.find());
     assertEquals("synod:" + version.group(1), only("image: (synod\\S+)"));
+    for (String file : List.of("docs/compose/one.yaml", "docs/compose/three.yaml")) {
+      assertTrue(read(file).contains("image: synod:" + version.group(1) + "\n"), file);
+    }
     String user = only("runAsUser: (\\d+)");
     assertTrue(read("src/dist/image/build.sh").contains("\"User\": \"" + user + ":" + user));
   }

@@ -1,0 +1,30 @@
+# Refuses values that would harm the cluster, before Helm changes anything. SETTINGS has the new
+# configuration, and the file SYNOD_CONF the present one.
+set -eu
+
+refuse() {
+  printf '%s\n' "$@" 'Nothing was changed.' >&2
+  exit 1
+}
+
+initial_members() { grep -c '{ id = [0-9]*,' "$1"; }
+
+new=$(mktemp)
+printf '%s\n' "$SETTINGS" >"$new"
+SYNOD_CONF=$new synod exec help >/dev/null || refuse 'Synod cannot start with these settings.'
+
+[ -e "$SYNOD_CONF" ] || exit 0
+initial=$(initial_members "$SYNOD_CONF")
+[ "$(initial_members "$new")" = "$initial" ] ||
+  refuse "This cluster began with $initial replicas: set initialReplicas to $initial."
+
+if ! members=$(synod exec members); then
+  # An upgrade may be what repairs the cluster, so only the loss of pods is refused.
+  pods=$(cat "${SYNOD_CONF%/*}/pods" 2>/dev/null) || pods=$initial
+  [ "$REPLICAS" -ge "$pods" ] || refuse "The members are unknown, so all $pods pods have to stay."
+  exit 0
+fi
+surplus=$(echo "$members" | awk -v last="$REPLICAS" '/^ *[0-9]+ / && $1 > last { printf " %s", $1 }')
+[ -z "$surplus" ] ||
+  refuse "With replicas=$REPLICAS, the members$surplus would lose their pods. Remove them first:" \
+    "  kubectl -n $NAMESPACE exec $NAME-1 -- synod exec 'member remove$surplus'"

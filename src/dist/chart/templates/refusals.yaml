@@ -1,0 +1,12 @@
+{{- /* Mistakes in the values that values.schema.json cannot explain. */}}
+{{- $name := include "synod.name" . }}
+{{- /* Kubernetes appends 11 characters to the name, for a label of at most 63. */}}
+{{- if not (regexMatch "^[a-z][-a-z0-9]{0,51}$" $name) }}
+{{- fail (printf "the name %s must begin with a letter, and have no dot and at most 52 characters" $name) }}
+{{- end }}
+{{- if and .Values.tls.existingSecret .Values.tls.issuerRef }}
+{{- fail "set only one of tls.existingSecret and tls.issuerRef" }}
+{{- end }}
+{{- if and .Values.tls.perReplica (not .Values.tls.existingSecret) }}
+{{- fail "tls.perReplica needs tls.existingSecret" }}
+{{- end }}

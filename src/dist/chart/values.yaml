@@ -1,0 +1,79 @@
+# docs/operate/helm.md has the commands around these values.
+
+image:
+  # Where you have pushed synod-VERSION-image.tar.
+  repository: synod
+  # Empty: the version of the chart.
+  tag: ""
+  # The names of secrets for private registries.
+  pullSecrets: []
+
+# 1 to 9. Three survive the failure of one, and five that of two. A greater number adds members.
+# A smaller one is refused until you have removed them.
+replicas: 3
+
+# The number of replicas at the first start, which must not change. With 0, Helm reads it from the
+# cluster. 'helm template' cannot, so set it there before you change 'replicas'.
+initialReplicas: 0
+
+# More lines for synod.conf. They override those of the chart. All who may see the pods can read them.
+settings: ""
+
+password:
+  # A secret with the key 'password'. Empty: the installation makes one.
+  existingSecret: ""
+
+tls:
+  # Whether clients use TLS. Replicas always do.
+  clients: true
+  # More host names for a certificate that the chart or cert-manager makes.
+  extraNames: []
+  # An issuer of cert-manager, such as { name: company, kind: ClusterIssuer }.
+  issuerRef: {}
+  # A secret with ca.crt, tls.crt and tls.key. Without it and an issuer, the installation makes one.
+  existingSecret: ""
+  # true: that secret has the files of 'synod certificates' instead.
+  perReplica: false
+
+# Keys may take 40 % of the heap.
+javaOptions: -Xmx1g
+
+# Twice the heap. The rest is for the JVM, buffers, the page cache and the console.
+resources:
+  requests: { cpu: 500m, memory: 2Gi }
+  limits: { memory: 2Gi }
+
+# Kubernetes refuses to change these later. An empty class is the default one.
+volumes:
+  data: { size: 4Gi, storageClass: "" }
+  backups: { size: 8Gi, storageClass: "" }
+
+# preferred: pods share a node if there are too few. required: they wait for one of their own.
+antiAffinity: preferred
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podAnnotations: {}
+
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+
+clusterDomain: cluster.local
+
+metrics:
+  enabled: true
+  image: quay.io/prometheus/node-exporter:v1.8.2
+
+# The jobs that check new values, add members and restart pods.
+jobs:
+  enabled: true
+  # A job gives up after this time. The next upgrade goes on where it has stopped.
+  deadlineSeconds: 3600
+  kubectlImage: registry.k8s.io/kubectl:v1.34.0
+  # For example, to keep the sidecar of a service mesh out.
+  podAnnotations: {}
