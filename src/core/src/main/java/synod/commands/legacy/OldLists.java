@@ -58,7 +58,8 @@ final class OldLists {
 
   /** The index must be a number even if the list is missing. */
   private static void checkIndex(Arguments arguments, Database database) {
-    if (database.key(arguments.get(1)).type().isEmpty()) {
+    if (Decimal.parse(arguments.get(2)).isEmpty()
+        && database.key(arguments.get(1)).type().isEmpty()) {
       arguments.integer(2);
     }
   }
