@@ -64,10 +64,21 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
         open -> {
           List<RespReply> replies = open.callAll(commands);
           for (RespReply reply : replies) {
-            repeatIfPassing(reply);
+            if (mayPass(reply)) {
+              throw new Postponed(reply);
+            }
           }
           return replies;
         });
+  }
+
+  /** All replies were read. So the connection stays in use if the store takes no new one. */
+  private static final class Postponed extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Postponed(RespReply reply) {
+      super(reply.display());
+    }
   }
 
   @Override
@@ -111,7 +122,9 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
       try {
         return exchange.run(connection);
       } catch (IOException e) {
-        connection.close();
+        if (!(e instanceof Postponed)) {
+          connection.close();
+        }
         if (!await.pause()) {
           throw new Command.Failed(
               Thread.interrupted()
@@ -136,9 +149,11 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
 
   private void reconnect() {
     try {
-      connection = connect();
+      RespConnection next = connect();
+      connection.close();
+      connection = next;
     } catch (Command.Failed notYet) {
-      // The next attempt fails on the old connection, and waits again.
+      // The next attempt uses the old connection, or fails on it and waits again.
     }
   }
 
