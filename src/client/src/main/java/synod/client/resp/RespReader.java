@@ -22,6 +22,7 @@ public final class RespReader {
   private static final int SHOWN_CHARACTERS = 200;
 
   private final InputStream in;
+  private final int maxLine;
   private final int maxBytes;
   private long position;
 
@@ -84,7 +85,13 @@ public final class RespReader {
 
   /** {@code maxBytes}: the bound of a line, and of each string that {@link #read} returns. */
   public RespReader(InputStream in, int maxBytes) {
+    this(in, maxBytes, maxBytes);
+  }
+
+  /** The same with a bound of its own for a line. */
+  public RespReader(InputStream in, int maxLine, int maxBytes) {
     this.in = in;
+    this.maxLine = maxLine;
     this.maxBytes = maxBytes;
   }
 
@@ -165,7 +172,7 @@ public final class RespReader {
         expect('\n');
         break;
       }
-      if (line.length() == maxBytes) {
+      if (line.length() == maxLine) {
         throw new IOException("not the expected RESP: a line has no end");
       }
       line.append((char) next);

@@ -70,6 +70,14 @@ final class RespReaderTest {
   }
 
   @Test
+  void aLineMayHaveALowerBoundThanAString() throws IOException {
+    var reader = new RespReader(new ByteArrayInputStream(bytes("$5|hello|+hello|")), 4, MAX_BYTES);
+
+    assertEquals("<hello>", reader.read(AS_TEXT));
+    assertThrowsExactly(IOException.class, () -> reader.read(AS_TEXT));
+  }
+
+  @Test
   void aStringThatIsTooLongCanBeSkipped() throws IOException {
     String wire = "$13|thirteen long|";
     assertThrows(RespReader.LongString.class, () -> of(wire).read(AS_TEXT));

@@ -24,6 +24,8 @@ public final class RespConnection implements Closeable {
   private static final int CONNECT_TIMEOUT_MS = 1000;
   private static final int MAX_LENGTH = 64 << 20;
   private static final int PIPELINED_BYTES = 32 << 10;
+  private static final int MAX_LINE = 64 << 10;
+
   private static final RespReader.Values<RespReply> VALUES =
       new RespReader.Values<>(
           bytes -> new RespReply.Text(RawText.fromBytes(bytes)),
@@ -140,7 +142,7 @@ public final class RespConnection implements Closeable {
 
   /** Waits for the next reply, or the next message of a stream. */
   public RespReply read() throws IOException {
-    return new RespReader(in, MAX_LENGTH).read(VALUES);
+    return new RespReader(in, MAX_LINE, MAX_LENGTH).read(VALUES);
   }
 
   @Override
