@@ -62,6 +62,9 @@ final class Jvm {
             "-Dio.netty.jfr.enabled=false",
             // A search for leaks in Netty, by samples. It takes a thirtieth of a replica's time.
             "-Dio.netty.leakDetection.level=disabled",
+            // A checkout keeps the jars of earlier builds in lib, behind those that synod.jar
+            // names. Netty would do without epoll if it found two versions of its native code.
+            "-Dio.netty.native.detectNativeLibraryDuplicates=false",
             "-Dlogback.configurationFile=" + installation.home().resolve("conf/logback.xml"),
             "-Dsynod.logs=" + installation.run().resolve("logs"),
             "-Dsynod.called=" + installation.command()));
