@@ -1,5 +1,6 @@
 package synod.tools.sim;
 
+import synod.paxos.Envelope;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -88,6 +89,11 @@ final class CommandArguments {
             .map(part -> text(part, value))
             .collect(Collectors.joining(", ", value.getClass().getSimpleName() + "[", "]"))
         : value.toString().replaceAll(", work=\\w+|\\w+=|ReplicaId", "");
+  }
+
+  /** The sender, the receiver and the message. */
+  static String withRoute(Envelope<?> envelope) {
+    return envelope.from() + ">" + envelope.to() + " " + text(envelope.message());
   }
 
   private static String text(RecordComponent part, Object record) {

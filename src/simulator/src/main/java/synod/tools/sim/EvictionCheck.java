@@ -41,14 +41,6 @@ final class EvictionCheck implements Observer {
     }
   }
 
-  /** The limits of {@link LimitCheck}, in a log that has caches from its first slot on. */
-  static WorldSettings withCaches(WorldSettings settings) {
-    return LimitCheck.limited(settings)
-        .with(Knob.CACHES, 1)
-        .with(Knob.WAITERS, 0)
-        .with(Knob.MIXED, 0)
-        .with(Knob.SLOT, 0);
-  }
 
   private void watch(int database, String name) {
     watched.add(new DatabaseKey(database, Bytes.utf8(name)));

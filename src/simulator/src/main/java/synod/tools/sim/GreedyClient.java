@@ -84,7 +84,7 @@ final class GreedyClient {
 
   /** From half the largest command to twice its size. */
   private Command watchingMuch() {
-    int bytes = LimitCheck.COMMAND / 2 + random.nextInt(3 * LimitCheck.COMMAND / 2);
+    int bytes = WorldLimits.COMMAND / 2 + random.nextInt(3 * WorldLimits.COMMAND / 2);
     var watched = new Transaction.Watched(Bytes.of(new byte[bytes]), 0);
     return new Transaction(List.of(watched), List.of(), CallLimits.NONE);
   }

@@ -17,8 +17,7 @@ import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
 /**
- * The limits of a world with {@link Knob#MEMORY}. Its replicas differ in their capacities, its
- * links lose what is too large, and a {@link GreedyClient} sends what exceeds both.
+ * Checks a world with {@link WorldLimits}, which a {@link GreedyClient} tries to exceed.
  *
  * <ol>
  *   <li>I24: no slot makes the keys grow more than a sixth beyond the agreed limit. All replicas
@@ -28,61 +27,18 @@ import synod.store.tables.Tables;
  * </ol>
  */
 final class LimitCheck implements Observer {
-  /** The bytes of the largest command. */
-  static final int COMMAND = 2_000;
-
-  /** With the id of the command. */
-  private static final int CARRIED = COMMAND + 64;
 
   private final TreeMap<Long, Counted> slots = new TreeMap<>();
 
   private record Counted(long footprint, long keyBytes, long limit) {}
 
-  /** The model of the checker knows no request that is refused in part, or for its size. */
-  static WorldSettings limited(WorldSettings settings) {
-    return settings
-        .with(Knob.MEMORY, 200_000)
-        .with(Knob.PADDING, 0)
-        .with(Knob.COMPOSED, 0)
-        .with(Knob.QUEUES, 0)
-        .with(Knob.WORKERS, 0)
-        .with(Knob.UPGRADE, 0)
-        .with(Knob.ORDEAL, 0);
-  }
 
-  static Capacity capacity(WorldSettings settings, ReplicaId replica) {
-    if (!settings.is(Knob.MEMORY)) {
-      return Capacity.UNLIMITED;
-    }
-    long memory =
-        settings.get(Knob.MEMORY) * (1 + Math.floorMod(settings.seed() + replica.number(), 3));
-    return new Capacity(memory, memory * 5 / 2, COMMAND);
-  }
-
-  /** Whether a link of this world carries the message. */
-  static boolean carries(WorldSettings settings, Envelope<?> envelope) {
-    return !settings.is(Knob.MEMORY)
-        || commands(envelope.message()).stream().allMatch(some -> some.size() <= CARRIED);
-  }
-
-  private static List<Bytes> commands(Message message) {
-    if (message instanceof Message.Submit submit) {
-      return List.of(submit.commands());
-    } else if (message instanceof Message.Accept accept) {
-      return List.of(accept.batch().commands());
-    } else if (message instanceof Message.Promise promise) {
-      return promise.accepted().stream().map(one -> one.batch().commands()).toList();
-    }
-    return message instanceof Message.Learned learned
-        ? learned.batches().stream().map(Batch::commands).toList()
-        : List.of();
-  }
 
   @Override
   public void durable(SimulatedReplica at, Acceptance acceptance) {
     int size = acceptance.batch().commands().size();
     Invariant.check(
-        size <= CARRIED, "I25: %s has accepted %s bytes, which no link carries", at.self(), size);
+        size <= WorldLimits.CARRIED, "I25: %s has accepted %s bytes, which no link carries", at.self(), size);
   }
 
   @Override
@@ -131,7 +87,7 @@ final class LimitCheck implements Observer {
         world.alive().stream().filter(one -> world.epoch().ids().contains(one.self())).toList();
     for (SimulatedReplica at : members) {
       StoredCapacities stored = at.state().capacities();
-      Capacity own = capacity(world.settings(), at.self());
+      Capacity own = WorldLimits.capacity(world.settings(), at.self());
       boolean isKnown =
           at.state().level() < Level.APPLIED_LIMITS
               || stored.agreed().min(own).equals(stored.agreed());

@@ -164,7 +164,7 @@ final class LivenessCheck {
   /** An old copy that has lost no vote also goes into quarantine when the objection arrives. */
   private static boolean objects(List<SimulatedReplica> voters) {
     return voters.stream()
-        .anyMatch(one -> voters.stream().anyMatch(other -> VoterCheck.hasMetLaterLife(one, other)));
+        .anyMatch(one -> voters.stream().anyMatch(other -> one.hasMetLaterLife(other)));
   }
 
   /** Kills some replicas for good, as many as both quorums can spare or fewer. */

@@ -140,8 +140,8 @@ final class Network {
   }
 
   private void sendOut(Envelope<?> envelope, long number) {
-    if (chance(Knob.LOSS) || !LimitCheck.carries(settings, envelope)) {
-      world.log(() -> "lost: " + Transcript.text(envelope));
+    if (chance(Knob.LOSS) || !WorldLimits.carries(settings, envelope)) {
+      world.log(() -> "lost: " + CommandArguments.withRoute(envelope));
       world.publish(observer -> observer.lost(envelope, number));
       return;
     }

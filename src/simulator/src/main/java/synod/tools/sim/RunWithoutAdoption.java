@@ -52,46 +52,6 @@ final class RunWithoutAdoption {
         values.violation(), values.chosen.size(), values.ballots(), 0, 0, 0, false, Map.of());
   }
 
-  /** Reads its own client's command where a promise reports another value. */
-  record StubbornProposer(Role<Message.ToProposer> proposer, Supplier<Bytes> own)
-      implements Role<Message.ToProposer> {
-    @Override
-    public void start(long now, Outbox outbox) {
-      proposer.start(now, outbox);
-    }
-
-    @Override
-    public void tick(long now, Outbox outbox) {
-      proposer.tick(now, outbox);
-    }
-
-    @Override
-    public void receive(Envelope<Message.ToProposer> envelope, Outbox outbox) {
-      proposer.receive(
-          envelope.message() instanceof Message.Promise promise
-              ? new Envelope<>(envelope.from(), envelope.to(), misread(promise))
-              : envelope,
-          outbox);
-    }
-
-    private Message.Promise misread(Message.Promise promise) {
-      return new Message.Promise(
-          promise.ballot(),
-          promise.from(),
-          promise.accepted().stream().map(this::replaced).toList(),
-          promise.next(),
-          promise.chosen(),
-          promise.truncated());
-    }
-
-    private Acceptance replaced(Acceptance reported) {
-      Batch batch = reported.batch();
-      return new Acceptance(
-          reported.slot(),
-          reported.ballot(),
-          new Batch(batch.level(), batch.time(), batch.timeOfDay(), batch.run(), own.get()));
-    }
-  }
 
   /** Finds slots in which quorums have accepted two values. */
   private static final class ChosenValues implements Observer {

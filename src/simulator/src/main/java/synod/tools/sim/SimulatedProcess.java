@@ -84,7 +84,7 @@ final class SimulatedProcess {
     SessionId session = new SessionId(replica.self(), replica.disk().incarnation().number());
     var capacities =
         new Capacities(
-            LimitCheck.capacity(world.settings(), replica.self()),
+            WorldLimits.capacity(world.settings(), replica.self()),
             () -> replica.state().capacities());
     this.gateway = replica.roles().gateway(session, capacities);
     replica.state().observeWith(gateway.observer());

@@ -103,6 +103,11 @@ final class SimulatedReplica implements Storage.Listener, MemberView {
     return storage.disk();
   }
 
+  /** Whether it has met an incarnation that never wrote to the disk of {@code other}. */
+  boolean hasMetLaterLife(SimulatedReplica other) {
+    return disk().met(other.self()).filter(met -> !other.disk().wasUsedBy(met)).isPresent();
+  }
+
   State state() {
     return storage.state();
   }

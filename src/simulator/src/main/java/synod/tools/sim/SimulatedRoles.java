@@ -104,7 +104,7 @@ final class SimulatedRoles implements Environment {
   private Role<Message.ToProposer> noted(Proposer made) {
     proposerIncarnation++;
     return settings.get(Knob.WITHOUT_ADOPTION) == replica.self().number()
-        ? new RunWithoutAdoption.StubbornProposer(made, replica::submitted)
+        ? new StubbornProposer(made, replica::submitted)
         : made;
   }
 

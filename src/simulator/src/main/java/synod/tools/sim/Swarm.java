@@ -114,13 +114,13 @@ final class Swarm {
   static Script drawWithLimits(long seed) {
     Script script = new Swarm(seed).script(seed);
     return new Script(
-        LimitCheck.limited(script.settings().with(Knob.WAITERS, 0)), script.actions(), script.ms());
+        WorldLimits.limited(script.settings().with(Knob.WAITERS, 0)), script.actions(), script.ms());
   }
 
   /** The faults of this seed in a world whose caches are written beyond the limit of memory. */
   static Script drawWithCaches(long seed) {
     Script script = new Swarm(seed).script(seed);
-    return script.with(EvictionCheck.withCaches(script.settings()));
+    return script.with(WorldLimits.withCaches(script.settings()));
   }
 
   private Script script(long seed) {

@@ -35,7 +35,7 @@ final class Transcript implements Observer {
 
   @Override
   public void received(SimulatedReplica at, Envelope<?> envelope, long number) {
-    line(text(envelope));
+    line(CommandArguments.withRoute(envelope));
   }
 
   @Override
@@ -69,9 +69,6 @@ final class Transcript implements Observer {
     line(text.get());
   }
 
-  static String text(Envelope<?> envelope) {
-    return envelope.from() + ">" + envelope.to() + " " + CommandArguments.text(envelope.message());
-  }
 
   /** Different hosts give different reasons for a crash, so the reason is left out. */
   private static String text(Event event) {

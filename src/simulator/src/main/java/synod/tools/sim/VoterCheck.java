@@ -144,7 +144,7 @@ final class VoterCheck implements Observer {
   public void received(SimulatedReplica at, Envelope<?> envelope, long number) {
     if (envelope.message() instanceof Message.Hello hello) {
       SimulatedReplica asker = world.orElseThrow().replica(envelope.from());
-      if (isVoter(at) && hasMetLaterLife(at, asker)) {
+      if (isVoter(at) && at.hasMetLaterLife(asker)) {
         witnesses.add(new Witness(at.self(), hello.history().latest()));
       }
     } else if (envelope.message() instanceof Message.Met met
@@ -159,10 +159,6 @@ final class VoterCheck implements Observer {
     return status.is(DiskStatus.Kind.VOTING) || status.is(DiskStatus.Kind.RETURNING);
   }
 
-  /** Whether {@code one} has met an incarnation that never wrote to the disk of {@code other}. */
-  static boolean hasMetLaterLife(SimulatedReplica one, SimulatedReplica other) {
-    return one.disk().met(other.self()).filter(met -> !other.disk().wasUsedBy(met)).isPresent();
-  }
 
   private void hearsWitness(SimulatedReplica at, Message.Met met) {
     Optional.ofNullable(onOldCopies.get(at.self())).ifPresent(TreeMap::clear);
@@ -203,7 +199,7 @@ final class VoterCheck implements Observer {
       Invariant.check(
           excused.contains(at.self())
               || !isVoter(other)
-              || !hasMetLaterLife(other, at)
+              || !other.hasMetLaterLife(at)
               || questions.getOrDefault(other.self(), 0) >= LEAST_QUESTIONS,
           "I16: %s votes on an old copy, and has not waited for %s",
           at,

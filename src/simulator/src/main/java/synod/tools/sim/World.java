@@ -221,7 +221,7 @@ final class World {
 
   /** An old copy may vote for a while, and goes into quarantine when its witness answers. */
   private boolean isExposed(SimulatedReplica one) {
-    return voters().stream().anyMatch(peer -> VoterCheck.hasMetLaterLife(peer, one));
+    return voters().stream().anyMatch(peer -> peer.hasMetLaterLife(one));
   }
 
   /** The first replica that takes itself for the leader. */
