@@ -1,5 +1,6 @@
 package synod.backup;
 
+import synod.storage.SnapshotInput;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ final class Verifier {
 
   private void verify(StoredSnapshot snapshot) throws IOException {
     SnapshotAudit audit = new SnapshotAudit();
-    try (BackupReader.Input in = new BackupReader.Input(snapshot.file())) {
+    try (SnapshotInput in = new SnapshotInput(snapshot.file())) {
       for (var piece = in.next(); piece.isPresent(); piece = in.next()) {
         audit.accept(piece.get());
       }

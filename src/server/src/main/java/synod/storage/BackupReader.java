@@ -25,50 +25,6 @@ import synod.store.tables.Tables;
 public final class BackupReader {
   private BackupReader() {}
 
-  /** Reads the bytes of a backup piece by piece, and decompresses them if it is a gzip file. */
-  public static final class Input implements AutoCloseable {
-    private static final int PIECE_BYTES = 128 << 10;
-    private static final int MAGIC_BYTES = 2;
-
-    private InputStream in;
-    private boolean hasBegun;
-
-    public Input(Path file) throws IOException {
-      this.in = Files.newInputStream(file);
-    }
-
-    /**
-     * The next piece; empty at the end of the file.
-     *
-     * @throws MalformedException if a gzip file is damaged or cut
-     */
-    public Optional<Bytes> next() throws IOException {
-      try {
-        if (!hasBegun) {
-          hasBegun = true;
-          in = decompressed(in);
-        }
-        byte[] piece = in.readNBytes(PIECE_BYTES);
-        return piece.length == 0 ? Optional.empty() : Optional.of(Bytes.of(piece));
-      } catch (EOFException e) {
-        throw new MalformedException("it ends too early");
-      } catch (ZipException e) {
-        throw new MalformedException("it cannot be decompressed: " + e.getMessage());
-      }
-    }
-
-    private static InputStream decompressed(InputStream file) throws IOException {
-      PushbackInputStream whole = new PushbackInputStream(file, MAGIC_BYTES);
-      byte[] magic = whole.readNBytes(MAGIC_BYTES);
-      whole.unread(magic);
-      return FileKind.of(magic) == FileKind.GZIP ? new GZIPInputStream(whole, PIECE_BYTES) : whole;
-    }
-
-    @Override
-    public void close() throws IOException {
-      in.close();
-    }
-  }
 
   /** A state without a disk. */
   record InMemory(Tables tables) implements KvStateMachine.Storage {

@@ -39,10 +39,6 @@ record DirectoryCheck(
     boolean isNew,
     Optional<String> otherMembers,
     List<String> notes) {
-  /** The end of a message that names a better remedy first. */
-  static final String START_EMPTY =
-      "; or move the directory aside and start on an empty one: the replica then learns, and votes"
-          + " again after 'readmit'";
 
   static DirectoryCheck run(Path data, DataDirectory.Owner owner) {
     DirectorySwap.requireNotInterrupted(data);
@@ -79,7 +75,7 @@ record DirectoryCheck(
           data
               + " holds a store but no whole copy of its bounds: check the disk, and put back"
               + " fence.1 or fence.2 as it was when this replica ran last"
-              + START_EMPTY);
+              + DurableFiles.START_EMPTY);
     }
     // Without its store, a replica of a cluster must not begin that cluster's history again.
     boolean joins = last.clusterId() != 0 || last.owner().joins();
@@ -129,7 +125,7 @@ record DirectoryCheck(
   private static void requireNoStoreWithoutIdentity(Path data) {
     if (hasStore(data) || LogBounds.paths(data).stream().anyMatch(Files::exists)) {
       throw new StoreException(
-          data + " holds a store but no file named identity: put that file back" + START_EMPTY);
+          data + " holds a store but no file named identity: put that file back" + DurableFiles.START_EMPTY);
     }
   }
 
@@ -179,7 +175,7 @@ record DirectoryCheck(
           data
               + " holds the identity of one directory and the bounds of another: put back all of it"
               + " from one place"
-              + START_EMPTY);
+              + DurableFiles.START_EMPTY);
     }
   }
 }

@@ -77,7 +77,7 @@ final class DivergedDirectory {
 
   private static Divergence parse(Path file, String line) {
     if (!line.matches("\\d{1,18}( [1-9]\\d{0,8}){1,100}")) {
-      throw new StoreException(file + " is damaged: check the disk" + DirectoryCheck.START_EMPTY);
+      throw new StoreException(file + " is damaged: check the disk" + DurableFiles.START_EMPTY);
     }
     String[] numbers = line.split(" ", -1);
     return new Divergence(

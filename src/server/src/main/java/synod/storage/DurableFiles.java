@@ -28,6 +28,11 @@ import synod.base.StoreException;
  * directory are.
  */
 public final class DurableFiles {
+  /** The end of a message about damage that names a better remedy first. */
+  static final String START_EMPTY =
+      "; or move the directory aside and start on an empty one: the replica then learns, and votes"
+          + " again after 'readmit'";
+
   /** The message of a write to a full disk, in the language of this process. */
   private static final String NO_SPACE = writeToFullDevice();
 

@@ -133,7 +133,7 @@ final class DurableState implements KvStateMachine.Storage {
               + newest.path()
               + " is damaged. Check the disk. Put the whole data directory back from where it was"
               + " whole"
-              + DirectoryCheck.START_EMPTY,
+              + DurableFiles.START_EMPTY,
           e);
     }
   }

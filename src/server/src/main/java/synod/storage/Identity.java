@@ -272,7 +272,7 @@ record Identity(
         file
             + " is damaged: check the disk, and put the whole data directory back from where it was"
             + " whole"
-            + DirectoryCheck.START_EMPTY);
+            + DurableFiles.START_EMPTY);
   }
 
   private static String checksum(String lines) {

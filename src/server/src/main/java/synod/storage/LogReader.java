@@ -263,7 +263,7 @@ final class LogReader {
         "cannot open the log: "
             + reason
             + ". Check the disk. Put the whole data directory back from where it was whole"
-            + DirectoryCheck.START_EMPTY);
+            + DurableFiles.START_EMPTY);
   }
 
   private void readGroup(Segment segment, ByteBuffer records) {

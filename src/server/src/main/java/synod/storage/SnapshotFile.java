@@ -149,7 +149,7 @@ record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
   }
 
   private static void decompress(Path path, Consumer<Bytes> to) {
-    try (BackupReader.Input in = new BackupReader.Input(path)) {
+    try (SnapshotInput in = new SnapshotInput(path)) {
       for (Optional<Bytes> piece = in.next(); piece.isPresent(); piece = in.next()) {
         to.accept(piece.get());
       }

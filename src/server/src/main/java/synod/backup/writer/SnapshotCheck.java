@@ -1,5 +1,6 @@
 package synod.backup.writer;
 
+import synod.storage.SnapshotInput;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ final class SnapshotCheck {
   private final StoredSnapshot snapshot;
   private final Stamp stamp;
   private final SnapshotReader reader = SnapshotReader.checking();
-  private Optional<BackupReader.Input> input = Optional.empty();
+  private Optional<SnapshotInput> input = Optional.empty();
   private Optional<String> flaw = Optional.empty();
   private boolean isDone;
   private long read;
@@ -88,7 +89,7 @@ final class SnapshotCheck {
 
   private void readPiece() throws IOException {
     if (input.isEmpty()) {
-      input = Optional.of(new BackupReader.Input(snapshot.file()));
+      input = Optional.of(new SnapshotInput(snapshot.file()));
     }
     Optional<Bytes> piece = input.get().next();
     if (piece.isPresent()) {
@@ -106,7 +107,7 @@ final class SnapshotCheck {
   /** Closes the file. */
   void end() {
     isDone = true;
-    Optional<BackupReader.Input> closing = input;
+    Optional<SnapshotInput> closing = input;
     input = Optional.empty();
     try {
       if (closing.isPresent()) {
