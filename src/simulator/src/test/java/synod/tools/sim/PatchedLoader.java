@@ -42,8 +42,11 @@ final class PatchedLoader extends ClassLoader {
   @SuppressWarnings("unchecked")
   LongFunction<List<String>> seedRun(String run) {
     try {
-      Class<?> loaded = loadClass(run);
-      return (LongFunction<List<String>>) loaded.getConstructor().newInstance();
+      Object made =
+          run.endsWith(".txt")
+              ? loadClass(ScriptRun.class.getName()).getConstructor(String.class).newInstance(run)
+              : loadClass(run).getConstructor().newInstance();
+      return (LongFunction<List<String>>) made;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }

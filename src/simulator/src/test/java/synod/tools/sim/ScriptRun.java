@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /** Runs the first script of a file with any seed: what {@link Swarm} draws hardly ever. */
-abstract class ScriptRun implements LongFunction<List<String>> {
+public final class ScriptRun implements LongFunction<List<String>> {
   private final List<String> lines;
 
-  ScriptRun(String file) {
+  public ScriptRun(String file) {
     this.lines = Script.read(Path.of("src/simulator/src/test/resources/scripts", file)).lines();
   }
 
