@@ -7,7 +7,7 @@ import synod.script.ScriptFile;
 
 class PaxosScriptTest {
   static List<String> scripts() {
-    return ScriptFile.names("paxos-");
+    return ScriptFile.names("paxos");
   }
 
   @ParameterizedTest

@@ -7,7 +7,7 @@ import synod.script.ScriptFile;
 
 class RingScriptTest {
   static List<String> scripts() {
-    return ScriptFile.names("ring-");
+    return ScriptFile.names("ring");
   }
 
   @ParameterizedTest

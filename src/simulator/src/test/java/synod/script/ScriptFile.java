@@ -66,12 +66,11 @@ public final class ScriptFile {
     }
   }
 
-  /** The names of all scripts that begin so, sorted: for {@code @MethodSource}. */
-  public static List<String> names(String prefix) {
-    try (var files = Files.list(DIRECTORY)) {
+  /** The names of all scripts of a folder, sorted: for {@code @MethodSource}. */
+  public static List<String> names(String folder) {
+    try (var files = Files.list(DIRECTORY.resolve(folder))) {
       return files
-          .map(file -> String.valueOf(file.getFileName()))
-          .filter(name -> name.startsWith(prefix))
+          .map(file -> folder + "/" + file.getFileName())
           .sorted()
           .toList();
     } catch (IOException e) {

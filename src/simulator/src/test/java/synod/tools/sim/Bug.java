@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A bug that the simulator must catch, as a patch of the sources. A file of {@code
+ * A bug that the simulator must catch, as a patch of the sources. A file below {@code
  * src/simulator/src/test/resources/bugs} describes it:
  *
  * <pre>
@@ -65,8 +65,8 @@ record Bug(
 
   /** All bugs, in the order of their names. */
   static List<Bug> all() {
-    try (Stream<Path> files = Files.list(DIRECTORY)) {
-      return files.sorted().map(Bug::read).toList();
+    try (Stream<Path> files = Files.walk(DIRECTORY)) {
+      return files.filter(Files::isRegularFile).sorted().map(Bug::read).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -74,7 +74,7 @@ record Bug(
 
   private static Bug read(Path file) {
     try {
-      String name = file.getFileName().toString().replace(".txt", "");
+      String name = DIRECTORY.relativize(file).toString().replace(".txt", "");
       return parse(name, Files.readAllLines(file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -69,7 +69,7 @@ class ScriptTest {
   }
 
   static List<String> failedOnce() {
-    return ScriptFile.names("sim-");
+    return ScriptFile.names("sim");
   }
 
   @ParameterizedTest
