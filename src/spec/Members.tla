@@ -235,7 +235,7 @@ ChangesAreChosen ==
 \* that, and one of them can make a ballot above all, and get a new value chosen.
 CanGoOn == LET l == Longest(Up) IN Alive(Conf(l), Up)
 
-\* A leader begins a round of reads when no slot is open, and never once it has proposed a change.
+\* A leader confirms reads when no slot is open, and never once it has proposed a change.
 \* If a phase-2 quorum would confirm it now, it knows of all that was applied anywhere.
 Serves(b) ==
   LET mine == {a \in accepts : a.bal = b}

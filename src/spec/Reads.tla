@@ -15,16 +15,18 @@
 (* below that prefix; and as what it shows was chosen before it is         *)
 (* answered, no read that arrives later shows less.                        *)
 (*                                                                         *)
-(* One read is enough, as reads do nothing to each other, since rounds     *)
-(* begin here whether a read waits or not.  At which ballot it will arrive *)
-(* is decided at first, so that no other needs rounds.                     *)
+(* One read is enough, as reads do nothing to each other, since            *)
+(* confirmations begin here whether a read waits or not.  At which ballot  *)
+(* it will arrive is decided at first, so that no other needs              *)
+(* confirmations.                                                          *)
 (*                                                                         *)
-(* A read under a lease needs no round.  Of the lease it uses only that no *)
-(* higher ballot has finished phase 1, which Leases shows with clocks.     *)
+(* A read under a lease needs no confirmation.  Of the lease it uses only  *)
+(* that no higher ballot has finished phase 1, which Leases shows with     *)
+(* clocks.                                                                 *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC
 
-CONSTANTS Acceptor, Ballots, Slots, Rounds, Quorum1, Quorum2, Bug
+CONSTANTS Acceptor, Ballots, Slots, Confirmations, Quorum1, Quorum2, Bug
 
 Ballot == 1..Ballots
 Slot == 1..Slots
@@ -37,11 +39,11 @@ VARIABLES
   first,      \* by ballot: the first slot it proposes; all before it are applied at its replica
   duty,       \* by ballot: the last slot that phase 1 reported; the own no-op is after it
   last,       \* by ballot: the last slot proposed
-  round,      \* of the ballot at which the read arrives: [number, open, index]
+  confirmation,  \* of the ballot at which the read arrives: [number, open, index]
   confirmed,  \* {<<acceptor, number>>}
   read        \* [state, at, floor, index]
 
-vars == <<promised, accepted, promises, phase, first, duty, last, round, confirmed, read>>
+vars == <<promised, accepted, promises, phase, first, duty, last, confirmation, confirmed, read>>
 log == <<promised, accepted, promises, phase, first, duty, last>>
 
 ChosenAt(b, s) == Cardinality({a \in Acceptor : <<a, b, s>> \in accepted}) >= Quorum2
@@ -62,7 +64,7 @@ Promise(a, b) ==
   /\ phase[b] = "preparing"
   /\ promised' = [promised EXCEPT ![a] = b]
   /\ promises' = promises \cup {<<a, b, Max({0} \cup {x[3] : x \in {y \in accepted : y[1] = a}})>>}
-  /\ UNCHANGED <<accepted, phase, first, duty, last, round, confirmed, read>>
+  /\ UNCHANGED <<accepted, phase, first, duty, last, confirmation, confirmed, read>>
 
 \* The replica has applied some of what is chosen.
 Recover(b, ps, n) ==
@@ -75,7 +77,7 @@ Recover(b, ps, n) ==
   /\ last' = [last EXCEPT ![b] = n - 1]
   /\ duty' = [duty EXCEPT ![b] = Max({n - 1} \cup {p[3] : p \in ps})]
   /\ promises' = {p \in promises : p[2] # b} \* nobody needs these any more
-  /\ UNCHANGED <<promised, accepted, round, confirmed, read>>
+  /\ UNCHANGED <<promised, accepted, confirmation, confirmed, read>>
 
 Serves(b) == phase[b] = "leading" \/ (Bug = "beforeNoOp" /\ phase[b] = "proposing")
 
@@ -86,7 +88,7 @@ Propose(b) ==
   /\ last' = [last EXCEPT ![b] = @ + 1]
   /\ read' = IF read.state = "waiting" /\ read.at = b /\ Serves(b)
              THEN [read EXCEPT !.state = "riding", !.index = last[b] + 1] ELSE read
-  /\ UNCHANGED <<promised, accepted, promises, phase, first, duty, round, confirmed>>
+  /\ UNCHANGED <<promised, accepted, promises, phase, first, duty, confirmation, confirmed>>
 
 Accept(a, b, s) ==
   /\ phase[b] \in {"proposing", "leading"}
@@ -94,7 +96,7 @@ Accept(a, b, s) ==
   /\ promised[a] <= b
   /\ promised' = [promised EXCEPT ![a] = b]
   /\ accepted' = accepted \cup {<<a, b, s>>}
-  /\ UNCHANGED <<promises, phase, first, duty, last, round, confirmed, read>>
+  /\ UNCHANGED <<promises, phase, first, duty, last, confirmation, confirmed, read>>
 
 \* The own no-op is chosen, with all before it.
 Lead(b) ==
@@ -103,50 +105,54 @@ Lead(b) ==
   /\ \A s \in first[b]..(duty[b] + 1) : ChosenAt(b, s)
   /\ phase' = [phase EXCEPT ![b] = "leading"]
   /\ duty' = [duty EXCEPT ![b] = IF read.at = b THEN @ ELSE 0] \* only ByLease needs it
-  /\ UNCHANGED <<promised, accepted, promises, first, last, round, confirmed, read>>
+  /\ UNCHANGED <<promised, accepted, promises, first, last, confirmation, confirmed, read>>
 
 ----------------------------------------------------------------------------
 (* Reads *)
 
-\* It waits for the next round or slot. Before the end of phase 1 it waits too, which is as if it came
-\* then.
+\* It waits for the next confirmation or slot. Before the end of phase 1 it waits too, which is as
+\* if it came then.
 Arrive(b) ==
   /\ read.state = "none" /\ read.at = b
   /\ phase[b] # "preparing"
   /\ read' = [read EXCEPT
-       !.state = IF Bug = "roundBegunBefore" /\ round.open THEN "served" ELSE "waiting",
+       !.state = IF Bug = "confirmationBegunBefore" /\ confirmation.open
+                 THEN "served" ELSE "waiting",
        !.floor = Prefix]
-  /\ UNCHANGED <<log, round, confirmed>>
+  /\ UNCHANGED <<log, confirmation, confirmed>>
 
-\* One round at a time, for all reads that wait.
+\* One confirmation at a time, for all reads that wait.
 Begin(b) ==
   /\ read.at = b
   /\ Serves(b)
-  /\ ~round.open
-  /\ round.number < Rounds
-  /\ round' = [number |-> round.number + 1, open |-> TRUE, index |-> last[b]]
+  /\ ~confirmation.open
+  /\ confirmation.number < Confirmations
+  /\ confirmation' = [number |-> confirmation.number + 1, open |-> TRUE, index |-> last[b]]
   /\ read' = IF read.state = "waiting" THEN [read EXCEPT !.state = "served"] ELSE read
   /\ UNCHANGED <<log, confirmed>>
 
-\* All who have promised no higher ballot: that they hear of the round early only makes it worse.
+\* All who have promised no higher ballot: that they hear of the confirmation early only makes it
+\* worse.
 Confirming ==
-  {a \in Acceptor : round.open /\ promised[a] <= read.at /\ <<a, round.number>> \notin confirmed}
+  {a \in Acceptor :
+     confirmation.open /\ promised[a] <= read.at /\ <<a, confirmation.number>> \notin confirmed}
 
 Confirm ==
-  /\ confirmed' = confirmed \cup (Confirming \X {round.number})
-  /\ UNCHANGED <<log, round, read>>
+  /\ confirmed' = confirmed \cup (Confirming \X {confirmation.number})
+  /\ UNCHANGED <<log, confirmation, read>>
 
 Confirmers ==
   {a \in Acceptor :
-     \/ <<a, round.number>> \in confirmed
-     \/ Bug = "anyRound" /\ \E n \in 1..Rounds : <<a, n>> \in confirmed}
+     \/ <<a, confirmation.number>> \in confirmed
+     \/ Bug = "anyConfirmation" /\ \E n \in 1..Confirmations : <<a, n>> \in confirmed}
 
 Finish(b) ==
   /\ read.at = b
-  /\ round.open
+  /\ confirmation.open
   /\ Bug = "unconfirmed" \/ Cardinality(Confirmers) >= Quorum2
-  /\ round' = [round EXCEPT !.open = FALSE]
-  /\ read' = IF read.state = "served" THEN [read EXCEPT !.state = "told", !.index = round.index]
+  /\ confirmation' = [confirmation EXCEPT !.open = FALSE]
+  /\ read' = IF read.state = "served"
+             THEN [read EXCEPT !.state = "told", !.index = confirmation.index]
              ELSE read
   /\ UNCHANGED <<log, confirmed>>
 
@@ -156,7 +162,7 @@ Alight(b) ==
   /\ read.state = "riding"
   /\ ChosenAt(b, read.index)
   /\ read' = [read EXCEPT !.state = "told"]
-  /\ UNCHANGED <<log, round, confirmed>>
+  /\ UNCHANGED <<log, confirmation, confirmed>>
 
 \* Leases!Exclusive.
 MayHaveLease(b) ==
@@ -173,7 +179,7 @@ ByLease(b) ==
        !.state = "told",
        !.floor = Max({0} \cup {s \in 1..Prefix : \E c \in Ballot \ {b} : ChosenAt(c, s)}),
        !.index = IF phase[b] = "leading" THEN duty[b] + 1 ELSE first[b] - 1]
-  /\ UNCHANGED <<log, round, confirmed>>
+  /\ UNCHANGED <<log, confirmation, confirmed>>
 
 \* It rides on a slot that was proposed, and maybe accepted, before it came.
 BoardTooLate(b) ==
@@ -181,7 +187,7 @@ BoardTooLate(b) ==
   /\ read.at = b /\ read.state = "waiting"
   /\ Serves(b) /\ first[b] <= last[b]
   /\ read' = [read EXCEPT !.state = "riding", !.index = last[b]]
-  /\ UNCHANGED <<log, round, confirmed>>
+  /\ UNCHANGED <<log, confirmation, confirmed>>
 
 \* A follower that answers for itself has applied some of what is chosen.
 AnswerAtFollower ==
@@ -189,7 +195,7 @@ AnswerAtFollower ==
   /\ read.state = "none"
   /\ \E n \in 0..Prefix :
        read' = [read EXCEPT !.state = "told", !.floor = Prefix, !.index = n]
-  /\ UNCHANGED <<log, round, confirmed>>
+  /\ UNCHANGED <<log, confirmation, confirmed>>
 
 ----------------------------------------------------------------------------
 
@@ -201,7 +207,7 @@ Init ==
   /\ first = [b \in Ballot |-> 1]
   /\ duty = [b \in Ballot |-> 0]
   /\ last = [b \in Ballot |-> 0]
-  /\ round = [number |-> 0, open |-> FALSE, index |-> 0]
+  /\ confirmation = [number |-> 0, open |-> FALSE, index |-> 0]
   /\ confirmed = {}
   /\ \E b \in Ballot : read = [state |-> "none", at |-> b, floor |-> 0, index |-> 0]
 
@@ -215,7 +221,8 @@ Steps ==
   \/ AnswerAtFollower
 
 \* What only enables more is done at once: whoever may lead does, and whoever may confirm. Once the
-\* read has arrived the other ballots do nothing any more: they could only keep it from being served.
+\* read has arrived the other ballots do nothing any more: they could only keep it from being
+\* served.
 Next ==
   LET leads == {b \in Ballot : ENABLED Lead(b)} IN
   IF leads # {} THEN \E b \in leads : Lead(b)

@@ -37,10 +37,10 @@ class ClientsSpecTest {
   @CsvSource({
     "Reads, unconfirmed, Linearizable",
     "Reads, beforeNoOp, Linearizable",
-    "Reads, roundBegunBefore, Linearizable",
+    "Reads, confirmationBegunBefore, Linearizable",
     "Reads, rodeOnAnOpenSlot, Linearizable",
     "Reads, readAtFollower, Linearizable",
-    "Reads, anyRound, Linearizable",
+    "Reads, anyConfirmation, Linearizable",
     "Sessions, noDedup, OnceAtMost",
     "Sessions, retryAfterEnd, NothingAfterTheEnd",
     "Sessions, currentAnswer, OneAnswer",

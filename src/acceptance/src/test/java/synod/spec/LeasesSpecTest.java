@@ -63,7 +63,7 @@ class LeasesSpecTest {
 
   static Stream<Arguments> bugs() throws IOException {
     Model noRestart = oneTick().with("Restarts", 0);
-    Model noRounds = Model.of("Reads").with("Rounds", 0);
+    Model noConfirmations = Model.of("Reads").with("Confirmations", 0);
     return Stream.of(
         of(noRestart.withBug("countedFromTheAnswer"), "Exclusive"),
         of(oneTick().withBug("acceptorForgets"), "Exclusive"),
@@ -71,8 +71,8 @@ class LeasesSpecTest {
         of(noRestart.withBug("keptAtOwnPrepare"), "Exclusive"),
         of(threeBallots().withBug("releasedByAnyBallot"), "Exclusive"),
         of(Model.of("Leases").withBug("driftBeyondTheBound"), "Exclusive"),
-        of(noRounds.withBug("leaseOutlivesItsBallot"), "Linearizable"),
-        of(noRounds.withBug("leaseBeforeNoOp"), "Linearizable"));
+        of(noConfirmations.withBug("leaseOutlivesItsBallot"), "Linearizable"),
+        of(noConfirmations.withBug("leaseBeforeNoOp"), "Linearizable"));
   }
 
   @ParameterizedTest

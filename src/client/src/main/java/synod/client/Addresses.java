@@ -22,7 +22,7 @@ final class Addresses {
   /** In the order in which they are tried. The last one that was used is at the end. */
   private final List<String> first;
 
-  /** After each round through the first ones, one of these is tried. */
+  /** After each pass through the first ones, one of these is tried. */
   private final List<String> reserve = new ArrayList<>();
 
   /** So many of the first ones have been tried since an address has worked. */

@@ -30,7 +30,7 @@ final class RequestSender implements AutoCloseable {
   /** Of the timeout, one silent replica may use up a third. */
   private static final int PARTS = 3;
 
-  private static final int MAX_ROUNDS = 10;
+  private static final int MAX_PASSES = 10;
 
   /** Time enough for replicas that start together with the application. */
   private static final long UNREACHABLE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -249,9 +249,9 @@ final class RequestSender implements AutoCloseable {
 
   /** If no replica has answered in time, all may be slow. So they get twice as long. */
   private long stretched(long patience) {
-    int rounds = failures / addresses.count();
+    int passes = failures / addresses.count();
     return Math.min(
-        settings.silence().toNanos(), Math.min(silence, patience) << Math.min(rounds, MAX_ROUNDS));
+        settings.silence().toNanos(), Math.min(silence, patience) << Math.min(passes, MAX_PASSES));
   }
 
   private synchronized void end(String problem) {

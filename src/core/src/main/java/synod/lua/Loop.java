@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.lua.FunctionCode.Frame;
 
-/** The loops. Each round pays for the body and the condition when it enters the body. */
+/** The loops. Each iteration pays for the body and the condition when it enters the body. */
 abstract class Loop extends Statement {
   final Block body;
 
@@ -19,7 +19,7 @@ abstract class Loop extends Statement {
   }
 
   /** Walks the body, and goes on unless that has ended the loop. */
-  final Object round(Walk walk, Supplier<Object> again) {
+  final Object iteration(Walk walk, Supplier<Object> again) {
     return walk.then(
         body,
         result -> result == Walk.PROCEED ? again.get() : result == BREAK ? Walk.PROCEED : result);
@@ -46,7 +46,7 @@ abstract class Loop extends Statement {
 
     @Override
     Object walk(Walk walk) {
-      return walk.test(condition, () -> round(walk, () -> walk(walk)), () -> Walk.PROCEED);
+      return walk.test(condition, () -> iteration(walk, () -> walk(walk)), () -> Walk.PROCEED);
     }
   }
 
@@ -72,7 +72,7 @@ abstract class Loop extends Statement {
 
     @Override
     Object walk(Walk walk) {
-      return round(walk, () -> walk.test(condition, () -> Walk.PROCEED, () -> walk(walk)));
+      return iteration(walk, () -> walk.test(condition, () -> Walk.PROCEED, () -> walk(walk)));
     }
   }
 
@@ -133,7 +133,7 @@ abstract class Loop extends Statement {
     private Object walkFrom(double at, double limit, double step, Walk walk) {
       if (step > 0 ? at <= limit : limit <= at) {
         variable.set(walk.frame, at);
-        return round(walk, () -> walkFrom(at + step, limit, step, walk));
+        return iteration(walk, () -> walkFrom(at + step, limit, step, walk));
       }
       return Walk.PROCEED;
     }
@@ -205,7 +205,7 @@ abstract class Loop extends Statement {
       Object control = next(walk.frame, iterator, state, last);
       return control == Lua.NIL
           ? Walk.PROCEED
-          : round(walk, () -> walkFrom(iterator, state, control, walk));
+          : iteration(walk, () -> walkFrom(iterator, state, control, walk));
     }
   }
 }

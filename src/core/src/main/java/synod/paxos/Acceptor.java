@@ -216,7 +216,7 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
     }
     hear(confirm.ballot());
     leases.grant(confirm.ballot());
-    out.send(from, new Message.Confirmed(confirm.ballot(), confirm.round()));
+    out.send(from, new Message.Confirmed(confirm.ballot(), confirm.number()));
   }
 
   // ---------------------------------------------------------------- both

@@ -59,9 +59,10 @@ public sealed interface Event {
   /** The successor did not take over in time: it proposes again. */
   record GoesOn(Ballot ballot, ReplicaId successor) implements Event {}
 
+  /** A confirmation of reads begins. Programs read the names of this event and of its fields. */
   record ReadRound(Ballot ballot, long round, int reads) implements Event {}
 
-  /** These reads are answered when this slot is chosen, which confirms the ballot like a round. */
+  /** These reads are answered when this slot is chosen, which also confirms the ballot. */
   record ReadsRide(Ballot ballot, long slot, int reads) implements Event {}
 
   // acceptor

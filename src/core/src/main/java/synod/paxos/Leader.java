@@ -21,8 +21,8 @@ import synod.base.Bytes;
  * </ol>
  *
  * <p>A change of the members ends the {@link Epoch}. Once it is proposed, new or adopted, this
- * leader proposes nothing after it and begins no round of reads: another leader may already serve
- * the next epoch.
+ * leader proposes nothing after it and begins no confirmation of reads: another leader may already
+ * serve the next epoch.
  *
  * <p>An operator can move the leadership to another replica (Ongaro, Consensus: Bridging Theory and
  * Practice, 3.10). No command fails: waiting commands are proposed by the successor, or here if it
@@ -162,7 +162,8 @@ final class Leader {
 
   /**
    * A no-op proves that the disks of a quorum work, the leader's among them. Between two no-ops, a
-   * round as for reads proves that a quorum is alive, and shows the others that the leader is.
+   * confirmation as for reads proves that a quorum is alive, and shows the others that the leader
+   * is.
    */
   private void heartbeat(Outbox out) {
     if (window().openSlots() > 0 || isHandingOver() || ending) {
@@ -351,12 +352,12 @@ final class Leader {
   }
 
   /** An acceptor has confirmed the ballot. */
-  void confirmed(ReplicaId acceptor, long round, Outbox out) {
+  void confirmed(ReplicaId acceptor, long confirmation, Outbox out) {
     if (!serving) {
       return;
     }
-    lease.confirmed(acceptor, round);
-    boolean all = reads.confirmed(acceptor, round, state(), out);
+    lease.confirmed(acceptor, confirmation);
+    boolean all = reads.confirmed(acceptor, confirmation, state(), out);
     // While slots are open, only a chosen slot is progress: the disks may hang.
     lastProgress = all && window().openSlots() == 0 ? now : lastProgress;
   }

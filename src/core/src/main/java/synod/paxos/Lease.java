@@ -35,20 +35,20 @@ public final class Lease {
     /** The first accept of this slot has not left yet. */
     default void proposing(long slot) {}
 
-    /** The first confirm of this round has not left yet. */
-    default void asking(long round) {}
+    /** The first question of this confirmation has not left yet. */
+    default void asking(long confirmation) {}
 
     /** A quorum has accepted this slot. No message has announced {@code prefix} yet. */
     default void chosen(long slot, long prefix) {}
 
-    default void confirmed(ReplicaId acceptor, long round) {}
+    default void confirmed(ReplicaId acceptor, long confirmation) {}
 
     /** The read index for a read that has arrived; empty unless the lease is valid now. */
     default OptionalLong readIndex() {
       return OptionalLong.empty();
     }
 
-    /** A read has used the lease. Returns whether the leader must renew it by a round. */
+    /** A read has used the lease. Returns whether the leader must renew it by a confirmation. */
     default boolean renew() {
       return false;
     }

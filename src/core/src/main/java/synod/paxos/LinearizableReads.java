@@ -18,21 +18,23 @@ import java.util.function.LongSupplier;
  * when the read arrived. There are two ways:
  *
  * <ul>
- *   <li>A <em>round</em> asks the acceptors to confirm the ballot. One round serves all reads that
- *       were waiting when it began.
+ *   <li>A <em>confirmation</em> asks the acceptors to confirm the ballot. One confirmation serves
+ *       all reads that were waiting when it began.
  *   <li>Reads <em>ride</em> on a slot that is proposed while they wait. An acceptor that accepts it
  *       has promised no higher ballot.
  * </ul>
  *
- * <p>If the quorum is near ({@link NetworkDelay}), reads gather while a round or a slot is open,
- * which saves messages. If it is distant, a read begins a round at once, and rounds overlap.
+ * <p>If the quorum is near ({@link NetworkDelay}), reads gather while a confirmation or a slot is
+ * open, which saves messages. If it is distant, a read begins a confirmation at once, and
+ * confirmations overlap.
  *
  * <ol>
- *   <li>The round begins, or the slot is proposed, after the read has arrived.
+ *   <li>The confirmation begins, or the slot is proposed, after the read has arrived.
  *   <li>The read index is the last slot that had been proposed at that moment. Every write that was
  *       acknowledged before the read arrived is at or below it. This ballot proposed the write, or
  *       phase 1 saw it.
- *   <li>An answer to a round counts for all earlier ones: their reads had arrived by then too.
+ *   <li>An answer to a confirmation counts for all earlier ones: their reads had arrived by then
+ *       too.
  *   <li>The index is named only when that slot or a later one is chosen. The next leader might
  *       leave it empty otherwise, and the read would wait for it.
  *   <li>At most {@link #MOST_WAITING} reads wait. A gateway asks once for all the reads that it
@@ -44,18 +46,21 @@ import java.util.function.LongSupplier;
 final class LinearizableReads {
   static final int MOST_WAITING = 4096;
 
-  /** Open rounds for each ms of the round trip: about the rate of rounds with a near quorum. */
-  static final int ROUNDS_PER_MS = 8;
+  /**
+   * Open confirmations for each ms of the round trip: about the rate of confirmations with a near
+   * quorum.
+   */
+  static final int CONFIRMATIONS_PER_MS = 8;
 
-  /** At most so many rounds are open, however distant the quorum is. */
+  /** At most so many confirmations are open, however distant the quorum is. */
   static final int MOST_OPEN = 256;
 
   private final ProposerSettings settings;
   private final QuorumSelector selector;
   private final NetworkDelay delay;
 
-  /** Is told the number of each round before its first question leaves. */
-  private final LongConsumer onRound;
+  /** Is told the number of each confirmation before its first question leaves. */
+  private final LongConsumer onConfirmation;
 
   private final List<Read> waiting = new ArrayList<>();
 
@@ -64,12 +69,12 @@ final class LinearizableReads {
       new PriorityQueue<>(Comparator.comparingLong(Group::index));
 
   /** The oldest comes first. */
-  private final ArrayDeque<Round> open = new ArrayDeque<>();
+  private final ArrayDeque<Confirmation> open = new ArrayDeque<>();
 
-  /** The number of the last round. */
-  private long round;
+  /** The number of the last confirmation. */
+  private long lastNumber;
 
-  /** The highest round that each acceptor has confirmed. */
+  /** The last confirmation that each acceptor has answered. */
   private final TreeMap<ReplicaId, Long> lastConfirmed = new TreeMap<>();
 
   private long repeatedAt = Long.MIN_VALUE;
@@ -82,19 +87,19 @@ final class LinearizableReads {
   private record Group(long index, List<Read> reads) {}
 
   /**
-   * A round that has no quorum yet.
+   * A confirmation that has no quorum yet.
    *
    * @param group may have no reads
    * @param began by {@link NetworkDelay#now}, before its first question left
    * @param tick the time of the last tick before that
    */
-  private record Round(long number, Group group, long began, long tick) {}
+  private record Confirmation(long number, Group group, long began, long tick) {}
 
   /**
    * The leader at this moment.
    *
    * @param lastProposed the last slot that was proposed at the ballot
-   * @param isBusy whether reads have to wait for a slot instead of a round
+   * @param isBusy whether reads have to wait for a slot instead of a confirmation
    * @param now as of the last tick
    */
   record LeaderState(Ballot ballot, long lastProposed, boolean isBusy, long now) {}
@@ -103,8 +108,8 @@ final class LinearizableReads {
       ProposerSettings settings,
       QuorumSelector selector,
       NetworkDelay delay,
-      LongConsumer onRound) {
-    this.onRound = onRound;
+      LongConsumer onConfirmation) {
+    this.onConfirmation = onConfirmation;
     this.settings = settings;
     this.selector = selector;
     this.delay = delay;
@@ -140,19 +145,20 @@ final class LinearizableReads {
     }
   }
 
-  // ---------------------------------------------------------------- by a round
+  // ---------------------------------------------------------------- by a confirmation
 
-  /** Begins a round if reads wait for one. */
+  /** Begins a confirmation if reads wait for one. */
   void serve(LeaderState leader, Outbox out) {
     if (!waiting.isEmpty() && mayBegin(leader)) {
       int reads = begin(leader);
-      out.emit(new Event.ReadRound(leader.ballot(), round, reads));
+      out.emit(new Event.ReadRound(leader.ballot(), lastNumber, reads));
       ask(selector.quorum(out.self(), leader.now()), leader, out);
     }
   }
 
   private boolean mayBegin(LeaderState leader) {
-    long most = delay.isDistant() ? Math.min(ROUNDS_PER_MS * delay.roundTripMs(), MOST_OPEN) : 1;
+    long most =
+        delay.isDistant() ? Math.min(CONFIRMATIONS_PER_MS * delay.roundTripMs(), MOST_OPEN) : 1;
     return open.size() < most && !leader.isBusy();
   }
 
@@ -167,17 +173,17 @@ final class LinearizableReads {
     repeat(settings.everybody(), leader, out);
   }
 
-  /** Returns how many reads the round serves. */
+  /** Returns how many reads the confirmation serves. */
   private int begin(LeaderState leader) {
     Group group = takeWaiting(leader);
-    open.addLast(new Round(++round, group, delay.now(), leader.now()));
-    onRound.accept(round);
+    open.addLast(new Confirmation(++lastNumber, group, delay.now(), leader.now()));
+    onConfirmation.accept(lastNumber);
     return group.reads().size();
   }
 
-  /** Asks about the last round. Its answers count for the earlier ones too. */
+  /** Asks about the last confirmation. Its answers count for the earlier ones too. */
   private void ask(List<ReplicaId> acceptors, LeaderState leader, Outbox out) {
-    out.sendAll(acceptors, new Message.Confirm(leader.ballot(), round));
+    out.sendAll(acceptors, new Message.Confirm(leader.ballot(), lastNumber));
   }
 
   private void repeat(List<ReplicaId> acceptors, LeaderState leader, Outbox out) {
@@ -185,7 +191,7 @@ final class LinearizableReads {
     ask(acceptors, leader, out);
   }
 
-  /** When the acceptors were last asked for the sake of the oldest open round. */
+  /** When the acceptors were last asked for the sake of the oldest open confirmation. */
   private long askedAt() {
     return Math.max(open.getFirst().tick(), repeatedAt);
   }
@@ -195,7 +201,7 @@ final class LinearizableReads {
     return !open.isEmpty() && selector.isOverdue(askedAt(), leader.now());
   }
 
-  /** Asks all acceptors about the open rounds, if there are any. */
+  /** Asks all acceptors about the open confirmations, if there are any. */
   void askAll(LeaderState leader, Outbox out) {
     if (!open.isEmpty()) {
       repeat(settings.replicas(), leader, out);
@@ -209,12 +215,12 @@ final class LinearizableReads {
     }
   }
 
-  /** An acceptor has confirmed the ballot. Returns whether this completes an open round. */
-  boolean confirmed(ReplicaId acceptor, long confirmedRound, LeaderState leader, Outbox out) {
-    if (open.isEmpty() || confirmedRound > round) {
+  /** An acceptor has confirmed the ballot. Returns whether this completes an open confirmation. */
+  boolean confirmed(ReplicaId acceptor, long number, LeaderState leader, Outbox out) {
+    if (open.isEmpty() || number > lastNumber) {
       return false;
     }
-    lastConfirmed.merge(acceptor, confirmedRound, Math::max);
+    lastConfirmed.merge(acceptor, number, Math::max);
     if (!hasQuorum(open.getFirst())) {
       return false;
     }
@@ -225,7 +231,7 @@ final class LinearizableReads {
     return true;
   }
 
-  private boolean hasQuorum(Round asked) {
+  private boolean hasQuorum(Confirmation asked) {
     TreeSet<ReplicaId> acceptors = new TreeSet<>();
     lastConfirmed.forEach(
         (acceptor, last) -> {
@@ -236,8 +242,8 @@ final class LinearizableReads {
     return settings.quorums().isPhase2(acceptors);
   }
 
-  private void complete(Round confirmed, Outbox out) {
-    delay.roundEnded(confirmed.began());
+  private void complete(Confirmation confirmed, Outbox out) {
+    delay.confirmationEnded(confirmed.began());
     if (confirmed.group().index() <= lastChosen) {
       answer(confirmed.group(), out);
     } else {

@@ -137,10 +137,10 @@ public sealed interface Message {
   }
 
   /**
-   * Asks whether the ballot is still the highest promised one. {@code round} identifies the
+   * Asks whether the ballot is still the highest promised one. {@code number} identifies the
    * question.
    */
-  record Confirm(Ballot ballot, long round) implements ToAcceptor, AtBallot {}
+  record Confirm(Ballot ballot, long number) implements ToAcceptor, AtBallot {}
 
   /** The leader at this ballot has given up its lease for good (package paxos.lease). */
   record Release(Ballot ballot) implements ToAcceptor, AtBallot {}
@@ -170,7 +170,7 @@ public sealed interface Message {
   record Rejected(Ballot ballot, Ballot promised) implements ToProposer, AtBallot {}
 
   /** The acceptor has promised no higher ballot. */
-  record Confirmed(Ballot ballot, long round) implements ToProposer, AtBallot {}
+  record Confirmed(Ballot ballot, long number) implements ToProposer, AtBallot {}
 
   /** From the own learner: a quorum has accepted this slot at this ballot, in this order. */
   record SlotChosen(Ballot ballot, long slot, List<ReplicaId> acceptors)

@@ -4,10 +4,10 @@ package synod.paxos;
  * The round trip from a leader to its quorum, without the time that messages spend in queues.
  *
  * <p>If the quorum is near, the processor limits the cluster, and requests should gather while an
- * earlier round or slot is open. If it is <em>distant</em>, gathering only adds a round trip. Load
- * must not look like distance, or batches would shrink when they are needed most. So the estimate
- * is the shortest recent round trip (as in Cardwell et al., BBR: Congestion-Based Congestion
- * Control, 2016).
+ * earlier confirmation or slot is open. If it is <em>distant</em>, gathering only adds a round
+ * trip. Load must not look like distance, or batches would shrink when they are needed most. So the
+ * estimate is the shortest recent round trip (as in Cardwell et al., BBR: Congestion-Based
+ * Congestion Control, 2016).
  *
  * <p>Only speed depends on it.
  */
@@ -15,8 +15,8 @@ final class NetworkDelay {
   /** A period lasts at least this long, in ms. The estimate covers the last two periods. */
   static final long PERIOD_MS = 10_000;
 
-  /** A period has at least so many rounds. Slots do not count: they also wait for disks. */
-  static final int PERIOD_ROUNDS = 8;
+  /** A period has at least so many confirmations. Slots do not count: they also wait for disks. */
+  static final int PERIOD_CONFIRMATIONS = 8;
 
   /** A quorum is reviewed when it has been distant for so many ms, and so many slots. */
   static final long REVIEW_MS = 30_000;
@@ -31,7 +31,7 @@ final class NetworkDelay {
   private long shortest = NONE;
   private long shortestBefore = NONE;
   private long periodBegan;
-  private int rounds;
+  private int confirmations;
 
   /** The slots in a row that took as long as those of a distant quorum, and when they began. */
   private long slowSlots;
@@ -50,16 +50,16 @@ final class NetworkDelay {
     return clock.elapsed();
   }
 
-  /** A quorum has confirmed a round that began at this time. */
-  void roundEnded(long began) {
+  /** A quorum has answered a confirmation that began at this time. */
+  void confirmationEnded(long began) {
     long now = now();
-    if (rounds >= PERIOD_ROUNDS && now - periodBegan >= PERIOD_MS) {
+    if (confirmations >= PERIOD_CONFIRMATIONS && now - periodBegan >= PERIOD_MS) {
       shortestBefore = shortest;
       shortest = NONE;
       periodBegan = now;
-      rounds = 0;
+      confirmations = 0;
     }
-    rounds = Math.min(rounds + 1, PERIOD_ROUNDS);
+    confirmations = Math.min(confirmations + 1, PERIOD_CONFIRMATIONS);
     shortest = Math.min(shortest, now - began);
   }
 

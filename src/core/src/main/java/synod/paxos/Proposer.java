@@ -200,7 +200,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     if (state != State.PREPARING || !phase1.add(acceptor, promise)) {
       return;
     }
-    rejections.confirmed(acceptor, rejections.round());
+    rejections.confirmed(acceptor, rejections.confirmation());
     if (phase1.complete()) {
       recover(out);
     } else {
@@ -269,11 +269,11 @@ public final class Proposer implements Role<Message.ToProposer> {
 
   private void confirmed(ReplicaId acceptor, Message.Confirmed confirmed, Outbox out) {
     if (leadsAt(confirmed.ballot()) && rejections.isOpen()) {
-      rejections.confirmed(acceptor, confirmed.round());
+      rejections.confirmed(acceptor, confirmed.number());
       decide(out);
     }
     if (leadsAt(confirmed.ballot())) {
-      leader.confirmed(acceptor, confirmed.round(), out);
+      leader.confirmed(acceptor, confirmed.number(), out);
     }
   }
 
@@ -301,7 +301,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     boolean first = rejections.rejected(acceptor, rejected.promised(), now);
     decide(out);
     if (first && state == State.LEADING) {
-      out.sendAll(settings.replicas(), new Message.Confirm(ballot, rejections.round()));
+      out.sendAll(settings.replicas(), new Message.Confirm(ballot, rejections.confirmation()));
     }
   }
 

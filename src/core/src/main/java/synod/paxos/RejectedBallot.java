@@ -28,8 +28,11 @@ final class RejectedBallot {
   private boolean told;
   private long since;
 
-  /** These rounds count downwards, and those of reads upwards, so that answers are not mixed up. */
-  private long round;
+  /**
+   * These confirmations count downwards, and those of reads upwards, so that answers are not mixed
+   * up.
+   */
+  private long confirmation;
 
   RejectedBallot(int replicas, Quorums quorums) {
     this.replicas = replicas;
@@ -40,8 +43,8 @@ final class RejectedBallot {
     return open;
   }
 
-  long round() {
-    return round;
+  long confirmation() {
+    return confirmation;
   }
 
   /** The highest ballot that an acceptor has promised instead. */
@@ -56,7 +59,7 @@ final class RejectedBallot {
       open = true;
       told = false;
       since = now;
-      round--;
+      confirmation--;
       highest = promised;
     }
     highest = promised.isAbove(highest) ? promised : highest;
@@ -65,8 +68,8 @@ final class RejectedBallot {
     return first;
   }
 
-  void confirmed(ReplicaId acceptor, long confirmedRound) {
-    if (open && confirmedRound == round && !rejecting.contains(acceptor)) {
+  void confirmed(ReplicaId acceptor, long number) {
+    if (open && number == confirmation && !rejecting.contains(acceptor)) {
       confirming.add(acceptor);
     }
   }

@@ -46,7 +46,7 @@ class DistantQuorumTest {
     return tell(new Message.Submit(Bytes.utf8(commands)));
   }
 
-  /** Returns the accepts, rounds and alarms that follow. */
+  /** Returns the accepts, confirmations and alarms that follow. */
   private List<String> tell(Message.ToProposer message) {
     probe.all();
     probe.tell(proposer, 1, message);
@@ -140,14 +140,14 @@ class DistantQuorumTest {
   }
 
   @Test
-  void roundsShowThatTheQuorumHasMovedAway() {
+  void confirmationsShowThatTheQuorumHasMovedAway() {
     lead(0);
     long end = elapsed + 2 * NetworkDelay.PERIOD_MS + 100;
-    for (long round = 1; elapsed < end; round++) {
-      probe.tell(proposer, 1, new Message.Read(round));
+    for (long confirmation = 1; elapsed < end; confirmation++) {
+      probe.tell(proposer, 1, new Message.Read(confirmation));
       elapsed += 40;
       for (int acceptor = 1; acceptor <= 3; acceptor++) {
-        probe.tell(proposer, acceptor, new Message.Confirmed(OURS, round));
+        probe.tell(proposer, acceptor, new Message.Confirmed(OURS, confirmation));
       }
     }
     submit("a");

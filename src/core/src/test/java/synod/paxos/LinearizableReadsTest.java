@@ -35,7 +35,7 @@ class LinearizableReadsTest {
   private final NetworkDelay delay = new NetworkDelay(Clocks.by(() -> elapsed).source(), DISTANT);
   private final LinearizableReads reads =
       new LinearizableReads(
-          SETTINGS, new QuorumSelector(Probe.replicas(5), 3, PATIENCE), delay, round -> {});
+          SETTINGS, new QuorumSelector(Probe.replicas(5), 3, PATIENCE), delay, confirmation -> {});
 
   @BeforeEach
   void theFirstHundredSlotsAreChosen() {
@@ -54,19 +54,20 @@ class LinearizableReadsTest {
     return new LeaderState(BALLOT, lastProposed, true, 0);
   }
 
-  /** Returns whether one of them completed the round. */
-  private boolean confirm(long round, int... acceptors) {
+  /** Returns whether one of them completed the confirmation. */
+  private boolean confirm(long confirmation, int... acceptors) {
     boolean completed = false;
     for (int acceptor : acceptors) {
-      completed |= reads.confirmed(new ReplicaId(acceptor), round, idle(100), probe.outbox());
+      completed |=
+          reads.confirmed(new ReplicaId(acceptor), confirmation, idle(100), probe.outbox());
     }
     return completed;
   }
 
-  /** The number of the round that begins now. */
+  /** The number of the confirmation that begins now. */
   private long serve(long lastProposed) {
     reads.serve(idle(lastProposed), probe.outbox());
-    return probe.last(Message.Confirm.class).orElseThrow().round();
+    return probe.last(Message.Confirm.class).orElseThrow().number();
   }
 
   private void ride(long lastProposed) {
@@ -87,22 +88,22 @@ class LinearizableReadsTest {
     return new Message.ReadIndex(id, slot);
   }
 
-  // ---------------------------------------------------------------- rounds
+  // ---------------------------------------------------------------- confirmations
 
   @Test
-  void oneRoundServesAllThatWaitedWhenItBegan() {
+  void oneConfirmationServesAllThatWaitedWhenItBegan() {
     reads.add(GATEWAY, 1);
     reads.add(GATEWAY, 2);
-    long round = serve(9);
-    assertEquals(List.of(new Event.ReadRound(BALLOT, round, 2)), probe.events());
+    long confirmation = serve(9);
+    assertEquals(List.of(new Event.ReadRound(BALLOT, confirmation, 2)), probe.events());
 
-    assertTrue(confirm(round, 1, 2, 3));
+    assertTrue(confirm(confirmation, 1, 2, 3));
 
     assertEquals(List.of(index(1, 9), index(2, 9)), answers());
   }
 
   @Test
-  void aReadThatArrivesInARoundWaitsForTheNext() {
+  void aReadThatArrivesInAConfirmationWaitsForTheNext() {
     reads.add(GATEWAY, 1);
     long first = serve(9);
     reads.add(GATEWAY, 2);
@@ -115,7 +116,7 @@ class LinearizableReadsTest {
   }
 
   @Test
-  void aNearQuorumGetsOneRoundAtATime() {
+  void aNearQuorumGetsOneConfirmationAtATime() {
     reads.add(GATEWAY, 1);
     serve(9);
     reads.add(GATEWAY, 2);
@@ -126,7 +127,7 @@ class LinearizableReadsTest {
   }
 
   @Test
-  void anEarlierAndALaterRoundCountForNothing() {
+  void anEarlierAndALaterConfirmationCountForNothing() {
     reads.add(GATEWAY, 1);
     long first = serve(9);
     confirm(first, 1, 2, 3);
@@ -144,35 +145,35 @@ class LinearizableReadsTest {
   @Test
   void aQuorumIsOfDifferentAcceptors() {
     reads.add(GATEWAY, 1);
-    long round = serve(9);
+    long confirmation = serve(9);
 
-    assertFalse(confirm(round, 1, 1, 1, 2));
-    assertTrue(confirm(round, 5));
+    assertFalse(confirm(confirmation, 1, 1, 1, 2));
+    assertTrue(confirm(confirmation, 5));
   }
 
   @Test
-  void aRoundThatIsCompleteIsNotCompletedAgain() {
+  void aConfirmationThatIsCompleteIsNotCompletedAgain() {
     reads.add(GATEWAY, 1);
-    long round = serve(9);
-    confirm(round, 1, 2, 3);
+    long confirmation = serve(9);
+    confirm(confirmation, 1, 2, 3);
 
-    assertFalse(confirm(round, 4, 5));
+    assertFalse(confirm(confirmation, 4, 5));
   }
 
   @Test
-  void aRoundThatWasClearedIsNeverConfirmed() {
+  void aConfirmationThatWasClearedIsNeverConfirmed() {
     reads.add(GATEWAY, 1);
-    long round = serve(9);
+    long confirmation = serve(9);
     reads.clear();
 
-    assertFalse(confirm(round, 1, 2, 3));
+    assertFalse(confirm(confirmation, 1, 2, 3));
     assertEquals(List.of(), answers());
     reads.add(GATEWAY, 2);
-    assertTrue(serve(9) > round);
+    assertTrue(serve(9) > confirmation);
   }
 
   @Test
-  void clearedReadsAreNotAnsweredByALaterRound() {
+  void clearedReadsAreNotAnsweredByALaterConfirmation() {
     reads.add(GATEWAY, 1);
     serve(9);
     reads.add(GATEWAY, 2);
@@ -187,7 +188,7 @@ class LinearizableReadsTest {
   }
 
   @Test
-  void aRoundAsksAQuorumAndAllOnceItIsOverdue() {
+  void aConfirmationAsksAQuorumAndAllOnceItIsOverdue() {
     reads.add(GATEWAY, 1);
     reads.serve(idle(9), probe.outbox());
     assertEquals(3, probe.only(Message.Confirm.class).size());
@@ -204,29 +205,29 @@ class LinearizableReadsTest {
     reads.askAgain(at(9, 100), probe.outbox());
     assertEquals(List.of(), probe.all());
     reads.add(GATEWAY, 1);
-    long round = serve(9);
+    long confirmation = serve(9);
 
     reads.askAgain(at(9, RETRANSMIT - 1), probe.outbox());
     assertEquals(List.of(), probe.all());
     reads.askAgain(at(9, RETRANSMIT), probe.outbox());
     assertEquals(
-        new Message.Confirm(BALLOT, round), probe.last(Message.Confirm.class).orElseThrow());
+        new Message.Confirm(BALLOT, confirmation), probe.last(Message.Confirm.class).orElseThrow());
 
     reads.askAgain(at(9, 2 * RETRANSMIT - 1), probe.outbox());
     assertEquals(List.of(), probe.all());
   }
 
   @Test
-  void pastItsBoundNoMoreReadsWaitUntilARoundBegins() {
+  void pastItsBoundNoMoreReadsWaitUntilAConfirmationBegins() {
     for (int id = 1; id <= LinearizableReads.MOST_WAITING; id++) {
       assertTrue(reads.add(GATEWAY, id));
     }
     assertFalse(reads.add(GATEWAY, 0));
 
-    long round = serve(9);
+    long confirmation = serve(9);
 
     assertTrue(reads.add(GATEWAY, 0));
-    confirm(round, 1, 2, 3);
+    confirm(confirmation, 1, 2, 3);
     assertEquals(LinearizableReads.MOST_WAITING, answers().size());
   }
 
@@ -237,14 +238,14 @@ class LinearizableReadsTest {
     delay.slotChosen(elapsed - roundTripMs);
   }
 
-  /** A read arrives. Returns the number of the round that it begins. */
+  /** A read arrives. Returns the number of the confirmation that it begins. */
   private long read(long id, long lastProposed) {
     reads.add(GATEWAY, id);
     return serve(lastProposed);
   }
 
   @Test
-  void aReadThatArrivesInARoundBeginsTheNext() {
+  void aReadThatArrivesInAConfirmationBeginsTheNext() {
     measure(10);
     long first = read(1, 8);
     long second = read(2, 9);
@@ -258,7 +259,7 @@ class LinearizableReadsTest {
   }
 
   @Test
-  void anAnswerCountsForEarlierRoundsToo() {
+  void anAnswerCountsForEarlierConfirmationsToo() {
     measure(10);
     long first = read(1, 9);
     long second = read(2, 9);
@@ -273,7 +274,7 @@ class LinearizableReadsTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 16", "10, 80", "1000, 256"})
-  void theRoundTripBoundsTheOpenRounds(long roundTripMs, int most) {
+  void theRoundTripBoundsTheOpenConfirmations(long roundTripMs, int most) {
     measure(roundTripMs);
 
     for (int id = 1; id <= 300; id++) {
@@ -281,11 +282,11 @@ class LinearizableReadsTest {
       reads.serve(idle(9), probe.outbox());
     }
 
-    assertEquals(most, probe.last(Message.Confirm.class).orElseThrow().round());
+    assertEquals(most, probe.last(Message.Confirm.class).orElseThrow().number());
   }
 
   @Test
-  void laterRoundsDoNotHideThatTheOldestIsOverdue() {
+  void laterConfirmationsDoNotHideThatTheOldestIsOverdue() {
     measure(10);
     read(1, 9);
     reads.add(GATEWAY, 2);
@@ -297,11 +298,11 @@ class LinearizableReadsTest {
   @Test
   void anIndexIsNamedOnlyWhenItIsChosen() {
     measure(10);
-    long round = read(1, 101);
+    long confirmation = read(1, 101);
     reads.add(GATEWAY, 2);
     ride(102);
 
-    assertTrue(confirm(round, 1, 2, 3));
+    assertTrue(confirm(confirmation, 1, 2, 3));
 
     assertEquals(List.of(), answers());
     assertEquals(List.of(index(1, 101)), chosen(101));
@@ -310,7 +311,7 @@ class LinearizableReadsTest {
   // ---------------------------------------------------------------- rides
 
   @Test
-  void whileSlotsAreOpenNoRoundBegins() {
+  void whileSlotsAreOpenNoConfirmationBegins() {
     reads.add(GATEWAY, 1);
 
     reads.serve(busy(9), probe.outbox());

@@ -289,7 +289,7 @@ class ProposalsTest {
   }
 
   @Test
-  void aRoundOfAnEndedBallotAnswersNoRead() {
+  void aConfirmationOfAnEndedBallotAnswersNoRead() {
     givenALeader();
     probe.tell(proposer, 3, new Message.Read(7));
     probe.tell(proposer, 2, new Message.Confirmed(OURS, 1));
@@ -338,7 +338,7 @@ class ProposalsTest {
   }
 
   @Test
-  void anUnansweredRoundIsAskedAgainUnderItsNumber() {
+  void anUnansweredConfirmationIsAskedAgainUnderItsNumber() {
     givenALeader();
     probe.tell(proposer, 3, new Message.Read(7));
     probe.all();

@@ -135,18 +135,18 @@ class ProposerTest {
     assertEquals(List.of(new Message.NotLeading(ballot(10, 2))), probe.said(3));
   }
 
-  /** The answers to a read round that began before prove nothing. */
+  /** The answers to a confirmation that began before prove nothing. */
   @Test
   void asksItsElectorForAHigherBallotIfAQuorumConfirmsItsOwnAfterARejection() {
     Ballot ballot = given(Stage.LEADING);
 
     probe.tell(proposer, 2, new Message.Rejected(ballot, ballot(10, 2)));
-    long round = probe.last(Message.Confirm.class).orElseThrow().round();
-    probe.tell(proposer, 1, new Message.Confirmed(ballot, round + 1));
-    probe.tell(proposer, 3, new Message.Confirmed(ballot, round));
+    long confirmation = probe.last(Message.Confirm.class).orElseThrow().number();
+    probe.tell(proposer, 1, new Message.Confirmed(ballot, confirmation + 1));
+    probe.tell(proposer, 3, new Message.Confirmed(ballot, confirmation));
     assertEquals(List.of(), probe.only(Message.Outbid.class));
-    probe.tell(proposer, 1, new Message.Confirmed(ballot, round));
-    probe.tell(proposer, 1, new Message.Confirmed(ballot, round));
+    probe.tell(proposer, 1, new Message.Confirmed(ballot, confirmation));
+    probe.tell(proposer, 1, new Message.Confirmed(ballot, confirmation));
 
     assertEquals(
         List.of(new Message.Outbid(ballot, ballot(10, 2))), probe.only(Message.Outbid.class));
@@ -157,16 +157,16 @@ class ProposerTest {
   void leadsOnWithAQuorumIfItsElectorWantsNoHigherBallot() {
     Ballot ballot = given(Stage.LEADING);
     probe.tell(proposer, 2, new Message.Rejected(ballot, ballot(10, 2)));
-    long round = probe.last(Message.Confirm.class).orElseThrow().round();
-    probe.tell(proposer, 3, new Message.Confirmed(ballot, round));
-    probe.tell(proposer, 1, new Message.Confirmed(ballot, round));
+    long confirmation = probe.last(Message.Confirm.class).orElseThrow().number();
+    probe.tell(proposer, 3, new Message.Confirmed(ballot, confirmation));
+    probe.tell(proposer, 1, new Message.Confirmed(ballot, confirmation));
 
     proposer.tick(60, probe.outbox());
     submit("a");
 
     assertEquals(List.of(), probe.only(Message.StoodDown.class));
     probe.tell(proposer, 2, new Message.Rejected(ballot, ballot(10, 2)));
-    assertTrue(probe.last(Message.Confirm.class).orElseThrow().round() < round);
+    assertTrue(probe.last(Message.Confirm.class).orElseThrow().number() < confirmation);
   }
 
   /** The ballot that leads is below, at, or above the own one. */
@@ -317,7 +317,7 @@ class ProposerTest {
     for (Message message : said) {
       if (message instanceof Message.Confirm confirm) {
         for (int acceptor = 1; acceptor <= 3; acceptor++) {
-          probe.tell(proposer, acceptor, new Message.Confirmed(confirm.ballot(), confirm.round()));
+          probe.tell(proposer, acceptor, new Message.Confirmed(confirm.ballot(), confirm.number()));
         }
       }
     }
@@ -364,10 +364,10 @@ class ProposerTest {
     elapsed = 150;
     tick(150);
     probe.tell(proposer, 3, new Message.Read(1));
-    long round = probe.last(Message.Confirm.class).orElseThrow().round();
+    long confirmation = probe.last(Message.Confirm.class).orElseThrow().number();
 
-    probe.tell(proposer, 1, new Message.Confirmed(ballot, round));
-    probe.tell(proposer, 2, new Message.Confirmed(ballot, round));
+    probe.tell(proposer, 1, new Message.Confirmed(ballot, confirmation));
+    probe.tell(proposer, 2, new Message.Confirmed(ballot, confirmation));
 
     assertEquals(List.of(new Message.ReadIndex(1, 1, 150)), probe.only(Message.ReadIndex.class));
   }
@@ -411,9 +411,12 @@ class ProposerTest {
     assertEquals(List.of(new Message.ReadIndex(1, 1)), probe.only(Message.ReadIndex.class));
   }
 
-  /** A write that is acknowledged before the round begins is at or below the last proposed slot. */
+  /**
+   * A write that is acknowledged before the confirmation begins is at or below the last proposed
+   * slot.
+   */
   @Test
-  void theIndexIsTheLastSlotProposedWhenTheRoundBegan() {
+  void theIndexIsTheLastSlotProposedWhenTheConfirmationBegan() {
     Ballot ballot = given(Stage.LEADING);
     submit("a");
     probe.tell(proposer, 1, Probe.slotChosen(ballot, 2));
@@ -451,7 +454,7 @@ class ProposerTest {
   }
 
   @Test
-  void itGetsARoundOfItsOwnIfNoSlotFollows() {
+  void itGetsAConfirmationOfItsOwnIfNoSlotFollows() {
     Ballot ballot = given(Stage.LEADING);
     aReadComesWhileASlotIsOpen();
     assertEquals(List.of(), probe.only(Message.Confirm.class));

@@ -1,6 +1,5 @@
 package synod.backup;
 
-import synod.storage.SnapshotInput;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -9,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import synod.storage.BackupReader;
 import synod.storage.DurableFiles;
+import synod.storage.SnapshotInput;
 import synod.store.SnapshotAudit;
 import synod.store.tables.MalformedException;
 

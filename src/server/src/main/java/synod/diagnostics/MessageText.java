@@ -112,7 +112,7 @@ public final class MessageText {
           m.ballot(), "ballot " + m.ballot() + " is too low: promised " + m.promised());
     }
     if (message instanceof Message.Confirmed m) {
-      return route.says(m.ballot(), "no higher ballot here, round " + m.round());
+      return route.says(m.ballot(), "no higher ballot here, number " + m.number());
     }
     return electorToProposer(message);
   }
@@ -161,7 +161,7 @@ public final class MessageText {
     }
     if (message instanceof Message.Confirm m) {
       return new Route(message, "proposer", "acceptor")
-          .says(m.ballot(), "is this still the highest ballot? round " + m.round());
+          .says(m.ballot(), "is this still the highest ballot? number " + m.number());
     }
     if (message instanceof Message.GrantEnded m) {
       return new Route(message, "acceptor", "acceptor")

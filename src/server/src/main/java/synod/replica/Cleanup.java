@@ -15,12 +15,12 @@ final class Cleanup {
   private static final Duration PAUSE = Duration.ofMillis(5);
 
   /** The requests end a second after the last {@link #hurry}, such as after a change of leader. */
-  private static final int ROUNDS = 200;
+  private static final int PASSES = 200;
 
   private final IdleTicker.Timer timer;
   private final KvStateMachine machine;
   private final Runnable askForSlot;
-  private int roundsLeft;
+  private int passesLeft;
 
   /** The applied slot at the last request. A leader that gets nothing chosen asks only once. */
   private long askedAfter;
@@ -34,16 +34,16 @@ final class Cleanup {
   /** Asks for a slot now, and for more while a backlog is left. */
   void hurry() {
     ask();
-    if (roundsLeft == 0) {
+    if (passesLeft == 0) {
       timer.after(PAUSE, this::goOn);
     }
-    roundsLeft = ROUNDS;
+    passesLeft = PASSES;
   }
 
   private void goOn() {
     boolean hasApplied = machine.applied() > askedAfter;
-    roundsLeft = hasApplied && !machine.hasBacklog() ? 0 : roundsLeft - 1;
-    if (roundsLeft > 0) {
+    passesLeft = hasApplied && !machine.hasBacklog() ? 0 : passesLeft - 1;
+    if (passesLeft > 0) {
       if (hasApplied) {
         ask();
       }

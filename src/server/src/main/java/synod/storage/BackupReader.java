@@ -1,17 +1,10 @@
 package synod.storage;
 
-import java.io.EOFException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
-import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.paxos.Snapshots;
@@ -24,7 +17,6 @@ import synod.store.tables.Tables;
 /** Reads the keys of a backup. They take as much memory as in a replica. */
 public final class BackupReader {
   private BackupReader() {}
-
 
   /** A state without a disk. */
   record InMemory(Tables tables) implements KvStateMachine.Storage {

@@ -125,7 +125,9 @@ record DirectoryCheck(
   private static void requireNoStoreWithoutIdentity(Path data) {
     if (hasStore(data) || LogBounds.paths(data).stream().anyMatch(Files::exists)) {
       throw new StoreException(
-          data + " holds a store but no file named identity: put that file back" + DurableFiles.START_EMPTY);
+          data
+              + " holds a store but no file named identity: put that file back"
+              + DurableFiles.START_EMPTY);
     }
   }
 

@@ -6,20 +6,11 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import synod.base.Bytes;
-import synod.base.StoreException;
-import synod.base.UserText;
-import synod.paxos.Snapshots;
-import synod.storage.DurableFiles.From;
-import synod.store.KvStateMachine;
-import synod.store.StoreReader;
 import synod.store.tables.MalformedException;
-import synod.store.tables.Tables;
 
 /** Reads the bytes of a snapshot piece by piece, and decompresses them if it is a gzip file. */
 public final class SnapshotInput implements AutoCloseable {

@@ -87,9 +87,9 @@ record SnapshotSchedule(long retainedBytes) {
       return false;
     }
     Turn turn = now.get();
-    double round = (double) turn.members() * turn.lengthMs() / Math.max(1, log.ms());
+    double cycle = (double) turn.members() * turn.lengthMs() / Math.max(1, log.ms());
     // The log may grow faster than it has so far.
-    return turn.begins() && isDue(snapshotBytes, log.times(1 + Math.max(1 / 3.0, 1.25 * round)));
+    return turn.begins() && isDue(snapshotBytes, log.times(1 + Math.max(1 / 3.0, 1.25 * cycle)));
   }
 
   boolean isDue(long snapshotBytes, Growth log) {

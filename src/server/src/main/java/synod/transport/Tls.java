@@ -245,7 +245,7 @@ public final class Tls implements AutoCloseable {
   // ---------------------------------------------------------------- reload
 
   /**
-   * Waits for a round without a change, since somebody may be copying one file after the other.
+   * Waits for a pass without a change, since somebody may be copying one file after the other.
    * Refused files are tried again: their owner or mode may be corrected, or their first day come.
    */
   synchronized void reload() {

@@ -8,28 +8,28 @@ import java.util.function.LongSupplier;
 
 /**
  * Keeps a crowd of connections from holding up the timers and links of their event loop. Netty
- * serves all ready sockets and tasks in one round, and ten thousand of them take long enough for an
- * election. Once a round has lasted too long, further turns wait for later rounds, in their order.
+ * serves all ready sockets and tasks in one pass, and ten thousand of them take long enough for an
+ * election. Once a pass has lasted too long, further turns wait for later passes, in their order.
  */
 public final class Turns {
-  private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+  private static final long PASS_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
-  /** Only after so many turns is the rest of a round measured, so most turns read no clock. */
+  /** Only after so many turns is the rest of a pass measured, so most turns read no clock. */
   static final int UNMEASURED = 256;
 
-  private final Executor nextRound;
+  private final Executor nextPass;
   private final LongSupplier clock;
   private final Set<Runnable> waiting = new LinkedHashSet<>();
   private int turns;
   private long measuredFrom;
 
-  /** {@code nextRound} runs a task after the timers and sockets. {@code clock}: in ns. */
-  Turns(Executor nextRound, LongSupplier clock) {
-    this.nextRound = nextRound;
+  /** {@code nextPass} runs a task after the timers and sockets. {@code clock}: in ns. */
+  Turns(Executor nextPass, LongSupplier clock) {
+    this.nextPass = nextPass;
     this.clock = clock;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // a round is never cancelled
+  @SuppressWarnings("FutureReturnValueIgnored") // a pass is never cancelled
   public static Turns of(EventLoopThread loop) {
     return new Turns(
         task -> loop.group().schedule(task, 0, TimeUnit.MILLISECONDS), System::nanoTime);
@@ -37,10 +37,10 @@ public final class Turns {
 
   /** Whether a turn would have to wait. */
   public boolean areOver() {
-    return turns >= UNMEASURED && clock.getAsLong() - measuredFrom > ROUND_NANOS;
+    return turns >= UNMEASURED && clock.getAsLong() - measuredFrom > PASS_NANOS;
   }
 
-  /** Runs the turn now or in a later round. It must not throw. Equal turns wait only once. */
+  /** Runs the turn now or in a later pass. It must not throw. Equal turns wait only once. */
   public void take(Runnable turn) {
     if (areOver()) {
       waiting.add(turn);
@@ -54,10 +54,10 @@ public final class Turns {
 
   private void measure() {
     measuredFrom = clock.getAsLong();
-    nextRound.execute(this::beginRound);
+    nextPass.execute(this::beginPass);
   }
 
-  private void beginRound() {
+  private void beginPass() {
     measuredFrom = clock.getAsLong();
     while (!waiting.isEmpty() && !areOver()) {
       Runnable first = waiting.iterator().next();

@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class TurnsTest {
-  private final Queue<Runnable> rounds = new ArrayDeque<>();
+  private final Queue<Runnable> passes = new ArrayDeque<>();
   private final List<Integer> served = new ArrayList<>();
   private final List<Integer> crowd = IntStream.range(0, 1000).boxed().toList();
 
   @Test
   void quickTurnsNeverWait() {
-    Turns turns = new Turns(rounds::add, served::size);
+    Turns turns = new Turns(passes::add, served::size);
 
     crowd.forEach(each -> turns.take(() -> served.add(each)));
 
@@ -26,15 +26,15 @@ final class TurnsTest {
   }
 
   @Test
-  void turnsOfAMillisecondAreSpreadOverRoundsInTheirOrder() {
-    Turns turns = new Turns(rounds::add, () -> served.size() * 1_000_000L);
+  void turnsOfAMillisecondAreSpreadOverPassesInTheirOrder() {
+    Turns turns = new Turns(passes::add, () -> served.size() * 1_000_000L);
 
     crowd.forEach(each -> turns.take(() -> served.add(each)));
 
     assertTrue(served.size() < Turns.UNMEASURED + 30);
-    while (!rounds.isEmpty()) {
+    while (!passes.isEmpty()) {
       int before = served.size();
-      rounds.remove().run();
+      passes.remove().run();
       assertTrue(served.size() - before < 30);
     }
     assertEquals(crowd, served);

@@ -57,9 +57,9 @@ final class Words {
     } else if (message instanceof Message.Chosen m) {
       return Optional.of("chosen " + m.chosen() + " at " + m.ballot());
     } else if (message instanceof Message.Confirm m) {
-      return Optional.of("confirm " + m.ballot() + ", round " + m.round());
+      return Optional.of("confirm " + m.ballot() + ", number " + m.number());
     } else if (message instanceof Message.Confirmed m) {
-      return Optional.of("confirmed " + m.ballot() + ", round " + m.round());
+      return Optional.of("confirmed " + m.ballot() + ", number " + m.number());
     }
     return rarer(message);
   }

@@ -69,10 +69,7 @@ public final class ScriptFile {
   /** The names of all scripts of a folder, sorted: for {@code @MethodSource}. */
   public static List<String> names(String folder) {
     try (var files = Files.list(DIRECTORY.resolve(folder))) {
-      return files
-          .map(file -> folder + "/" + file.getFileName())
-          .sorted()
-          .toList();
+      return files.map(file -> folder + "/" + file.getFileName()).sorted().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

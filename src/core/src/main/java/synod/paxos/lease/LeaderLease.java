@@ -27,9 +27,9 @@ public final class LeaderLease implements Lease.Holder {
   private final LogClock.Source clock;
   private final Members voters;
   private final SendTimes slots = new SendTimes();
-  private final SendTimes rounds = new SendTimes();
+  private final SendTimes questions = new SendTimes();
 
-  /** When the latest round that each acceptor has confirmed was sent. */
+  /** When the latest question that each acceptor has confirmed was sent. */
   private final TreeMap<ReplicaId, Moment> confirmations = new TreeMap<>();
 
   private Ballot ballot = Ballot.NONE;
@@ -55,7 +55,7 @@ public final class LeaderLease implements Lease.Holder {
     chosen = 0;
     end = Moment.LONG_AGO;
     slots.clear();
-    rounds.clear();
+    questions.clear();
     confirmations.clear();
   }
 
@@ -66,9 +66,9 @@ public final class LeaderLease implements Lease.Holder {
   }
 
   @Override
-  public void asking(long round) {
+  public void asking(long confirmation) {
     lastQuestion = Moment.now(clock);
-    rounds.add(round, lastQuestion);
+    questions.add(confirmation, lastQuestion);
   }
 
   @Override
@@ -79,8 +79,10 @@ public final class LeaderLease implements Lease.Holder {
   }
 
   @Override
-  public void confirmed(ReplicaId acceptor, long round) {
-    rounds.of(round).ifPresent(sent -> confirmations.merge(acceptor, sent, Moment::orLater));
+  public void confirmed(ReplicaId acceptor, long confirmation) {
+    questions
+        .of(confirmation)
+        .ifPresent(sent -> confirmations.merge(acceptor, sent, Moment::orLater));
     confirmations.values().stream()
         .sorted(Comparator.comparingLong(Moment::elapsed).reversed())
         .skip(voters.quorums().phase2() - 1L)

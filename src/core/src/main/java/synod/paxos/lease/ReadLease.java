@@ -66,7 +66,9 @@ public final class ReadLease {
     return validity.map(valid -> Math.max(0, valid.end().left(clock))).orElse(0L);
   }
 
-  /** How often the lease has spared a round. One question of a follower may serve many reads. */
+  /**
+   * How often the lease has spared a confirmation. One question of a follower may serve many reads.
+   */
   public synchronized long reads() {
     return reads;
   }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * When a leader has first sent its slots, or its rounds. It has one entry for each ms at most, and
- * forgets those that can give no lease any more.
+ * When a leader has first sent its slots, or its confirmations. It has one entry for each ms at
+ * most, and forgets those that can give no lease any more.
  */
 final class SendTimes {
   /** The first number that was sent in each ms. */

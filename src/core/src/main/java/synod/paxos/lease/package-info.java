@@ -1,7 +1,8 @@
 /**
- * Leases: a leader serves reads without a round, for a short time after a quorum has answered it.
- * They exist only in an {@link synod.paxos.Epoch} that has them turned on. An acceptor votes only
- * in an epoch that its disk knows, so it knows after a restart that it may have granted a lease.
+ * Leases: a leader serves reads without a confirmation, for a short time after a quorum has
+ * answered it. They exist only in an {@link synod.paxos.Epoch} that has them turned on. An acceptor
+ * votes only in an epoch that its disk knows, so it knows after a restart that it may have granted
+ * a lease.
  *
  * <pre>{@code
  * leader at b                 acceptor                     candidate at c > b

@@ -75,17 +75,17 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void theLeaseOfARoundCountsFromItsQuestionAndNeedsAPhase2Quorum() {
+  void theLeaseOfAConfirmationCountsFromItsQuestionAndNeedsAPhase2Quorum() {
     choose(1);
     clock.pass(RENEW_MS);
     read();
-    long round = probe.last(Message.Confirm.class).orElseThrow().round();
+    long confirmation = probe.last(Message.Confirm.class).orElseThrow().number();
     clock.pass(20);
 
-    Stream.of(1, 2, 3, 3).forEach(acceptor -> confirmed(acceptor, round));
+    Stream.of(1, 2, 3, 3).forEach(acceptor -> confirmed(acceptor, confirmation));
     assertEquals(USE_MS - RENEW_MS - 20, lease.remainingMs());
 
-    confirmed(4, round);
+    confirmed(4, confirmation);
     assertEquals(USE_MS - 20, lease.remainingMs());
   }
 
@@ -102,7 +102,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void aFollowerIsAnsweredWithoutARoundAndDoesNotWaitForOpenSlots() {
+  void aFollowerIsAnsweredWithoutAConfirmationAndDoesNotWaitForOpenSlots() {
     choose(1);
     submit();
     probe.all();
@@ -179,7 +179,7 @@ class LeaderLeaseTest {
     choose(1);
     probe.all();
     int slots = 0;
-    int rounds = 0;
+    int confirmations = 0;
 
     for (int ms = 0; ms < 1000; ms++) {
       clock.pass(1);
@@ -192,13 +192,13 @@ class LeaderLeaseTest {
           choose(accept.slot());
           slots++;
         } else if (question instanceof Message.Confirm confirm) {
-          Stream.of(1, 2, 3, 4).forEach(acceptor -> confirmed(acceptor, confirm.round()));
-          rounds++;
+          Stream.of(1, 2, 3, 4).forEach(acceptor -> confirmed(acceptor, confirm.number()));
+          confirmations++;
         }
       }
     }
 
-    assertEquals(List.of(0, 22), List.of(slots, rounds));
+    assertEquals(List.of(0, 22), List.of(slots, confirmations));
   }
 
   @Test
@@ -302,7 +302,7 @@ class LeaderLeaseTest {
     probe.tell(proposer, 5, new Message.Read(7));
   }
 
-  private void confirmed(int acceptor, long round) {
-    probe.tell(proposer, acceptor, new Message.Confirmed(ballot, round));
+  private void confirmed(int acceptor, long confirmation) {
+    probe.tell(proposer, acceptor, new Message.Confirmed(ballot, confirmation));
   }
 }

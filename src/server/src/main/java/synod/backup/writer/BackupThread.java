@@ -9,11 +9,11 @@ import synod.backup.Point;
 import synod.base.UserText;
 import synod.diagnostics.BackupState;
 
-/** Runs the rounds of a {@link BackupWriter}, and tells other threads how the backups stand. */
+/** Runs the passes of a {@link BackupWriter}, and tells other threads how the backups stand. */
 public final class BackupThread implements AutoCloseable {
-  private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long PASS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A round writes some 64 MiB at most. */
+  /** A pass writes some 64 MiB at most. */
   static final long HANGS_AFTER_MS = 15_000;
 
   /** A directory that hangs must not keep the process from ending. */
@@ -26,7 +26,7 @@ public final class BackupThread implements AutoCloseable {
   private volatile Report report;
   private volatile boolean isClosed;
 
-  /** The result of the last round, and when it ended. */
+  /** The result of the last pass, and when it ended. */
   private record Report(Optional<Point> restorable, Optional<String> problem, long at) {}
 
   private BackupThread(Path directory, Schedule schedule, Source source) {
@@ -46,17 +46,17 @@ public final class BackupThread implements AutoCloseable {
 
   private void run() {
     while (!isClosed) {
-      if (!round()) {
-        LockSupport.parkNanos(ROUND_NANOS);
+      if (!pass()) {
+        LockSupport.parkNanos(PASS_NANOS);
       }
     }
     writer.finish();
   }
 
-  private boolean round() {
+  private boolean pass() {
     boolean hasMore = false;
     try {
-      hasMore = writer.round();
+      hasMore = writer.pass();
     } catch (RuntimeException e) {
       // The store goes on without backups. A failure of its own disk ends it in another thread.
       writer.fail(e.toString());

@@ -14,7 +14,7 @@ import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
 
 /**
- * The part of one replica in keeping the backup directory current. One thread calls {@link #round}.
+ * The part of one replica in keeping the backup directory current. One thread calls {@link #pass}.
  *
  * <pre>
  *              the folder lacks slots, and stands still ({@link Turn})
@@ -53,7 +53,7 @@ final class BackupWriter {
   /** It lasts until this slot can be restored, whichever replica writes it. */
   private record Failure(String reason, long slot) {}
 
-  /** {@code wake} asks for the next round at once. Any thread may run it. */
+  /** {@code wake} asks for the next pass at once. Any thread may run it. */
   BackupWriter(Path directory, Schedule schedule, Source source, Runnable wake) {
     this.source = source;
     this.schedule = schedule;
@@ -78,18 +78,18 @@ final class BackupWriter {
   }
 
   /** Does a bounded amount of work. Returns true if more is waiting. */
-  boolean round() {
-    return round(false);
+  boolean pass() {
+    return pass(false);
   }
 
   /** Writes the slots that the directory still lacks, since all replicas may be stopping. */
   void finish() {
-    round(true);
+    pass(true);
     stopWriting();
     folder.ifPresent(Folder::close);
   }
 
-  private boolean round(boolean isLast) {
+  private boolean pass(boolean isLast) {
     try {
       Optional<Folder> seen = look();
       return seen.isPresent() && decide(seen.get(), isLast) && write(seen.get(), isLast);
@@ -163,7 +163,7 @@ final class BackupWriter {
         && end.time().plus(MOST_CLOCK_STEP).isBefore(source.timeOf(state));
   }
 
-  /** Returns whether this replica writes in this round. */
+  /** Returns whether this replica writes in this pass. */
   private boolean decide(Folder seen, boolean isLast) throws IOException {
     long end = seen.end().map(Folder.Tail::slot).orElse(0L);
     if (source.isDiverged() || log.filter(own -> end > own.slot()).isPresent()) {
@@ -204,7 +204,7 @@ final class BackupWriter {
     boolean hasMore = copy.copy();
     seen.look();
     if (!isLast) {
-      hasMore |= snapshots.round(seen, schedule, copy);
+      hasMore |= snapshots.pass(seen, schedule, copy);
     }
     removeOld(seen);
     report(seen);

@@ -26,7 +26,7 @@ final class Destination {
     return directory;
   }
 
-  /** Runs in each round, since a disk can be mounted at any time. */
+  /** Runs in each pass, since a disk can be mounted at any time. */
   void requireUsable() throws IOException {
     try {
       if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {

@@ -24,7 +24,7 @@ final class LogCopy {
   private static final long FILE_BYTES = 128 << 20;
 
   /** After so many blocks the writer syncs, and sees to its other work. */
-  private static final int BLOCKS_PER_ROUND = 128;
+  private static final int BLOCKS_PER_PASS = 128;
 
   private final Source source;
   private final Destination destination;
@@ -36,7 +36,7 @@ final class LogCopy {
 
   private long chain;
 
-  /** Whether the last round has left slots waiting. Compression must not be the cause of a gap. */
+  /** Whether the last pass has left slots waiting. Compression must not be the cause of a gap. */
   private boolean isBehind;
 
   private LogCopy(Source source, Destination destination, Path folder) {
@@ -118,13 +118,13 @@ final class LogCopy {
   boolean copy() throws IOException {
     long applied = source.machine().applied();
     int blocks = 0;
-    while (slot < applied && blocks < BLOCKS_PER_ROUND && copyBlock(applied)) {
+    while (slot < applied && blocks < BLOCKS_PER_PASS && copyBlock(applied)) {
       blocks++;
     }
     if (file.isPresent()) {
       file.get().sync();
     }
-    isBehind = blocks == BLOCKS_PER_ROUND;
+    isBehind = blocks == BLOCKS_PER_PASS;
     return isBehind;
   }
 

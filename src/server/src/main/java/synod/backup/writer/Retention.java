@@ -27,7 +27,7 @@ final class Retention {
 
   private final Schedule schedule;
 
-  /** Spares a file server thousands of requests in each round. */
+  /** Spares a file server thousands of requests in each pass. */
   private final Map<Path, Long> sizes = new HashMap<>();
 
   Retention(Schedule schedule) {

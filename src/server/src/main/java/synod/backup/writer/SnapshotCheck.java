@@ -1,6 +1,5 @@
 package synod.backup.writer;
 
-import synod.storage.SnapshotInput;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -10,8 +9,8 @@ import java.util.Optional;
 import synod.backup.BackupFiles;
 import synod.backup.StoredSnapshot;
 import synod.base.Bytes;
-import synod.storage.BackupReader;
 import synod.storage.DurableFiles;
+import synod.storage.SnapshotInput;
 import synod.store.SnapshotReader;
 import synod.store.tables.MalformedException;
 

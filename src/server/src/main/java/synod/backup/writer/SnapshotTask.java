@@ -49,7 +49,7 @@ final class SnapshotTask {
    *
    * @throws IOException if it fails, and the log is of no use without it
    */
-  boolean round(Folder folder, Schedule schedule, LogCopy log) throws IOException {
+  boolean pass(Folder folder, Schedule schedule, LogCopy log) throws IOException {
     boolean isNeeded = !folder.reaches(log.slot());
     if (running.isEmpty()) {
       if (!isNeeded && !folder.isSnapshotDue(schedule)) {

@@ -5,7 +5,7 @@ package synod.backup.writer;
  * lacks slots that the replica has applied, and no other replica seems to add them.
  */
 final class Turn {
-  /** A writer adds a slot within a round of one second. */
+  /** A writer adds a slot within a pass of one second. */
   static final long PATIENCE_MS = 2_000;
 
   /** Replicas take over one after the other, so that one of them is enough. */
@@ -28,7 +28,7 @@ final class Turn {
   private long wantedSince;
 
   /**
-   * The state of the folder and of the replica in one round.
+   * The state of the folder and of the replica in one pass.
    *
    * @param end the last slot in the log of the folder; 0 if it has none
    * @param leavesGap whether the replica lacks the slot after that

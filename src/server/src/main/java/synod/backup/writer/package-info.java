@@ -1,6 +1,6 @@
 /**
  * Keeps a backup directory current. The replica package starts a {@link
- * synod.backup.writer.BackupThread}, which runs a round of the {@link
+ * synod.backup.writer.BackupThread}, which runs a pass of the {@link
  * synod.backup.writer.BackupWriter} each second.
  *
  * <ol>

@@ -67,7 +67,7 @@ public interface Diagnostics {
    * What leases do at this replica. {@link Epoch#leases} tells whether they are on.
    *
    * @param remainingMs for how long it may still read under its lease; 0 without one
-   * @param reads how often a lease has spared it a round since its start
+   * @param reads how often a lease has spared it a confirmation since its start
    */
   record LeaseUse(long remainingMs, long reads) {}
 

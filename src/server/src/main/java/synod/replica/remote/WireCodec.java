@@ -145,10 +145,10 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
       return done(to.hasRemaining() ? to.putLong(index.time()) : to);
     }
     if (message instanceof Message.Confirm confirm) {
-      return done(ballotAndNumber(CONFIRM, confirm.ballot(), confirm.round()));
+      return done(ballotAndNumber(CONFIRM, confirm.ballot(), confirm.number()));
     }
     if (message instanceof Message.Confirmed confirmed) {
-      return done(ballotAndNumber(CONFIRMED, confirmed.ballot(), confirmed.round()));
+      return done(ballotAndNumber(CONFIRMED, confirmed.ballot(), confirmed.number()));
     }
     if (message instanceof Message.Ping ping) {
       return done(begin(PING, Long.BYTES).putLong(ping.at()));

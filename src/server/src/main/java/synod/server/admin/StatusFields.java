@@ -43,7 +43,7 @@ import synod.paxos.ReplicaId;
  *   progress       loads a snapshot: 40 % of…   its long tasks, separated by "; ", if it has any
  *   leases         on                           or off
  *   lease_ms       63                           for how long it may still read under its lease
- *   lease_reads    4711                         rounds that its leases have spared
+ *   lease_reads    4711                         confirmations that its leases have spared
  *   backup         right                        and the other {@link BackupFields}, if it has any
  *   refused.4      it has the replicas 1 2 3, …  one field for each replica that it refuses
  *   role.proposer  idle restarts=0              one field for each role

@@ -53,7 +53,7 @@ import synod.storage.FileKind;
 import synod.store.KvStateMachine;
 import synod.store.Transfers;
 
-/** Replicas apply one slot a second, and each has a round of its writer after it. */
+/** Replicas apply one slot a second, and each has a pass of its writer after it. */
 class BackupWriterTest {
   private static final Duration LONG = Duration.ofDays(1);
 
@@ -121,7 +121,7 @@ class BackupWriterTest {
     }
     running.forEach(
         (machine, writer) -> {
-          writer.round();
+          writer.pass();
           machine.awaitSnapshots();
         });
   }
@@ -688,7 +688,7 @@ class BackupWriterTest {
 
     BackupFiles files = files();
     harm(how, kind.equals("log") ? files.logs().get(0).path() : files.snapshots().get(0).file());
-    watcher.round();
+    watcher.pass();
 
     assertNotEquals(Optional.of(at(6)), watcher.restorable());
     assertEquals(trulyRestorable(), watcher.restorable());
@@ -711,7 +711,7 @@ class BackupWriterTest {
     byte[] whole = Files.readAllBytes(log);
 
     Files.write(log, Arrays.copyOf(Arrays.copyOf(whole, 20), whole.length));
-    running.get(second).round();
+    running.get(second).pass();
 
     assertEquals(Optional.of(at(1)), running.get(second).restorable());
   }
@@ -723,7 +723,7 @@ class BackupWriterTest {
     WrittenHistory.damage(files().logs().get(0).path(), -1);
 
     BackupWriter watcher = running.get(start(2, shared));
-    watcher.round();
+    watcher.pass();
 
     assertEquals(Optional.of(at(5)), trulyRestorable());
     assertEquals(trulyRestorable(), watcher.restorable());

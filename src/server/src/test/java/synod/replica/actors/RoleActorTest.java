@@ -259,7 +259,7 @@ class RoleActorTest extends RoleActorFixture {
     acceptor.tell(misdirected);
     acceptor.tell(fromTwo(new Message.Confirm(new Ballot(1, TWO), 7)));
 
-    assertEquals(7, next(Message.Confirmed.class).round(), "no promise was made");
+    assertEquals(7, next(Message.Confirmed.class).number(), "no promise was made");
   }
 
   /** An idle replica's elector looked at the time a while ago; its token must not skip anybody. */

@@ -1,6 +1,5 @@
 package synod.tools.sim;
 
-import synod.paxos.Envelope;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -10,6 +9,7 @@ import synod.commands.Reply;
 import synod.paxos.Acceptance;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
+import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;

@@ -71,7 +71,7 @@ public final class CompareMain {
     Comparison never = Comparison.of(scenario.withoutReturn());
     out.printf(
         Locale.ROOT,
-        "seed %d: coordinator and leader die at %.1f ms, in mid-round; back after %d ms; end at %d ms%n%n",
+        "seed %d: coordinator and leader die at %.1f ms, in mid-write; back after %d ms; end at %d ms%n%n",
         seed,
         back.crash() / 1e3,
         backMs,

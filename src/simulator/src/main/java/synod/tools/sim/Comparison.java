@@ -22,7 +22,7 @@ record Comparison(Scenario scenario, long crash, List<Entry> twoPhase, List<Entr
   /**
    * One crash. Times are in microseconds.
    *
-   * @param crash the earliest time of the crash: it waits until both protocols are in mid-round
+   * @param crash the earliest time of the crash: it waits until both protocols are in mid-write
    * @param away how long the machine is away; empty if it never comes back
    * @param end the end of the run
    */
@@ -45,23 +45,23 @@ record Comparison(Scenario scenario, long crash, List<Entry> twoPhase, List<Entr
     }
   }
 
-  /** In the second after the wanted crash there is no moment at which both are in mid-round. */
+  /** In the second after the wanted crash there is no moment at which both are in mid-write. */
   static final class NoSuchMoment extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
     NoSuchMoment() {
-      super("no moment within a second after --crash-ms finds both in mid-round: try another");
+      super("no moment within a second after --crash-ms finds both in mid-write: try another");
     }
   }
 
-  /** A run of Paxos without the crash shows when a crash would meet it in mid-round. */
+  /** A run of Paxos without the crash shows when a crash would meet it in mid-write. */
   static Comparison of(Scenario scenario) {
     PaxosCluster withoutCrash = new PaxosCluster(scenario, List.of());
     withoutCrash.world().timeline().run(scenario.crash() + LATEST);
     AtomicLong crash = new AtomicLong(-1);
     TwoPhaseCluster cluster = new TwoPhaseCluster(scenario.settings());
     cluster.onDecision(
-        now -> now >= scenario.crash() && withoutCrash.wasInMidRound(now),
+        now -> now >= scenario.crash() && withoutCrash.wasInMidWrite(now),
         coordinator -> {
           crash.set(cluster.timeline().now());
           coordinator.kill();

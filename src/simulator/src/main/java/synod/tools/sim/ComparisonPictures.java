@@ -11,7 +11,7 @@ import synod.tools.svg.Svg;
 
 /**
  * The pictures of a {@link Comparison}: an overview of both runs, with answers as bars and locked
- * keys as lines, and for each protocol a diagram of the round that the crash interrupts.
+ * keys as lines, and for each protocol a diagram of the write that the crash interrupts.
  */
 final class ComparisonPictures {
   private static final double LEFT = 124;
@@ -100,7 +100,7 @@ final class ComparisonPictures {
     }
   }
 
-  // ---------------------------------------------------------------- the interrupted round
+  // ---------------------------------------------------------------- the interrupted write
 
   /** The transaction that is in doubt, around the crash and around the return of the machine. */
   static String twoPhaseDiagram(Comparison runs) {

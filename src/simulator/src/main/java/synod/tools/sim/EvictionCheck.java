@@ -41,7 +41,6 @@ final class EvictionCheck implements Observer {
     }
   }
 
-
   private void watch(int database, String name) {
     watched.add(new DatabaseKey(database, Bytes.utf8(name)));
   }

@@ -7,9 +7,7 @@ import synod.base.Level;
 import synod.paxos.Acceptance;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
-import synod.paxos.Envelope;
 import synod.paxos.Invariant;
-import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.store.log.Command.Capacity;
 import synod.store.members.StoredCapacities;
@@ -32,13 +30,14 @@ final class LimitCheck implements Observer {
 
   private record Counted(long footprint, long keyBytes, long limit) {}
 
-
-
   @Override
   public void durable(SimulatedReplica at, Acceptance acceptance) {
     int size = acceptance.batch().commands().size();
     Invariant.check(
-        size <= WorldLimits.CARRIED, "I25: %s has accepted %s bytes, which no link carries", at.self(), size);
+        size <= WorldLimits.CARRIED,
+        "I25: %s has accepted %s bytes, which no link carries",
+        at.self(),
+        size);
   }
 
   @Override

@@ -25,8 +25,8 @@ final class PaxosCluster implements Comparison.Store, Observer {
   /** When the leader proposed each open slot. */
   private final TreeMap<Long, Long> proposed = new TreeMap<>();
 
-  /** When each round began, and when its slot was chosen. */
-  private final TreeMap<Long, Long> rounds = new TreeMap<>();
+  /** When each write began, and when its slot was chosen. */
+  private final TreeMap<Long, Long> chosenAt = new TreeMap<>();
 
   private long writes;
 
@@ -49,9 +49,9 @@ final class PaxosCluster implements Comparison.Store, Observer {
   }
 
   /** Whether the leader had proposed a slot at that moment, and did not know it to be chosen. */
-  boolean wasInMidRound(long moment) {
-    return rounds.entrySet().stream()
-        .anyMatch(round -> round.getKey() < moment && moment < round.getValue());
+  boolean wasInMidWrite(long moment) {
+    return chosenAt.entrySet().stream()
+        .anyMatch(write -> write.getKey() < moment && moment < write.getValue());
   }
 
   @Override
@@ -61,7 +61,7 @@ final class PaxosCluster implements Comparison.Store, Observer {
     if (event instanceof Event.Proposed one) {
       proposed.putIfAbsent(one.slot(), now);
     } else if (event instanceof Event.SlotChosen one && at.leads()) {
-      Optional.ofNullable(proposed.remove(one.slot())).ifPresent(began -> rounds.put(began, now));
+      Optional.ofNullable(proposed.remove(one.slot())).ifPresent(began -> chosenAt.put(began, now));
     } else if (event instanceof Event.Led one) {
       log.addEvent(self, "proposer", "Led", one.slot(), "at " + one.ballot());
     } else if (event instanceof Event.Suspected) {

@@ -9,17 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import synod.base.Bytes;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
-import synod.paxos.Batch;
-import synod.paxos.Envelope;
-import synod.paxos.Message;
-import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
-import synod.paxos.Role;
 
 /**
  * A run for learners in which one proposer breaks a rule: where a promise reports a value, it
@@ -51,7 +44,6 @@ final class RunWithoutAdoption {
     return new Run.Result(
         values.violation(), values.chosen.size(), values.ballots(), 0, 0, 0, false, Map.of());
   }
-
 
   /** Finds slots in which quorums have accepted two values. */
   private static final class ChosenValues implements Observer {

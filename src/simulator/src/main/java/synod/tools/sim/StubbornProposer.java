@@ -1,24 +1,12 @@
 package synod.tools.sim;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import synod.base.Bytes;
 import synod.paxos.Acceptance;
-import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
-import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 
 /** Reads its own client's command where a promise reports another value. */

@@ -114,7 +114,9 @@ final class Swarm {
   static Script drawWithLimits(long seed) {
     Script script = new Swarm(seed).script(seed);
     return new Script(
-        WorldLimits.limited(script.settings().with(Knob.WAITERS, 0)), script.actions(), script.ms());
+        WorldLimits.limited(script.settings().with(Knob.WAITERS, 0)),
+        script.actions(),
+        script.ms());
   }
 
   /** The faults of this seed in a world whose caches are written beyond the limit of memory. */

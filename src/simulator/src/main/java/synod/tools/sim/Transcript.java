@@ -69,7 +69,6 @@ final class Transcript implements Observer {
     line(text.get());
   }
 
-
   /** Different hosts give different reasons for a crash, so the reason is left out. */
   private static String text(Event event) {
     return event instanceof Event.RoleCrashed crashed

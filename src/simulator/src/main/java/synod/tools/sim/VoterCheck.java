@@ -159,7 +159,6 @@ final class VoterCheck implements Observer {
     return status.is(DiskStatus.Kind.VOTING) || status.is(DiskStatus.Kind.RETURNING);
   }
 
-
   private void hearsWitness(SimulatedReplica at, Message.Met met) {
     Optional.ofNullable(onOldCopies.get(at.self())).ifPresent(TreeMap::clear);
     // A new disk asks on: the witness may lose its own disk, and the objection with it.

@@ -1,20 +1,12 @@
 package synod.tools.sim;
 
 import java.util.List;
-import java.util.TreeMap;
 import synod.base.Bytes;
-import synod.base.Level;
-import synod.paxos.Acceptance;
 import synod.paxos.Batch;
-import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
-import synod.paxos.Invariant;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.store.log.Command.Capacity;
-import synod.store.members.StoredCapacities;
-import synod.store.tables.Table;
-import synod.store.tables.Tables;
 
 /**
  * The limits of a world with {@link Knob#MEMORY}. Its replicas differ in their capacities, and its

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  * @param alsoBreaks invariants that may fail before, in other seeds
  * @param seed a seed that catches the bug
  * @param run the class that runs a seed: a public {@code LongFunction<List<String>>} like {@link
- *     PatchedLoader.SeedRun}, which runs the replicas and is the default; or the file of a {@link ScriptRun}
+ *     PatchedLoader.SeedRun}, which runs the replicas and is the default; or the file of a {@link
+ *     ScriptRun}
  */
 record Bug(
     String name,

@@ -3,7 +3,7 @@ package synod.tools.sim;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/** Runs the faults of a seed with a distant quorum, so that rounds and slots overlap. */
+/** Runs the faults of a seed with a distant quorum, so that confirmations and slots overlap. */
 public final class DistantRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {

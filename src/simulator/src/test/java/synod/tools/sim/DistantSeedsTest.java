@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** {@code -Dsim.distant=N} runs more seeds. */
 class DistantSeedsTest {
   @Test
-  void noFaultBreaksAnInvariantWhileRoundsOverlap() {
+  void noFaultBreaksAnInvariantWhileConfirmationsOverlap() {
     DistantRun run = new DistantRun();
 
     List<String> failures =

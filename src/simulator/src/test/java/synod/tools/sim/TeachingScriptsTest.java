@@ -82,7 +82,7 @@ class TeachingScriptsTest {
   }
 
   @Test
-  void inAPlainRoundOneSlotIsChosenAtOneBallotAndAppliedByAll() {
+  void inAPlainWriteOneSlotIsChosenAtOneBallotAndAppliedByAll() {
     List<Entry> entries = recorded("plain-round");
 
     Fact.Happened chosen = events(entries, "SlotChosen").findFirst().orElseThrow();
@@ -148,7 +148,7 @@ class TeachingScriptsTest {
   }
 
   @Test
-  void aLeaderIsLostAndTheRoundIsBroughtToItsEndByAnother() {
+  void aLeaderIsLostAndTheWriteIsBroughtToItsEndByAnother() {
     List<Entry> entries = recorded("leader-lost");
 
     int lost = indexOf(entries, event("Ended"));

@@ -11,20 +11,20 @@ import synod.diagnostics.Fact;
 import synod.diagnostics.Said;
 
 /**
- * Finds runs of rounds that look alike. A view shows the first round of a run and leaves out the
- * others.
+ * Finds runs of exchanges that look alike. A view shows the first exchange of a run and leaves out
+ * the others.
  *
- * <p>The round of a slot is its accepts, the answers to them, and the event that it was chosen. Two
- * rounds look alike if the same replicas exchanged the same messages at the same ballot, in any
- * order, and the same messages were lost. A run consists of consecutive slots, and nothing else
+ * <p>The exchange of a slot is its accepts, the answers to them, and the event that it was chosen.
+ * Two exchanges look alike if the same replicas exchanged the same messages at the same ballot, in
+ * any order, and the same messages were lost. A run consists of consecutive slots, and nothing else
  * happens in it.
  */
 final class Folds {
-  /** Fewer rounds are read as fast as a line that counts them. */
+  /** Fewer exchanges are read as fast as a line that counts them. */
   private static final int FEWEST = 3;
 
   /** The messages whose pattern has to be the same. */
-  private static final List<String> ROUND = List.of("accept", "accepted");
+  private static final List<String> EXCHANGE = List.of("accept", "accepted");
 
   /** Messages that do not end a run. */
   private static final List<String> PLAIN =
@@ -40,7 +40,7 @@ final class Folds {
           "confirm",
           "confirmed");
 
-  /** A dead or slow replica loses these in every round, so their loss does not end a run. */
+  /** A dead or slow replica loses these in every exchange, so their loss does not end a run. */
   private static final List<String> MAY_BE_LOST = List.of("accept", "accepted", "chosen");
 
   private static final List<String> PLAIN_EVENTS =
@@ -48,7 +48,7 @@ final class Folds {
           "Proposed", "Accepted", "SlotChosen", "Applied", "ReadRound", "ReadsRide", "Truncated");
 
   private final List<Entry> entries;
-  private final TreeMap<Long, Round> rounds = new TreeMap<>();
+  private final TreeMap<Long, Exchange> exchanges = new TreeMap<>();
 
   /** For each entry, how many earlier ones end a run. */
   private final int[] breaks;
@@ -60,13 +60,13 @@ final class Folds {
 
   /** The slots that are left out, and how many messages were sent for them. */
   record Fold(long from, long to, int messages) {
-    long rounds() {
+    long exchanges() {
       return to - from + 1;
     }
   }
 
-  /** The plain entries of a slot, and the pattern of its round. */
-  private static final class Round {
+  /** The plain entries of a slot, and the pattern of its exchange. */
+  private static final class Exchange {
     private final List<Integer> places = new ArrayList<>();
     private final TreeMap<String, Integer> pattern = new TreeMap<>();
     private int first;
@@ -82,7 +82,7 @@ final class Folds {
       }
     }
 
-    boolean isLike(Round that) {
+    boolean isLike(Exchange that) {
       return !pattern.isEmpty() && pattern.equals(that.pattern);
     }
 
@@ -99,7 +99,7 @@ final class Folds {
       Fact fact = entries.get(i).fact();
       breaks[i + 1] = breaks[i] + (isPlain(fact) ? 0 : 1);
       if (isPlain(fact) && fact.slot() > 0) {
-        rounds.computeIfAbsent(fact.slot(), slot -> new Round()).add(i, entries.get(i));
+        exchanges.computeIfAbsent(fact.slot(), slot -> new Exchange()).add(i, entries.get(i));
       }
     }
   }
@@ -107,13 +107,13 @@ final class Folds {
   /** Folds the entries that a view shows, in their order. */
   static Folds of(List<Entry> shown) {
     Folds found = new Folds(shown);
-    Long from = found.rounds.isEmpty() ? null : found.rounds.firstKey();
+    Long from = found.exchanges.isEmpty() ? null : found.exchanges.firstKey();
     while (from != null) {
       long to = found.lastLike(from);
       if (to - from >= FEWEST) {
         found.fold(from, to);
       }
-      from = found.rounds.higherKey(to);
+      from = found.exchanges.higherKey(to);
     }
     return found;
   }
@@ -127,7 +127,7 @@ final class Folds {
     return Optional.ofNullable(folds.get(place));
   }
 
-  // ---------------------------------------------------------------- rounds that look alike
+  // ---------------------------------------------------------------- exchanges that look alike
 
   private static boolean isPlain(Fact fact) {
     if (fact instanceof Fact.Happened happened) {
@@ -138,12 +138,12 @@ final class Folds {
     return fact.message().map(said -> plain.contains(said.kind())).orElse(true);
   }
 
-  /** The part of the pattern that the entry is; empty if it is not in the round itself. */
+  /** The part of the pattern that the entry is; empty if it is not in the exchange itself. */
   private static String partOf(Entry entry) {
     if (entry.fact() instanceof Fact.Happened happened) {
       return happened.kind().equals("SlotChosen") ? entry.replica() + happened.ballot() : "";
     }
-    return entry.fact() instanceof Fact.OfMessage fact && ROUND.contains(fact.said().kind())
+    return entry.fact() instanceof Fact.OfMessage fact && EXCHANGE.contains(fact.said().kind())
         ? entry.replica() + text(fact)
         : "";
   }
@@ -153,19 +153,20 @@ final class Folds {
     return fact.getClass().getSimpleName() + fact.peer() + said.kind() + said.ballot();
   }
 
-  private Round round(long slot) {
-    return rounds.getOrDefault(slot, new Round());
+  private Exchange exchange(long slot) {
+    return exchanges.getOrDefault(slot, new Exchange());
   }
 
   private long lastLike(long from) {
     long to = from;
-    while (round(to + 1).isLike(round(from)) && isUnbroken(round(from), round(to + 1))) {
+    while (exchange(to + 1).isLike(exchange(from))
+        && isUnbroken(exchange(from), exchange(to + 1))) {
       to++;
     }
     return to;
   }
 
-  private boolean isUnbroken(Round one, Round other) {
+  private boolean isUnbroken(Exchange one, Exchange other) {
     int first = Math.min(one.first, other.first);
     int last = Math.max(one.last, other.last);
     return breaks[first] == breaks[last + 1];
@@ -173,16 +174,19 @@ final class Folds {
 
   // ---------------------------------------------------------------- folding
 
-  /** Leaves out all rounds after the first, and other messages of that time. */
+  /** Leaves out all exchanges after the first, and other messages of that time. */
   private void fold(long from, long to) {
     BitSet out = new BitSet();
-    rounds.subMap(from, false, to, true).values().forEach(round -> round.places.forEach(out::set));
-    int end = round(to).last;
-    addMeanwhile(round(from).last + 1, end, out);
+    exchanges
+        .subMap(from, false, to, true)
+        .values()
+        .forEach(exchange -> exchange.places.forEach(out::set));
+    int end = exchange(to).last;
+    addMeanwhile(exchange(from).last + 1, end, out);
     int messages =
         (int) out.stream().filter(i -> entries.get(i).fact() instanceof Fact.Sent).count();
     leftOut.or(out);
-    folds.put(round(from).lastUpTo(end), new Fold(from + 1, to, messages));
+    folds.put(exchange(from).lastUpTo(end), new Fold(from + 1, to, messages));
   }
 
   /** Adds syncs, and commands and reads that were sent and received between the two entries. */

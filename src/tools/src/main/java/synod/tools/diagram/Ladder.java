@@ -15,7 +15,8 @@ import synod.diagnostics.Said;
 /**
  * A trace as text. Each replica has a column, and time runs down. A line shows a message that
  * arrived or was lost, or an event. Several messages share a line if they are equal and have the
- * same sender or receiver, and if that changes the order of no replica. Repeated rounds are folded.
+ * same sender or receiver, and if that changes the order of no replica. Repeated exchanges are
+ * folded.
  *
  * <pre>{@code
  * 0.412 |<------|<------o------>|------>|   accept 7.3 s12  3 to 1 2 4 5
@@ -98,7 +99,7 @@ public final class Ladder {
   }
 
   private void add(Folds.Fold fold, int position) {
-    String more = "... " + fold.rounds() + " more rounds like this: slots ";
+    String more = "... " + fold.exchanges() + " more exchanges like this: slots ";
     String label = more + fold.from() + "-" + fold.to();
     rows.add(new Row(shown.get(position), position, Kind.FOLD, label));
     replicas.forEach(replica -> lastRows.put(replica, rows.size() - 1));

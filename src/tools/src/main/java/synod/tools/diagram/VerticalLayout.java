@@ -40,10 +40,10 @@ final class VerticalLayout {
   sealed interface Item {
     record Single(Entry entry) implements Item {}
 
-    /** A line in the place of rounds that are not drawn. */
+    /** A line in the place of exchanges that are not drawn. */
     record Folded(String text) implements Item {}
 
-    /** In their order, with a line in the place of rounds that look like the one before. */
+    /** In their order, with a line in the place of exchanges that look like the one before. */
     static List<Item> of(List<Entry> entries) {
       Folds folds = Folds.of(entries);
       List<Item> items = new ArrayList<>();
@@ -60,8 +60,8 @@ final class VerticalLayout {
       return new Folded(
           String.format(
               Locale.ROOT,
-              "%d more rounds like it: slots %d\u2013%d, %d messages",
-              fold.rounds(),
+              "%d more exchanges like it: slots %d\u2013%d, %d messages",
+              fold.exchanges(),
               fold.from(),
               fold.to(),
               fold.messages()));

@@ -49,7 +49,7 @@ class DiagramTest {
     write(to, new Fact.Received(id, from, said));
   }
 
-  private void round(long slot, int replicas) {
+  private void exchange(long slot, int replicas) {
     for (int to = 1; to <= replicas; to++) {
       send(1, to, accept(slot));
     }
@@ -88,7 +88,7 @@ class DiagramTest {
 
   @Test
   void drawsOneArrowForEachMessageAndNoneUpward() throws Exception {
-    round(1, 3);
+    exchange(1, 3);
     send(2, 1, new Said("rejected", "acceptor", "proposer", "7.1", 0, "too low"));
 
     Document svg = parsed(Diagram.svg(entries, ALL));
@@ -171,7 +171,7 @@ class DiagramTest {
 
   @Test
   void theLegendExplainsDropsOnlyIfThereAreAny() {
-    round(1, 3);
+    exchange(1, 3);
 
     assertFalse(Diagram.svg(entries, ALL).contains("mailbox"));
   }
@@ -190,21 +190,21 @@ class DiagramTest {
   }
 
   @Test
-  void drawsEqualRoundsOnceAndCountsTheRest() throws Exception {
+  void drawsEqualExchangesOnceAndCountsTheRest() throws Exception {
     for (long slot = 1; slot <= 38; slot++) {
-      round(slot, 3);
+      exchange(slot, 3);
     }
 
     String text = Diagram.svg(entries, ALL);
 
     assertEquals(3, arrows(parsed(text), "k-accept").size());
-    assertTrue(text.contains("37 more rounds like it: slots 2\u201338, 222 messages"), text);
+    assertTrue(text.contains("37 more exchanges like it: slots 2\u201338, 222 messages"), text);
   }
 
   @Test
-  void foldsNoRoundWithAnotherEvent() throws Exception {
+  void foldsNoExchangeWithAnotherEvent() throws Exception {
     for (long slot = 1; slot <= 20; slot++) {
-      round(slot, 3);
+      exchange(slot, 3);
       if (slot == 10) {
         write(2, new Fact.Happened("acceptor", "RoleCrashed", "", 0, "crashed"));
       }
@@ -212,15 +212,15 @@ class DiagramTest {
 
     String text = Diagram.svg(entries, ALL);
 
-    assertTrue(text.contains("9 more rounds like it: slots 2\u201310, 54 messages"), text);
-    assertTrue(text.contains("9 more rounds like it: slots 12\u201320, 54 messages"), text);
+    assertTrue(text.contains("9 more exchanges like it: slots 2\u201310, 54 messages"), text);
+    assertTrue(text.contains("9 more exchanges like it: slots 12\u201320, 54 messages"), text);
     assertTrue(text.contains("acceptor crashes"), text);
   }
 
   @Test
-  void foldsRoundsThatADeadReplicaMisses() throws Exception {
+  void foldsExchangesThatADeadReplicaMisses() throws Exception {
     for (long slot = 1; slot <= 10; slot++) {
-      round(slot, 3);
+      exchange(slot, 3);
       String id = "m" + ids++;
       write(1, new Fact.Sent(id, 4, accept(slot)));
       write(1, new Fact.Lost(id, 4, accept(slot)));
@@ -228,14 +228,14 @@ class DiagramTest {
 
     String text = Diagram.svg(entries, ALL);
 
-    assertTrue(text.contains("9 more rounds like it: slots 2\u201310, 63 messages"), text);
+    assertTrue(text.contains("9 more exchanges like it: slots 2\u201310, 63 messages"), text);
     assertEquals(1, arrows(parsed(text), "lost").size());
   }
 
   @Test
   void drawsOneSlotAlone() throws Exception {
     for (long slot = 1; slot <= 20; slot++) {
-      round(slot, 3);
+      exchange(slot, 3);
     }
 
     var options = new Diagram.Options("one", OptionalLong.of(7), false);
@@ -262,10 +262,10 @@ class DiagramTest {
   }
 
   @Test
-  void drawsAnElectionWithoutLaterRounds() throws Exception {
+  void drawsAnElectionWithoutLaterExchanges() throws Exception {
     send(2, 3, new Said("token", "elector", "elector", "", 0, "token 1 of 2"));
     for (long slot = 1; slot <= 20; slot++) {
-      round(slot, 3);
+      exchange(slot, 3);
     }
 
     Document svg =
@@ -277,7 +277,7 @@ class DiagramTest {
 
   @Test
   void countsChatterAndDoesNotDrawIt() throws Exception {
-    round(1, 3);
+    exchange(1, 3);
     send(1, 2, new Said("ping", "elector", "elector", "", 0, "do you hear me?"));
 
     String text = Diagram.svg(entries, ALL);

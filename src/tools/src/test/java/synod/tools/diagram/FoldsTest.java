@@ -36,7 +36,7 @@ class FoldsTest {
   }
 
   /** Replica 1 asks 2 and another, which answer in this order: 11 entries. */
-  private void round(long slot, String ballot, int... answering) {
+  private void exchange(long slot, String ballot, int... answering) {
     for (int acceptor : answering) {
       send(1, acceptor, said("accept", ballot, slot));
     }
@@ -47,9 +47,9 @@ class FoldsTest {
     happens(1, "SlotChosen", slot);
   }
 
-  private void rounds(long from, long to) {
+  private void exchanges(long from, long to) {
     for (long slot = from; slot <= to; slot++) {
-      round(slot, BALLOT, 2, 3);
+      exchange(slot, BALLOT, 2, 3);
     }
   }
 
@@ -70,8 +70,8 @@ class FoldsTest {
   }
 
   @Test
-  void keepsTheFirstRoundAndCountsTheOthers() {
-    rounds(12, 20);
+  void keepsTheFirstExchangeAndCountsTheOthers() {
+    exchanges(12, 20);
 
     assertEquals(List.of(new Folds.Fold(13, 20, 32)), found());
     assertEquals(new Folds.Fold(13, 20, 32), Folds.of(shown).after(10).orElseThrow());
@@ -79,38 +79,38 @@ class FoldsTest {
   }
 
   @Test
-  void doesNotFoldFewerThanThreeRounds() {
-    rounds(1, 3);
+  void doesNotFoldFewerThanThreeExchanges() {
+    exchanges(1, 3);
 
     assertEquals(List.of(), found());
 
-    round(4, BALLOT, 2, 3);
+    exchange(4, BALLOT, 2, 3);
     assertEquals(List.of(new Folds.Fold(2, 4, 12)), found());
   }
 
   @Test
   void ignoresTheOrderOfTheAnswers() {
     for (long slot = 1; slot <= 8; slot += 2) {
-      round(slot, BALLOT, 2, 3);
-      round(slot + 1, BALLOT, 3, 2);
+      exchange(slot, BALLOT, 2, 3);
+      exchange(slot + 1, BALLOT, 3, 2);
     }
 
     assertEquals(List.of(new Folds.Fold(2, 8, 28)), found());
   }
 
   @Test
-  void roundsWithOtherAcceptorsOrBallotsDiffer() {
-    rounds(1, 4);
-    round(5, BALLOT, 2, 4);
-    rounds(6, 9);
-    round(10, "8.1", 2, 3);
+  void exchangesWithOtherAcceptorsOrBallotsDiffer() {
+    exchanges(1, 4);
+    exchange(5, BALLOT, 2, 4);
+    exchanges(6, 9);
+    exchange(10, "8.1", 2, 3);
 
     assertEquals(List.of(new Folds.Fold(2, 4, 12), new Folds.Fold(7, 9, 12)), found());
   }
 
   @Test
-  void aRoundWithAnotherEndDiffers() {
-    rounds(1, 4);
+  void anExchangeWithAnotherEndDiffers() {
+    exchanges(1, 4);
     shown.remove(shown.size() - 1);
 
     assertEquals(List.of(), found());
@@ -118,19 +118,19 @@ class FoldsTest {
 
   @Test
   void aGapBetweenSlotsEndsARun() {
-    rounds(1, 3);
-    rounds(5, 7);
+    exchanges(1, 3);
+    exchanges(5, 7);
 
     assertEquals(List.of(), found());
   }
 
   @Test
   void anotherEventEndsARunAndIsKept() {
-    rounds(1, 4);
+    exchanges(1, 4);
     happens(3, "RoleCrashed", 0);
-    rounds(5, 8);
+    exchanges(5, 8);
     send(2, 3, said("busy", BALLOT, 0));
-    rounds(9, 12);
+    exchanges(9, 12);
 
     assertEquals(List.of(2L, 6L, 10L), found().stream().map(Folds.Fold::from).toList());
     assertEquals(3 * 11 + 3, left().size());
@@ -138,21 +138,21 @@ class FoldsTest {
 
   @Test
   void leavesOutOtherMessagesOnlyWithBothEnds() {
-    rounds(1, 2);
+    exchanges(1, 2);
     send(3, 1, said("submit", "", 0));
     write(3, new Fact.Sent("lone", 1, said("submit", "", 0)));
     happens(2, "Applied", 1);
-    rounds(3, 6);
+    exchanges(3, 6);
 
     assertEquals(List.of(new Folds.Fold(2, 6, 21)), found());
     assertEquals(11 + 2, left().size());
   }
 
   @Test
-  void foldsRoundsWithTheSameLostMessages() {
+  void foldsExchangesWithTheSameLostMessages() {
     for (long slot = 1; slot <= 10; slot++) {
       int dead = slot <= 5 ? 4 : 5;
-      round(slot, BALLOT, 2, 3);
+      exchange(slot, BALLOT, 2, 3);
       write(1, new Fact.Sent("x" + slot, dead, said("accept", BALLOT, slot)));
       write(1, new Fact.Lost("x" + slot, dead, said("accept", BALLOT, slot)));
     }
@@ -161,9 +161,9 @@ class FoldsTest {
   }
 
   @Test
-  void foldsRoundsWithTheSameDroppedMessages() {
+  void foldsExchangesWithTheSameDroppedMessages() {
     for (long slot = 1; slot <= 10; slot++) {
-      round(slot, BALLOT, 2, 3);
+      exchange(slot, BALLOT, 2, 3);
       write(1, new Fact.Sent("x" + slot, 4, said("accept", BALLOT, slot)));
       if (slot > 5) {
         write(4, new Fact.Dropped("x" + slot, 1, said("accept", BALLOT, slot)));
@@ -175,17 +175,17 @@ class FoldsTest {
 
   @Test
   void aDroppedCommandEndsARunAndIsKept() {
-    rounds(1, 2);
+    exchanges(1, 2);
     write(3, new Fact.Sent("x", 1, said("submit", "", 0)));
     write(1, new Fact.Dropped("x", 3, said("submit", "", 0)));
-    rounds(3, 4);
+    exchanges(3, 4);
 
     assertEquals(List.of(), found());
   }
 
   /** As where several slots are open at once, and the first of them is answered last. */
   @Test
-  void foldsRoundsThatOverlap() {
+  void foldsExchangesThatOverlap() {
     for (long slot = 1; slot <= 5; slot++) {
       send(1, 2, said("accept", BALLOT, slot));
     }
@@ -198,18 +198,18 @@ class FoldsTest {
   }
 
   @Test
-  void foldsRoundsWhoseOrderIsNotThatOfTheirSlots() {
+  void foldsExchangesWhoseOrderIsNotThatOfTheirSlots() {
     for (long slot = 5; slot >= 1; slot--) {
-      round(slot, BALLOT, 2, 3);
+      exchange(slot, BALLOT, 2, 3);
     }
 
     assertEquals(List.of(new Folds.Fold(2, 5, 16)), found());
   }
 
   @Test
-  void hidesNoEventBetweenSuchRounds() {
+  void hidesNoEventBetweenSuchExchanges() {
     for (long slot = 5; slot >= 1; slot--) {
-      round(slot, BALLOT, 2, 3);
+      exchange(slot, BALLOT, 2, 3);
       if (slot == 3) {
         happens(3, "RoleCrashed", 0);
       }

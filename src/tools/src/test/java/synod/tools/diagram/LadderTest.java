@@ -54,7 +54,7 @@ class LadderTest {
   }
 
   /** Replica 3 leads, 1, 2 and 4 answer. */
-  private void round(long slot) {
+  private void exchange(long slot) {
     for (int to : List.of(1, 2, 4, 5)) {
       send(3, to, "accept", slot);
     }
@@ -80,8 +80,8 @@ class LadderTest {
   }
 
   @Test
-  void aRoundHasOneLineForAcceptsAndOneForAnswers() {
-    round(12);
+  void anExchangeHasOneLineForAcceptsAndOneForAnswers() {
+    exchange(12);
 
     assertEquals(
         """
@@ -165,20 +165,20 @@ class LadderTest {
   }
 
   @Test
-  void foldsEqualRounds() {
+  void foldsEqualExchanges() {
     for (int slot = 120; slot <= 157; slot++) {
-      round(slot);
+      exchange(slot);
     }
 
     assertTrue(drawn().contains("accept 7.3 s120"), drawn());
-    assertTrue(drawn().contains(":   ... 37 more rounds like this: slots 121-157"), drawn());
+    assertTrue(drawn().contains(":   ... 37 more exchanges like this: slots 121-157"), drawn());
     assertTrue(Ladder.lines(entries).size() < 10, drawn());
   }
 
   @Test
   void neverFoldsACrash() {
     for (int slot = 1; slot <= 20; slot++) {
-      round(slot);
+      exchange(slot);
       if (slot == 10) {
         happen(2, "acceptor", "RoleCrashed", 0);
       }
@@ -192,15 +192,15 @@ class LadderTest {
   @Test
   void noLineIsWiderThanAHundredColumns() {
     add(1, new Fact.Happened("learner", "SlotChosen", "7.3", 1, "x".repeat(300)));
-    round(1_234_567_890_123L);
+    exchange(1_234_567_890_123L);
 
     Ladder.lines(entries).forEach(line -> assertTrue(line.length() <= 100, line));
   }
 
   @Test
   void aTraceCanBeFilteredByASlotOrByElections() {
-    round(1);
-    round(2);
+    exchange(1);
+    exchange(2);
     send(1, 2, "token", 0);
     receive(1, 2, "token", 0);
     happen(2, "proposer", "RoleCrashed", 0);
