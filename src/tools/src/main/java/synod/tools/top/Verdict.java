@@ -148,14 +148,21 @@ public final class Verdict {
     return Math.max(0, voters.closeKnit() - voters.quorums().elect());
   }
 
-  /** Whether all answer and one has just started, so that the verdict may improve by itself. */
+  /**
+   * Whether the verdict may soon improve by itself: an election runs, or all replicas answer and one
+   * has just started or waits for its vote.
+   */
   public boolean isSettling() {
+    if (service() == Service.ELECTING && !needsHiddenVotes()) {
+      return true;
+    }
     return service() != Service.WHOLE
         && up().size() == statuses.size()
-        && voters.with(Standing.EXCLUDED).isEmpty()
+        && voters.with(Standing.EXCLUDED, Standing.STALLED).isEmpty()
         && cutLinks().isEmpty()
         && up().stream().allMatch(ReplicaStatus::isSound)
-        && up().stream().anyMatch(one -> one.isYoungerThan(YOUNG_MS));
+        && (!voters.with(Standing.WAITS).isEmpty()
+            || up().stream().anyMatch(one -> one.isYoungerThan(YOUNG_MS)));
   }
 
   /** The links that are cut by command, such as {@code 1-3 2-3}. */

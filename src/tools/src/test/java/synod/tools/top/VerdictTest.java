@@ -124,6 +124,27 @@ class VerdictTest {
   }
 
   @Test
+  void anElectionSettlesAndADeadReplicaDoesNot() {
+    are(Presence.DOWN, 3);
+    assertFalse(verdict().isSettling());
+
+    reports(1, "role.proposer", "preparing restarts=0");
+    assertTrue(verdict().isSettling());
+
+    are(Presence.DOWN, 2);
+    assertFalse(verdict().isSettling());
+  }
+
+  @Test
+  void aVoterThatCatchesUpSettlesAndABrokenLinkDoesNot() {
+    reports(3, "role.acceptor", "repairing restarts=0", "uptime_ms", "60000");
+    assertTrue(verdict().isSettling());
+
+    reports(3, "peer.2", "reachable=no", "uptime_ms", "60000");
+    assertFalse(verdict().isSettling());
+  }
+
+  @Test
   void theLimitOfADeadMemberIsBlamedOnThatMember() {
     reports(1, "full", "memory", "maxmemory", "1024", "maxmemory_of", "3");
     reports(2, "full", "memory", "maxmemory", "1024", "maxmemory_of", "3");

@@ -30,8 +30,8 @@ public final class ClusterStatus {
   /** As long as a command of a client waits for a leader. */
   private static final Duration ELECTION = Duration.ofSeconds(10);
 
-  /** A start admits all disks within this time, also if some machines are dead. */
-  private static final Duration SETTLING = Duration.ofSeconds(3);
+  /** The others miss a replica that has ended within this time. */
+  private static final Duration NOTICING = Duration.ofSeconds(3);
 
   private static final long POLL_MS = 200;
 
@@ -75,18 +75,21 @@ public final class ClusterStatus {
     return queryWhile(replicas, ELECTION, status -> !status.serves() && !status.up.isEmpty());
   }
 
-  /**
-   * Asks again for a moment if a replica has just started, and is not yet a part of the whole. It
-   * does the same for one that may have just ended: if the others still reach it then, it runs.
-   */
+  /** Asks again for a while if the cluster is in a state that passes by itself. */
   public static ClusterStatus querySettled(List<Address> replicas) {
-    ClusterStatus first = queryWhile(replicas, SETTLING, status -> status.verdict.isSettling());
+    return new Await(ELECTION, POLL_MS)
+        .answer(() -> queryUndisputed(replicas), status -> !status.verdict.isSettling());
+  }
+
+  /** Asks again if a replica may have just ended. If the others still reach it then, it runs. */
+  private static ClusterStatus queryUndisputed(List<Address> replicas) {
+    ClusterStatus first = query(replicas);
     Set<Integer> disputed = first.verdict.disputed();
     if (disputed.isEmpty()) {
       return first;
     }
     ClusterStatus last =
-        queryWhile(replicas, SETTLING, status -> !status.verdict.disputed().isEmpty());
+        queryWhile(replicas, NOTICING, status -> !status.verdict.disputed().isEmpty());
     return disputed.containsAll(last.verdict.disputed())
         ? new ClusterStatus(replicas, last.statuses, last.verdict.believingPeers())
         : last;

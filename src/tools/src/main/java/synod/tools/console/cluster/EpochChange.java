@@ -1,6 +1,7 @@
 package synod.tools.console.cluster;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
 
@@ -24,15 +26,17 @@ import synod.tools.console.shell.Screen;
  *   <li>A replica that cannot make the change says {@code ELSEWHERE}, and the next one is asked.
  *   <li>A replica says {@code TRYAGAIN} after a second and a half if a member that it needs is
  *       silent. One that has just been started is silent for longer, so the request is repeated.
- *   <li>Both refusals come before anything is proposed. No other request is repeated, so no change
+ *   <li>A change of members names the epoch for which it was explained. It is refused if the change
+ *       of another operator comes in between.
+ *   <li>Such a change gets {@code ERR} if a voter is slow to answer, as during an election. So it is
+ *       sent a second time.
+ *   <li>All these refusals mean that nothing has changed. No other request is repeated, so no change
  *       is made twice.
- *   <li>A change names the epoch for which it was explained. It is refused if the change of another
- *       operator comes in between.
  * </ul>
  */
 final class EpochChange {
-  /** About half a minute. */
-  static final int ATTEMPTS = 20;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final long PAUSE_MS = 100;
 
   private static final int QUESTION_TIMEOUT_MS = 3000;
 
@@ -44,11 +48,17 @@ final class EpochChange {
   private final ClusterClient client;
   private final Screen screen;
   private final List<String> request;
+  private final Duration patience;
 
   /** The request with the epoch for which it was explained; empty before that. */
   private Optional<List<String>> explained = Optional.empty();
 
   EpochChange(ClusterClient client, Screen screen, List<String> request) {
+    this(client, screen, request, PATIENCE);
+  }
+
+  EpochChange(ClusterClient client, Screen screen, List<String> request, Duration patience) {
+    this.patience = patience;
     this.client = client;
     this.screen = screen;
     this.request = List.copyOf(request);
@@ -144,17 +154,27 @@ final class EpochChange {
   }
 
   private RespReply makeAt(Address replica, List<String> arguments) throws Command.Failed {
-    for (int attempt = 1; ; attempt++) {
-      RespReply reply = sendOnce(replica, arguments);
-      if (!(reply instanceof RespReply.Failure failure && failure.is(ErrorCode.TRYAGAIN))
-          || attempt == ATTEMPTS) {
-        client.forgetMembers();
-        return reply;
-      }
-      if (attempt == 1) {
-        screen.print("trying for up to 30 s: " + failure.detail());
-      }
+    client.forgetMembers();
+    Await await = new Await(patience, PAUSE_MS);
+    RespReply first = sendWhileUnready(replica, arguments, await);
+    // Version 0.1.0 takes no epoch, and says ERR also if the change may still come.
+    if (first.is(ErrorCode.ERR) && arguments.contains(EPOCH) && await.pause()) {
+      RespReply second = sendWhileUnready(replica, arguments, await);
+      return second.is(ErrorCode.ERR) ? first : second;
     }
+    return first;
+  }
+
+  private RespReply sendWhileUnready(Address replica, List<String> arguments, Await await)
+      throws Command.Failed {
+    RespReply reply = sendOnce(replica, arguments);
+    if (reply instanceof RespReply.Failure failure && failure.is(ErrorCode.TRYAGAIN)) {
+      screen.print("trying for up to " + patience.toSeconds() + " s: " + failure.detail());
+    }
+    while (reply.is(ErrorCode.TRYAGAIN) && await.pause()) {
+      reply = sendOnce(replica, arguments);
+    }
+    return reply;
   }
 
   /** A ping comes first, because the system accepts connections for a paused process too. */

@@ -10,7 +10,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -206,6 +205,7 @@ public final class LoadCommand {
     private static final int MAX_REQUEST_BYTES = 256 << 10;
     private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(20);
     private static final long RETRY_DELAY_MS = 200;
+    private static final List<ErrorCode> PASSING = List.of(ErrorCode.BUSY, ErrorCode.UNKNOWN);
 
     private final ClusterClient client;
     private final Plan plan;
@@ -239,7 +239,7 @@ public final class LoadCommand {
       }
     }
 
-    /** Retries while the store is still busy with the load. */
+    /** Retries while the store is still busy with the load, or elects a leader. */
     private void call(List<String> arguments) throws Command.Failed {
       Await await = new Await(BUSY_TIMEOUT, RETRY_DELAY_MS);
       while (true) {
@@ -247,7 +247,7 @@ public final class LoadCommand {
           client.callRepeatable(arguments.toArray(String[]::new));
           return;
         } catch (Command.Failed e) {
-          if (!e.code().equals(Optional.of(ErrorCode.BUSY)) || !await.pause()) {
+          if (e.code().filter(PASSING::contains).isEmpty() || !await.pause()) {
             throw e;
           }
         }

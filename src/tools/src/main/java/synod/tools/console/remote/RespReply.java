@@ -27,10 +27,6 @@ public sealed interface RespReply {
       this(ErrorCode.of(message), message);
     }
 
-    public boolean is(ErrorCode other) {
-      return code == other;
-    }
-
     /** The message without its code. */
     public String detail() {
       return ErrorCode.detail(message);
@@ -39,6 +35,11 @@ public sealed interface RespReply {
 
   /** An array. */
   record Items(List<RespReply> items) implements RespReply {}
+
+  /** Whether this is an error with that code. */
+  default boolean is(ErrorCode code) {
+    return this instanceof Failure failure && failure.code() == code;
+  }
 
   /** Fails with the message of an error, and returns any other reply. */
   default RespReply orFail() throws Command.Failed {

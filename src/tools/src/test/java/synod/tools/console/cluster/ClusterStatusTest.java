@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.client.Access;
@@ -67,6 +68,16 @@ final class ClusterStatusTest {
               "  down: 4 5",
               "  type in the console: heal, start 4, start 5"),
           status.verdict().lines());
+    }
+  }
+
+  @Test
+  void waitsForTheEndOfAnElection() throws IOException {
+    AtomicInteger asked = new AtomicInteger();
+    try (FakeReplica one =
+        new FakeReplica(any -> status(1, asked.incrementAndGet() > 1 ? 1 : 0, "quorums", "1 1"))) {
+      assertTrue(ClusterStatus.querySettled(List.of(one.address(1))).serves());
+      assertEquals(2, asked.get());
     }
   }
 

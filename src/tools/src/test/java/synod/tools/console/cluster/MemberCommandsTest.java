@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -141,11 +142,21 @@ final class MemberCommandsTest extends ConsoleFixture {
 
   @Test
   void givesUpAReplicaThatStaysSilent() throws IOException {
-    try (FakeReplica replica =
-        refusing(EpochChange.ATTEMPTS, "TRYAGAIN replica 2 does not answer: start it")) {
-      assertFalse(commands(replica.address(1)).run("member replace 2"));
+    String reason = "TRYAGAIN replica 2 does not answer: start it";
+    try (FakeReplica replica = refusing(Integer.MAX_VALUE, reason)) {
+      var client = new ClusterClient(List.of(replica.address(1)));
+      List<String> request = List.of("SYNOD", "MEMBER", "replace", "2");
+      var change = new EpochChange(client, screen, request, Duration.ZERO);
 
-      assertEquals("error: TRYAGAIN replica 2 does not answer: start it", outputLines().get(1));
+      assertEquals(reason, assertThrows(Command.Failed.class, change::make).getMessage());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void sendsARefusedChangeThatNamesItsEpochASecondTime(int refusals) throws IOException {
+    try (FakeReplica replica = refusing(refusals, "ERR the store would stand still")) {
+      assertEquals(refusals == 1, commands(replica.address(1)).run("member replace 2 EPOCH 0"));
     }
   }
 
