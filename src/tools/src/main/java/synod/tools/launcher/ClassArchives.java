@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import synod.tools.console.shell.Await;
 
 /**
  * Class-data archives hold the classes that a short life of one of two replicas has loaded, so that
@@ -97,7 +98,7 @@ final class ClassArchives {
   }
 
   /** Makes the archives anew if they are missing or do not fit. */
-  void prepare(Serving serving) throws IOException, Refused {
+  void prepare(Duration startLimit) throws IOException, Refused {
     if (areShipped
         || doFit()
         || !installation.variable("SYNOD_NO_ARCHIVE").isEmpty()
@@ -108,12 +109,12 @@ final class ClassArchives {
         Installation.lock(
             directory.resolve("archives.lock"), "another start prepares " + directory)) {
       if (lock.isOpen() && !doFit()) {
-        make(serving);
+        make(startLimit);
       }
     }
   }
 
-  private void make(Serving serving) throws IOException {
+  private void make(Duration startLimit) throws IOException {
     System.out.print(
         "preparing quick starts (class-data archives, once for each build and JDK) ... ");
     System.out.flush();
@@ -126,7 +127,7 @@ final class ClassArchives {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> clear(training), "clear-the-training"));
     boolean served;
     try {
-      served = train(training, serving);
+      served = train(training, startLimit);
     } finally {
       clear(training);
     }
@@ -153,7 +154,7 @@ final class ClassArchives {
   }
 
   /** Whether a replica served. One that does not has not loaded all classes that one needs. */
-  private boolean train(Path training, Serving serving) throws IOException {
+  private boolean train(Path training, Duration startLimit) throws IOException {
     List<Integer> ports = freePorts();
     Path configuration = training.resolve("two.conf");
     Files.writeString(
@@ -166,12 +167,10 @@ final class ClassArchives {
             ports.toArray()));
     Process recorded = replica(training, "1", making("replica.jsa"));
     Process peer = replica(training, "2", List.of());
-    long began = System.nanoTime();
-    while (!Serving.serves("127.0.0.1", ports.get(2))) {
-      if (!recorded.isAlive() || serving.isTooLate(began)) {
-        return false;
-      }
-      Installation.pause(POLL_MS);
+    Await await = new Await(startLimit, POLL_MS);
+    if (!await.until(() -> !recorded.isAlive() || Serving.serves("127.0.0.1", ports.get(2)))
+        || !recorded.isAlive()) {
+      return false;
     }
     console(training).onExit().join();
     try {

@@ -241,15 +241,6 @@ record Installation(
     throw new Refused(Refused.FAILED, holder + " and has not ended after " + LOCK_SECONDS + " s");
   }
 
-  static void pause(long milliseconds) {
-    try {
-      Thread.sleep(milliseconds);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
-  }
-
   /** Whether the launcher runs on Windows, which has neither signals nor {@code sh}. */
   static boolean isWindows() {
     return File.separatorChar == '\\';

@@ -31,7 +31,7 @@ public final class Main {
 
   private final Installation installation = Installation.find();
   private final Processes processes = new Processes(installation.run());
-  private final Serving serving;
+  private final Duration startLimit;
 
   /** Empty if the console talks to the configured replicas. */
   private Optional<String> url = Optional.empty();
@@ -39,9 +39,8 @@ public final class Main {
   private Main() throws Refused {
     String seconds = installation.variable("SYNOD_START_TIMEOUT");
     try {
-      this.serving =
-          new Serving(
-              Duration.ofSeconds(Long.parseLong(seconds.isEmpty() ? START_SECONDS : seconds)));
+      this.startLimit =
+          Duration.ofSeconds(Long.parseLong(seconds.isEmpty() ? START_SECONDS : seconds));
     } catch (NumberFormatException e) {
       throw new Refused(
           Refused.WRONG_USE, "SYNOD_START_TIMEOUT is a number of seconds, not '" + seconds + "'");
@@ -81,7 +80,7 @@ public final class Main {
       case "stop" -> stop(first);
       case "restart" -> {
         if (first.equals("--rolling")) {
-          new Replicas(installation, settings(true), serving).needAll();
+          new Replicas(installation, settings(true), startLimit).needAll();
           return console("rolling", List.of());
         }
         stop(first);
@@ -95,7 +94,7 @@ public final class Main {
       case "help", "-h", "--help" -> help(first);
       case "version", "--version" -> System.out.println(installation.version());
       // For the build of the container image.
-      case "archives" -> new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(serving);
+      case "archives" -> new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
       // For run-cluster.sh, which builds only while nothing runs.
       case "runs" -> {
         return processes.all().isEmpty() ? 1 : 0;
@@ -147,7 +146,7 @@ public final class Main {
           System.setOut(System.err); // the script reads the command line from the standard output
         }
         require(arguments.size() == 1, "which replica?", command);
-        new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(serving);
+        new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
         yield programs.replica(arguments.get(0), out);
       }
       case "restore" -> {
@@ -229,7 +228,7 @@ public final class Main {
   }
 
   private Replicas replicas() throws Refused {
-    return new Replicas(installation, settings(), serving);
+    return new Replicas(installation, settings(), startLimit);
   }
 
   private void start(List<String> arguments) throws Refused, IOException {
@@ -239,13 +238,13 @@ public final class Main {
     }
     Settings settings = settings(true);
     settings.warnings().forEach(warning -> System.err.println("warning: " + warning));
-    Replicas replicas = new Replicas(installation, settings, serving);
+    Replicas replicas = new Replicas(installation, settings, startLimit);
     List<String> wanted = arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).toList();
     for (String id : wanted) {
       replicas.member(id);
     }
     List<String> ids = wanted.isEmpty() ? replicas.ids() : wanted;
-    new ClassArchives(installation, replicas.share(ids.get(0))).prepare(serving);
+    new ClassArchives(installation, replicas.share(ids.get(0))).prepare(startLimit);
     replicas.start(ids, !arguments.contains(NO_WAIT));
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,13 +26,13 @@ final class Replicas {
   private final Installation installation;
   private final Settings settings;
   private final Processes processes;
-  private final Serving serving;
+  private final Duration startLimit;
 
-  Replicas(Installation installation, Settings settings, Serving serving) {
+  Replicas(Installation installation, Settings settings, Duration startLimit) {
     this.installation = installation;
     this.settings = settings;
     this.processes = new Processes(installation.run());
-    this.serving = serving;
+    this.startLimit = startLimit;
   }
 
   /** A process of this start, and where its log began: what stands above is of an earlier life. */
@@ -160,7 +161,7 @@ final class Replicas {
     String served = "";
     boolean allServe = true;
     boolean hasDiverged = false;
-    Await await = new Await(serving.limit(), POLL_MS);
+    Await await = new Await(startLimit, POLL_MS);
     do {
       if (!Logs.starts(installation.run().resolve("logs")).isEmpty()) {
         await.renew();
@@ -230,7 +231,7 @@ final class Replicas {
         "%s: replica %s does not serve after %s s; its log ends with:%n",
         installation.name(),
         id,
-        serving.limit().toSeconds());
+        startLimit.toSeconds());
     Logs.tail(installation.log(id), log, LAST_WORDS).forEach(System.err::println);
   }
 

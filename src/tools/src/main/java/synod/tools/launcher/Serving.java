@@ -1,7 +1,6 @@
 package synod.tools.launcher;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import synod.client.ErrorCode;
@@ -10,10 +9,8 @@ import synod.tools.offline.Ports;
 /**
  * Asks replicas whether the store serves through them. The questions need neither TLS nor a
  * password on this machine.
- *
- * @param limit how long a start may take
  */
-record Serving(Duration limit) {
+final class Serving {
   private static final String YES = "+OK";
 
   /** What a replica says about itself. */
@@ -24,9 +21,7 @@ record Serving(Duration limit) {
     DIVERGED
   }
 
-  boolean isTooLate(long began) {
-    return System.nanoTime() - began > limit.toNanos();
-  }
+  private Serving() {}
 
   static boolean serves(String host, int port) {
     return ask(host, port) == Answer.SERVES;

@@ -19,7 +19,6 @@ import synod.tools.load.Chart;
  * the marks so far, and one event stream for each replica.
  */
 final class LoadEvents implements AutoCloseable {
-  private static final long RECONNECT_DELAY_MS = 200;
   private static final long CONNECT_TIMEOUT_MS = 1000;
 
   private final Marks marks;
@@ -32,7 +31,7 @@ final class LoadEvents implements AutoCloseable {
     this.marks = new Marks(leader);
     this.connected = new CountDownLatch(replicas.size());
     for (Address replica : replicas) {
-      Daemon.start("load-events-" + replica.id(), () -> follow(replica));
+      Daemon.repeat("load-events-" + replica.id(), () -> !closed, () -> follow(replica));
     }
   }
 
@@ -41,20 +40,13 @@ final class LoadEvents implements AutoCloseable {
     return connected.await(CONNECT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
-  private void follow(Address replica) {
-    try {
-      while (!closed) {
-        try (EventStream stream = new EventStream(List.of(replica), this::handle)) {
-          streams.put(replica.id(), stream);
-          connected.countDown();
-          if (!closed) {
-            stream.ended().await();
-          }
-        }
-        TimeUnit.MILLISECONDS.sleep(RECONNECT_DELAY_MS);
+  private void follow(Address replica) throws InterruptedException {
+    try (EventStream stream = new EventStream(List.of(replica), this::handle)) {
+      streams.put(replica.id(), stream);
+      connected.countDown();
+      if (!closed) {
+        stream.ended().await();
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

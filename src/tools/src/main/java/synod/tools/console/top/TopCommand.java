@@ -1,6 +1,7 @@
 package synod.tools.console.top;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -8,8 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.jline.terminal.Terminal;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -18,6 +17,7 @@ import synod.tools.console.remote.EventStream;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.RespConnection;
+import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
 import synod.tools.top.Line;
@@ -26,8 +26,8 @@ import synod.tools.top.View;
 
 /** {@code top}: the live view, or one frame of it. State: the terminal, if there is one. */
 public final class TopCommand {
-  private static final long ONCE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(2500);
-  private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final Duration ONCE_TIMEOUT = Duration.ofMillis(2500);
+  private static final long CHECK_MS = 20;
   private static final int DEFAULT_WIDTH = 100;
 
   /** {@code once} waits for this many polls, because a rate needs two. */
@@ -92,12 +92,9 @@ public final class TopCommand {
 
   private void printOnce() throws Command.Failed {
     View view = newView(Line.Symbols.UNICODE);
-    long end = System.nanoTime() + ONCE_TIMEOUT_NS;
     try (Poller poller = new Poller(client, view, false)) {
       poller.start();
-      while (!view.wasPolled(ENOUGH_POLLS) && System.nanoTime() < end) {
-        LockSupport.parkNanos(CHECK_NS);
-      }
+      new Await(ONCE_TIMEOUT, CHECK_MS).until(() -> view.wasPolled(ENOUGH_POLLS));
     }
     int width = Math.max(View.MIN_WIDTH, screen.width() == 0 ? DEFAULT_WIDTH : screen.width());
     view.stateLines(now(width, View.MIN_HEIGHT)).stream()
@@ -127,10 +124,6 @@ public final class TopCommand {
     private volatile List<Address> replicas;
     private volatile boolean closed;
 
-    private interface Task {
-      void run() throws InterruptedException;
-    }
-
     private Poller(ClusterClient of, View view, boolean withEvents) {
       this.replicas = of.replicas();
       this.client = of.another();
@@ -140,15 +133,13 @@ public final class TopCommand {
 
     private void start() {
       replicas.forEach(this::start);
-      Daemon.start("top-members", () -> repeat(() -> !closed, this::followMembers));
+      Daemon.repeat("top-members", () -> !closed, this::followMembers);
     }
 
     private void start(Address replica) {
-      Daemon.start("top-" + replica.id(), () -> repeat(() -> polls(replica), () -> poll(replica)));
+      Daemon.repeat("top-" + replica.id(), () -> polls(replica), () -> poll(replica));
       if (withEvents) {
-        Daemon.start(
-            "top-events-" + replica.id(),
-            () -> repeat(() -> polls(replica), () -> follow(replica)));
+        Daemon.repeat("top-events-" + replica.id(), () -> polls(replica), () -> follow(replica));
       }
     }
 
@@ -174,17 +165,6 @@ public final class TopCommand {
 
     private static String timeOfDay() {
       return LocalTime.now(ZoneId.systemDefault()).format(TIME);
-    }
-
-    private static void repeat(BooleanSupplier goesOn, Task task) {
-      try {
-        while (goesOn.getAsBoolean()) {
-          task.run();
-          TimeUnit.MILLISECONDS.sleep(PERIOD_MS);
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
     }
 
     /** Polls on one connection until it fails. */

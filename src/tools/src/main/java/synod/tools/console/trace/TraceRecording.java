@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import synod.client.ErrorCode;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
@@ -27,7 +28,6 @@ import synod.tools.console.remote.RespReply;
 final class TraceRecording implements AutoCloseable {
   static final int MAX_ENTRIES = 200_000;
 
-  private static final long RECONNECT_DELAY_MS = 200;
   private static final long CONNECT_TIMEOUT_MS = 1000;
 
   /** How long to wait at the end for messages that are on their way. */
@@ -46,7 +46,9 @@ final class TraceRecording implements AutoCloseable {
   TraceRecording(List<Address> replicas) {
     this.connected = new CountDownLatch(replicas.size());
     for (Address replica : replicas) {
-      Daemon.start("trace-" + replica.id(), () -> follow(replica));
+      AtomicBoolean tried = new AtomicBoolean();
+      Daemon.repeat(
+          "trace-" + replica.id(), () -> !closed, () -> read(replica, tried.getAndSet(true)));
     }
   }
 
@@ -82,17 +84,6 @@ final class TraceRecording implements AutoCloseable {
   }
 
   // ---------------------------------------------------------------- recording
-
-  private void follow(Address replica) {
-    try {
-      for (boolean reconnects = false; !closed; reconnects = true) {
-        read(replica, reconnects);
-        TimeUnit.MILLISECONDS.sleep(RECONNECT_DELAY_MS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
 
   private void read(Address replica, boolean reconnects) {
     try (RespConnection connection = new RespConnection(replica, 0)) {
