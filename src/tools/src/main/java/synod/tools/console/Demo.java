@@ -14,6 +14,8 @@ import synod.diagnostics.Fact;
 import synod.tools.console.cluster.ClusterCommands;
 import synod.tools.console.cluster.ClusterStatus;
 import synod.tools.console.cluster.Verification;
+import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.EventStream;
@@ -123,20 +125,9 @@ final class Demo {
   }
 
   private void removeKeys() throws Command.Failed {
-    String cursor = "0";
-    do {
-      RespReply reply =
-          client.callRepeatable("SCAN", cursor, "MATCH", prefix + "*", "COUNT", "1000");
-      List<RespReply> parts = reply instanceof RespReply.Items items ? items.items() : List.of();
-      List<RespReply> keys =
-          parts.size() == 2 && parts.get(1) instanceof RespReply.Items found
-              ? found.items()
-              : List.of();
-      if (!keys.isEmpty()) {
-        client.callOnce(Acknowledged.request("DEL", keys.stream().map(RespReply::text).toList()));
-      }
-      cursor = parts.isEmpty() ? "0" : parts.get(0).text();
-    } while (!cursor.equals("0"));
+    try (StoreWriter store = new StoreWriter(client)) {
+      new KeyReader(store).scan(prefix, store::delete);
+    }
   }
 
   private boolean isHealthy() {
@@ -145,7 +136,7 @@ final class Demo {
   }
 
   private void begin(String text) throws Command.Failed {
-    checkInterrupt();
+    Await.failIfInterrupted("interrupted");
     screen.print("");
     screen.print(screen.style().good(++step + ". " + text));
   }
@@ -159,15 +150,9 @@ final class Demo {
   }
 
   private void put(Address replica, String key, String value) throws Command.Failed {
-    checkInterrupt();
+    Await.failIfInterrupted("interrupted");
     client.callReplica(replica, "SET", key, value);
     acknowledged.put(key, value);
-  }
-
-  private static void checkInterrupt() throws Command.Failed {
-    if (Thread.currentThread().isInterrupted()) {
-      throw new Command.Failed("interrupted");
-    }
   }
 
   private void useEveryReplica() throws Command.Failed {
@@ -273,7 +258,7 @@ final class Demo {
     if (!missing.isEmpty()) {
       throw new Command.Failed("not as acknowledged: " + missing.stream().limit(10).toList());
     }
-    acknowledged.removeAll();
+    removeKeys();
     screen.print("   no acknowledged write was lost; the demo has removed its keys");
   }
 
@@ -330,12 +315,6 @@ final class Demo {
         }
       }
       return missing;
-    }
-
-    private void removeAll() throws Command.Failed {
-      for (List<String> keys : requests()) {
-        client.callOnce(request("DEL", keys));
-      }
     }
 
     /** All keys, divided into requests. */

@@ -1,7 +1,6 @@
 package synod.tools.console.follow;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
@@ -77,7 +76,7 @@ final class FullCopy {
     for (int database : survey.databases()) {
       target.take(database);
     }
-    visitLeftovers(survey, FullCopy::delete);
+    visitLeftovers(survey, Pipeline::delete);
     Scope scope = target.scope();
     // The loader itself lists the keys of databases that the store does not have.
     RdbLoader.Options options =
@@ -100,14 +99,6 @@ final class FullCopy {
     // A source that is a replica passes on the stream of its master, without a SELECT of its own.
     String selected = loaded.aux().getOrDefault("repl-stream-db", "");
     return copy.in(selected.matches("[0-9]{1,9}") ? Integer.parseInt(selected) : 0);
-  }
-
-  static void delete(Pipeline store, List<String> names) throws Command.Failed {
-    if (!names.isEmpty()) {
-      List<String> command = new ArrayList<>(List.of("DEL"));
-      command.addAll(names);
-      store.callSure(command.toArray(String[]::new));
-    }
   }
 
   private interface Leftovers {

@@ -168,7 +168,7 @@ final class Repair {
     Pipeline store = target.in(target.scope().target(key.database()));
     ImportTally tally = new ImportTally();
     if (isExtra) {
-      FullCopy.delete(store, List.of(key.name()));
+      store.delete(List.of(key.name()));
     } else {
       server.select(key.database());
       new KeyCopier(server, store, server.times(), tally).copy(List.of(key.name()));

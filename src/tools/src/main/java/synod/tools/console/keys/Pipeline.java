@@ -2,6 +2,7 @@ package synod.tools.console.keys;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
@@ -34,6 +35,13 @@ public interface Pipeline {
       throw new Command.Failed(arguments[0] + ": " + failure.message(), failure.code());
     }
     return reply;
+  }
+
+  /** Deletes keys, if there are any. */
+  default void delete(List<String> names) throws Command.Failed {
+    if (!names.isEmpty()) {
+      callSure(Stream.concat(Stream.of("DEL"), names.stream()).toArray(String[]::new));
+    }
   }
 
   /** The later commands use this database. */

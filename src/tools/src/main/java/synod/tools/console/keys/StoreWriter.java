@@ -28,10 +28,17 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
       List.of(ErrorCode.BUSY, ErrorCode.TRYAGAIN, ErrorCode.UNKNOWN, ErrorCode.LOADING);
 
   private final ClusterClient client;
+  private final Duration patience;
   private RespConnection connection;
   private int database;
 
   public StoreWriter(ClusterClient client) throws Command.Failed {
+    this(client, PATIENCE);
+  }
+
+  /** {@code patience}: how long it repeats commands that make no progress. */
+  public StoreWriter(ClusterClient client, Duration patience) throws Command.Failed {
+    this.patience = patience;
     this.client = client;
     this.database = client.database();
     this.connection = connect();
@@ -86,7 +93,7 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
       int size, List<List<String>> commands, KeyReader.Sink<List<RespReply>> replies)
       throws Command.Failed {
     int[] done = {0};
-    Await await = new Await(PATIENCE, DELAY_MS);
+    Await await = new Await(patience, DELAY_MS);
     repeat(
         await,
         open -> {
@@ -114,7 +121,7 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
 
   /** Runs an exchange, and again on a new connection after each {@link IOException}. */
   public <T> T repeat(Exchange<T> exchange) throws Command.Failed {
-    return repeat(new Await(PATIENCE, DELAY_MS), exchange);
+    return repeat(new Await(patience, DELAY_MS), exchange);
   }
 
   private <T> T repeat(Await await, Exchange<T> exchange) throws Command.Failed {

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import synod.client.ErrorCode;
+import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -203,9 +203,7 @@ public final class LoadCommand {
   public static final class Keys {
     private static final int MAX_PER_REQUEST = 200;
     private static final int MAX_REQUEST_BYTES = 256 << 10;
-    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(20);
-    private static final long RETRY_DELAY_MS = 200;
-    private static final List<ErrorCode> PASSING = List.of(ErrorCode.BUSY, ErrorCode.UNKNOWN);
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final ClusterClient client;
     private final Plan plan;
@@ -218,40 +216,28 @@ public final class LoadCommand {
     void put() throws Command.Failed {
       String value = "x".repeat(plan.valueBytes());
       int step = Math.max(1, Math.min(MAX_PER_REQUEST, MAX_REQUEST_BYTES / plan.valueBytes()));
-      for (int from = 0; from < plan.keys(); from += step) {
-        List<String> arguments = new ArrayList<>(List.of("MSET"));
-        for (int key = from; key < Math.min(plan.keys(), from + step); key++) {
-          arguments.add(Plan.keyName(key));
-          arguments.add(value);
+      try (StoreWriter store = new StoreWriter(client, PATIENCE)) {
+        for (int from = 0; from < plan.keys(); from += step) {
+          List<String> arguments = new ArrayList<>(List.of("MSET"));
+          for (String name : names(from, Math.min(plan.keys(), from + step))) {
+            arguments.addAll(List.of(name, value));
+          }
+          store.callSure(arguments.toArray(String[]::new));
         }
-        call(arguments);
       }
     }
 
     /** Removes all possible keys, also those of an earlier load that was killed. */
     public void remove() throws Command.Failed {
-      for (int from = 0; from < Plan.MAX_KEYS; from += MAX_PER_REQUEST) {
-        List<String> arguments = new ArrayList<>(List.of("DEL"));
-        for (int key = from; key < Math.min(Plan.MAX_KEYS, from + MAX_PER_REQUEST); key++) {
-          arguments.add(Plan.keyName(key));
+      try (StoreWriter store = new StoreWriter(client, PATIENCE)) {
+        for (int from = 0; from < Plan.MAX_KEYS; from += MAX_PER_REQUEST) {
+          store.delete(names(from, Math.min(Plan.MAX_KEYS, from + MAX_PER_REQUEST)));
         }
-        call(arguments);
       }
     }
 
-    /** Retries while the store is still busy with the load, or elects a leader. */
-    private void call(List<String> arguments) throws Command.Failed {
-      Await await = new Await(BUSY_TIMEOUT, RETRY_DELAY_MS);
-      while (true) {
-        try {
-          client.callRepeatable(arguments.toArray(String[]::new));
-          return;
-        } catch (Command.Failed e) {
-          if (e.code().filter(PASSING::contains).isEmpty() || !await.pause()) {
-            throw e;
-          }
-        }
-      }
+    private static List<String> names(int from, int to) {
+      return IntStream.range(from, to).mapToObj(Plan::keyName).toList();
     }
   }
 }

@@ -1,6 +1,5 @@
 package synod.tools.console.transfer;
 
-import java.util.ArrayList;
 import java.util.List;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
@@ -43,10 +42,8 @@ public record Leftovers(Pipeline store, Screen screen, Question question) {
         databases,
         names -> {
           StoreWriter.checkAgreed(agreed, deleted[0], names.size());
-          List<String> command = new ArrayList<>(List.of("DEL"));
-          command.addAll(names);
+          store.delete(names);
           deleted[0] += names.size();
-          store.callSure(command.toArray(String[]::new));
         });
     screen.print("deleted", deleted[0], "deleted: " + deleted[0]);
   }

@@ -104,9 +104,7 @@ public final class PrefixCommands {
                 prefix,
                 names -> {
                   StoreWriter.checkAgreed(agreed, deleted[0], names.size());
-                  List<String> command = new ArrayList<>(List.of("DEL"));
-                  command.addAll(names);
-                  store.callSure(command.toArray(String[]::new));
+                  store.delete(names);
                   deleted[0] += names.size();
                 });
       }
