@@ -9,7 +9,7 @@ import java.util.Locale;
 import synod.client.resp.RespReader;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.spool.DiskQueue;
-import synod.tools.console.spool.TemporaryFile;
+import synod.tools.console.transfer.SpoolFile;
 
 /** Reads the commands that a link has received. State: the position up to which it has read. */
 final class CommandStream {
@@ -73,7 +73,7 @@ final class CommandStream {
 
   CommandStream(DiskQueue queue, Position start) {
     this.queue = queue;
-    this.in = new BufferedInputStream(queue, TemporaryFile.Blocks.BYTES);
+    this.in = new BufferedInputStream(queue, SpoolFile.Blocks.BYTES);
     this.position = start;
   }
 

@@ -18,7 +18,7 @@ import synod.tools.console.remote.Daemon;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.spool.DiskQueue;
-import synod.tools.console.spool.TemporaryFile;
+import synod.tools.console.transfer.SpoolFile;
 
 /**
  * One connection to a server, as its replica. A thread writes all that arrives to disk at once,
@@ -54,7 +54,7 @@ final class ReplicationLink implements AutoCloseable {
   private final Thread reader = Thread.currentThread();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final DiskQueue commands = new DiskQueue();
-  private final TemporaryFile rdb;
+  private final SpoolFile rdb;
   private volatile Optional<Position> start = Optional.empty();
 
   /** Negative until the RDB has arrived, and 0 until the store has it. */
@@ -82,7 +82,7 @@ final class ReplicationLink implements AutoCloseable {
   ReplicationLink(RespConnection connection, Optional<Position> from) throws IOException {
     this.connection = connection;
     this.in = connection.input();
-    this.rdb = new TemporaryFile();
+    this.rdb = new SpoolFile();
     Daemon.start("import-receive", () -> receive(from));
   }
 
@@ -97,7 +97,7 @@ final class ReplicationLink implements AutoCloseable {
     return start;
   }
 
-  TemporaryFile rdb() {
+  SpoolFile rdb() {
     return rdb;
   }
 
@@ -117,7 +117,7 @@ final class ReplicationLink implements AutoCloseable {
       // After an RDB with a mark, the server holds its commands back until this.
       acknowledge(first.isCopying() ? 0 : first.offset());
       start = Optional.of(first);
-      byte[] block = new byte[TemporaryFile.Blocks.BYTES];
+      byte[] block = new byte[SpoolFile.Blocks.BYTES];
       while (true) {
         LockSupport.unpark(reader);
         commands.add(block, read(block, block.length));
@@ -160,7 +160,7 @@ final class ReplicationLink implements AutoCloseable {
     }
     Optional<String> mark = Optional.ofNullable(header.group(1));
     long length = mark.isPresent() ? Long.MAX_VALUE : Long.parseLong(header.group(2));
-    byte[] block = new byte[TemporaryFile.Blocks.BYTES];
+    byte[] block = new byte[SpoolFile.Blocks.BYTES];
     while (rdb.size() < length && !(mark.isPresent() && endsWith(mark.get()))) {
       rdb.append(block, read(block, (int) Math.min(block.length, length - rdb.size())));
     }

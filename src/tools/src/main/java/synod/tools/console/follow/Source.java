@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import synod.tools.console.keys.Pipeline;
 import synod.tools.console.shell.Command;
-import synod.tools.console.spool.TemporaryFile;
 import synod.tools.console.transfer.ImportSource;
 import synod.tools.console.transfer.Masters;
 import synod.tools.console.transfer.Masters.Master;
 import synod.tools.console.transfer.Preflight;
+import synod.tools.console.transfer.SpoolFile;
 
 /** The Redis or Redis Cluster that is followed. State: its masters, and the links to them. */
 final class Source implements AutoCloseable {
@@ -144,7 +144,7 @@ final class Source implements AutoCloseable {
   private void failed(IOException cause) throws Command.Failed {
     Interruption.check();
     String reason = String.valueOf(cause.getMessage());
-    if (cause instanceof ReplicationLink.Refused || cause instanceof TemporaryFile.Unusable) {
+    if (cause instanceof ReplicationLink.Refused || cause instanceof SpoolFile.Unusable) {
       throw new Command.Failed(reason);
     }
     if (!reason.equals(problem)) {

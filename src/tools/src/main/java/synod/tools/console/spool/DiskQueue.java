@@ -5,15 +5,16 @@ import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import synod.tools.console.transfer.SpoolFile;
 
 /**
  * Bytes on their way from a fast thread to a slow one. They wait in files, each of which is deleted
  * when it has been read. The reader gets the error that has ended the writer after the last byte.
  */
-public final class DiskQueue extends TemporaryFile.Blocks {
+public final class DiskQueue extends SpoolFile.Blocks {
   private static final long FILE_BYTES = 32 << 20;
 
-  private final Deque<TemporaryFile> files = new ArrayDeque<>();
+  private final Deque<SpoolFile> files = new ArrayDeque<>();
   private Optional<IOException> end = Optional.empty();
   private long readInFirst;
   private long unread;
@@ -21,7 +22,7 @@ public final class DiskQueue extends TemporaryFile.Blocks {
   public synchronized void add(byte[] bytes, int count) throws IOException {
     checkEnd();
     if (files.isEmpty() || files.getLast().size() >= FILE_BYTES) {
-      files.add(new TemporaryFile());
+      files.add(new SpoolFile());
     }
     files.getLast().append(bytes, count);
     unread += count;
@@ -69,7 +70,7 @@ public final class DiskQueue extends TemporaryFile.Blocks {
   @Override
   public synchronized void close() {
     endWith(new IOException("the link is closed"));
-    files.forEach(TemporaryFile::close);
+    files.forEach(SpoolFile::close);
     files.clear();
     unread = 0;
   }

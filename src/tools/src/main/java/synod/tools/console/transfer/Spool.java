@@ -1,13 +1,7 @@
 package synod.tools.console.transfer;
 
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.tools.console.shell.Command;
@@ -21,7 +15,7 @@ final class Spool implements AutoCloseable {
   private static final int READ_AHEAD = 4096;
 
   private final ByteBuffer tail = ByteBuffer.allocate(IN_MEMORY);
-  private Optional<FileChannel> file = Optional.empty();
+  private Optional<SpoolFile> file = Optional.empty();
   private long inFile;
 
   long size() {
@@ -52,42 +46,33 @@ final class Spool implements AutoCloseable {
   private void spill() throws Command.Failed {
     try {
       if (file.isEmpty()) {
-        var path = Files.createTempFile("synod-import", ".stream");
-        file = Optional.of(FileChannel.open(path, READ, WRITE, DELETE_ON_CLOSE));
+        file = Optional.of(new SpoolFile());
       }
-      tail.flip();
-      while (tail.hasRemaining()) {
-        inFile += file.get().write(tail, inFile);
-      }
+      file.get().append(tail.array(), tail.position());
+      inFile += tail.position();
       tail.clear();
     } catch (IOException e) {
-      throw failed(e);
+      throw new Command.Failed(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static Command.Failed failed(IOException cause) {
-    return new Command.Failed(
-        "a large stream needs a temporary file in "
-            + System.getProperty("java.io.tmpdir")
-            + " (JDK_JAVA_OPTIONS=-Djava.io.tmpdir=DIR names another directory): "
-            + cause);
   }
 
   private void read(long from, ByteBuffer into) throws Command.Failed {
     try {
       long at = from;
       while (into.hasRemaining() && at < inFile) {
-        int count = file.orElseThrow().read(into, at);
+        int offset = into.arrayOffset() + into.position();
+        int count = file.orElseThrow().read(at, into.array(), offset, into.remaining());
         if (count < 0) {
           throw new IOException("the file has become shorter");
         }
+        into.position(into.position() + count);
         at += count;
       }
       if (into.hasRemaining()) {
         into.put(tail.array(), (int) (at - inFile), into.remaining());
       }
     } catch (IOException e) {
-      throw failed(e);
+      throw new Command.Failed(String.valueOf(e.getMessage()));
     }
   }
 
@@ -131,13 +116,7 @@ final class Spool implements AutoCloseable {
   }
 
   @Override
-  public void close() throws Command.Failed {
-    try {
-      if (file.isPresent()) {
-        file.get().close();
-      }
-    } catch (IOException e) {
-      throw failed(e);
-    }
+  public void close() {
+    file.ifPresent(SpoolFile::close);
   }
 }

@@ -1,4 +1,4 @@
-package synod.tools.console.spool;
+package synod.tools.console.transfer;
 
 import java.io.BufferedInputStream;
 import java.io.File;
@@ -8,8 +8,8 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A file that one thread appends to and another one reads. */
-public final class TemporaryFile implements AutoCloseable {
+/** A temporary file without a name, which one thread appends to and another one reads. */
+public final class SpoolFile implements AutoCloseable {
   /** A replica may share the disk. */
   private static final long RESERVE = 256 << 20;
 
@@ -33,11 +33,13 @@ public final class TemporaryFile implements AutoCloseable {
     }
   }
 
-  public TemporaryFile() throws Unusable {
+  public SpoolFile() throws Unusable {
     try {
       Path path = Files.createTempFile(directory.toPath(), "synod-import", ".spool");
       file = new RandomAccessFile(path.toFile(), "rw");
-      Files.delete(path);
+      if (!path.toFile().delete()) {
+        path.toFile().deleteOnExit(); // Windows deletes no open file
+      }
     } catch (IOException e) {
       throw new Unusable(directory, e);
     }
@@ -79,7 +81,7 @@ public final class TemporaryFile implements AutoCloseable {
 
           @Override
           public int read(byte[] into, int from, int count) throws IOException {
-            int read = TemporaryFile.this.read(at, into, from, count);
+            int read = SpoolFile.this.read(at, into, from, count);
             at += Math.max(0, read);
             return read;
           }
