@@ -83,6 +83,19 @@ final class Jvm {
     return options;
   }
 
+  /** The whole command line of a replica, after the name of the JVM. */
+  static List<String> replicaLine(
+      Installation installation, HeapOptions.Share share, String id, List<String> properties)
+      throws IOException {
+    List<String> line = new ArrayList<>(replica(installation, share));
+    line.addAll(new ClassArchives(installation, share).option());
+    line.addAll(userOptions(installation));
+    line.addAll(properties);
+    line.addAll(List.of("-cp", installation.classPath(), "synod.Main"));
+    line.addAll(List.of(installation.configurationName().toString(), id));
+    return line;
+  }
+
   /**
    * Whether Linux gives huge pages to a process that asks. A replica runs through its young
    * generation several times a second, and misses the TLB at each small page.

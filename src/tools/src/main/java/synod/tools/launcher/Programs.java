@@ -34,17 +34,8 @@ record Programs(Installation installation) {
               + installation.run().resolve("logs")
               + " is not writable");
     }
-    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
-    options.addAll(new ClassArchives(installation, HeapOptions.Share.ALONE).option());
-    options.addAll(Jvm.userOptions(installation));
-    options.add("-Dsynod.id=" + id);
-    options.addAll(
-        List.of(
-            "-cp",
-            installation.classPath(),
-            "synod.Main",
-            installation.configurationName().toString(),
-            id));
+    List<String> options =
+        Jvm.replicaLine(installation, HeapOptions.Share.ALONE, id, List.of("-Dsynod.id=" + id));
     if (!Installation.isCalledByScript()) {
       return Jvm.run(installation, options);
     }

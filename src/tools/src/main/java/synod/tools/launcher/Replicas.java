@@ -135,18 +135,9 @@ final class Replicas {
   }
 
   private Started launch(String id) throws Refused, IOException {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, share(id)));
-    options.addAll(new ClassArchives(installation, share(id)).option());
-    options.addAll(Jvm.userOptions(installation));
-    options.add("-Dsynod.stdout=OFF");
-    options.addAll(processes.marks(id));
-    options.addAll(
-        List.of(
-            "-cp",
-            installation.classPath(),
-            "synod.Main",
-            installation.configurationName().toString(),
-            id));
+    List<String> properties = new ArrayList<>(List.of("-Dsynod.stdout=OFF"));
+    properties.addAll(processes.marks(id));
+    List<String> options = Jvm.replicaLine(installation, share(id), id, properties);
     Path log = installation.log(id);
     long length = Files.exists(log) ? Files.size(log) : 0;
     Process process = Jvm.detach(installation, options, installation.output(id));

@@ -2,6 +2,7 @@ package synod.tools.console.keys;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
@@ -89,6 +90,13 @@ public final class ExpiryTimes {
   /** The command whose answer {@link #read} takes at once. */
   public String command() {
     return command;
+  }
+
+  /** Two commands for each key: {@link #command}, and {@code DUMP}. */
+  public List<List<String>> withDumps(List<KeyReader.Entry> keys) {
+    return keys.stream()
+        .flatMap(key -> Stream.of(List.of(command, key.name()), List.of("DUMP", key.name())))
+        .toList();
   }
 
   /** The time in ms since 1970; 0 if the key does not expire. Empty if there is no such key. */

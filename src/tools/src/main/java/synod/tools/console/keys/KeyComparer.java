@@ -127,12 +127,7 @@ public final class KeyComparer {
 
   private static List<KeyDump> dump(List<KeyReader.Entry> keys, Pipeline server, ExpiryTimes times)
       throws Command.Failed {
-    List<List<String>> commands = new ArrayList<>();
-    for (KeyReader.Entry key : keys) {
-      commands.add(List.of(times.command(), key.name()));
-      commands.add(List.of("DUMP", key.name()));
-    }
-    List<RespReply> replies = server.call(commands);
+    List<RespReply> replies = server.call(times.withDumps(keys));
     List<KeyDump> dumps = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       long expiry = times.read(replies.get(2 * i)).orElse(0);

@@ -1,5 +1,7 @@
 package synod.tools.console.keys;
 
+import static synod.tools.console.shell.RawText.raw;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -16,7 +18,6 @@ import synod.commands.stream.EntryId;
 import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamValue.Past;
 import synod.tools.console.shell.Command;
-import synod.tools.console.shell.RawText;
 
 /**
  * Turns a stream into the commands that build it in Synod or in Redis 7: first the groups, then the
@@ -181,9 +182,5 @@ public final class StreamWrites {
 
   private void write(Object... arguments) throws Command.Failed {
     commands.accept(List.of(arguments).stream().map(String::valueOf).toList());
-  }
-
-  private static String raw(Bytes bytes) {
-    return RawText.fromBytes(bytes.array());
   }
 }

@@ -3,9 +3,7 @@ package synod.tools.console.load;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -110,7 +108,7 @@ public final class BenchCommand {
 
   private void run(int seconds) throws Command.Failed {
     client.firstReachable();
-    long here = client.replicas().stream().filter(BenchCommand::isHere).count();
+    long here = client.replicas().stream().filter(Address::isOnThisMachine).count();
     if (here == 0 && !client.isRemote()) {
       throw new Command.Failed("no replica runs on this machine: call bench where one does");
     }
@@ -145,16 +143,6 @@ public final class BenchCommand {
       before = now;
       now = measure(plan).total().rate();
       screen.print(String.format(Locale.ROOT, "warm-up: %s: %.0f ops/s", plan, now));
-    }
-  }
-
-  static boolean isHere(Address replica) {
-    try {
-      // Linux answers at all of 127.0.0.0/8, and its interface has only 127.0.0.1.
-      InetAddress address = InetAddress.getByName(replica.host());
-      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
-    } catch (IOException e) {
-      return false;
     }
   }
 

@@ -79,6 +79,7 @@ public record Address(int id, String host, int port, Access access) {
 
   public boolean isOnThisMachine() {
     try {
+      // Linux answers at all of 127.0.0.0/8, and its interface has only 127.0.0.1.
       InetAddress address = InetAddress.getByName(host);
       return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     } catch (IOException e) {

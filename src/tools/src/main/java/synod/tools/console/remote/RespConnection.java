@@ -35,7 +35,6 @@ public final class RespConnection implements Closeable {
           RespReply.Items::new,
           new RespReply.Nil());
 
-  private final Socket plain = new Socket();
   private final Socket socket;
   private final InputStream in;
 
@@ -48,6 +47,7 @@ public final class RespConnection implements Closeable {
     if (!address.hasRoute()) {
       throw new NoRouteToHostException("this console has no route to it");
     }
+    Socket plain = new Socket();
     try {
       plain.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MS);
       plain.setSoTimeout(timeoutMs);
@@ -67,11 +67,6 @@ public final class RespConnection implements Closeable {
   /** The bytes after the last reply. The stream has a buffer, and supports marks. */
   public InputStream input() {
     return in;
-  }
-
-  /** With TLS, {@link #input} counts as available only what it has decrypted already. */
-  public boolean hasUnreadBytes() throws IOException {
-    return plain.getInputStream().available() > 0;
   }
 
   public OutputStream output() throws IOException {

@@ -38,6 +38,10 @@ public final class RawText {
     return new String(bytes, ISO_8859_1);
   }
 
+  public static String raw(Bytes bytes) {
+    return fromBytes(bytes.array());
+  }
+
   public static byte[] toBytes(String raw) {
     return raw.getBytes(ISO_8859_1);
   }

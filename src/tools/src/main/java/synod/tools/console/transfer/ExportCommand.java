@@ -1,5 +1,7 @@
 package synod.tools.console.transfer;
 
+import static synod.tools.console.shell.RawText.raw;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -310,10 +312,6 @@ public final class ExportCommand {
         return;
       }
       RdbValue.writeElements(value, name, this::write);
-    }
-
-    private static String raw(Bytes bytes) {
-      return RawText.fromBytes(bytes.array());
     }
 
     private void write(List<String> arguments) {

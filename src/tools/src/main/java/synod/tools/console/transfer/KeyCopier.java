@@ -73,14 +73,9 @@ public final class KeyCopier {
 
   /** Leaves out keys that have gone meanwhile. */
   private List<KeyDump> dump(List<KeyReader.Entry> keys) throws Command.Failed {
-    List<List<String>> commands = new ArrayList<>();
-    for (KeyReader.Entry key : keys) {
-      commands.add(List.of(times.command(), key.name()));
-      commands.add(List.of("DUMP", key.name()));
-    }
     List<RespReply> replies;
     try {
-      replies = source.call(commands);
+      replies = source.call(times.withDumps(keys));
     } catch (Command.Failed e) {
       return dumpEach(keys, e);
     }

@@ -1,5 +1,7 @@
 package synod.tools.console.transfer;
 
+import static synod.tools.console.shell.RawText.raw;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -135,10 +137,6 @@ public final class RdbLoader {
             && pair.items().size() == 2
         ? (int) Math.min(KeyDump.LONGEST, Long.parseLong(pair.items().get(1).text()))
         : KeyDump.LONGEST;
-  }
-
-  private static String raw(Bytes bytes) {
-    return RawText.fromBytes(bytes.array());
   }
 
   /** Returns false if the store does not have the database. */

@@ -1,5 +1,7 @@
 package synod.tools.console.transfer;
 
+import static synod.tools.console.shell.RawText.raw;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -241,10 +243,6 @@ final class RdbValue implements AutoCloseable {
           .forEach((member, one) -> elements.addAll(List.of(Reals.text(one), raw(member))));
     }
     KeyReader.write(command, to, elements, commands);
-  }
-
-  private static String raw(Bytes bytes) {
-    return RawText.fromBytes(bytes.array());
   }
 
   /** Removes the parts of a value that was not finished. */

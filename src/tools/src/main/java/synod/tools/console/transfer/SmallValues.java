@@ -37,11 +37,7 @@ record SmallValues(Pipeline store, ImportTally tally) {
   /** A key that the store refuses to read is different: {@code RESTORE} then tells the reason. */
   private List<KeyDump> different(List<KeyDump> dumps) throws Command.Failed {
     ExpiryTimes times = ExpiryTimes.ofStore();
-    List<List<String>> commands = new ArrayList<>();
-    for (KeyDump dump : dumps) {
-      commands.add(List.of(times.command(), dump.key().name()));
-      commands.add(List.of("DUMP", dump.key().name()));
-    }
+    List<List<String>> commands = times.withDumps(dumps.stream().map(KeyDump::key).toList());
     List<RespReply> replies = dumps.isEmpty() ? List.of() : store.call(commands);
     List<KeyDump> different = new ArrayList<>();
     for (int i = 0; i < dumps.size(); i++) {

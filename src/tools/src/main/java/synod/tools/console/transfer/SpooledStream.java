@@ -1,5 +1,7 @@
 package synod.tools.console.transfer;
 
+import static synod.tools.console.shell.RawText.raw;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +16,6 @@ import synod.commands.stream.StreamValue.Past;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.StreamWrites;
 import synod.tools.console.shell.Command;
-import synod.tools.console.shell.RawText;
 
 /**
  * Brings the parts of a stream into the order of {@link StreamWrites}. An RDB file has the entries
@@ -85,10 +86,6 @@ final class SpooledStream implements AutoCloseable {
 
   private static EntryId id(Spool.Section from) throws Command.Failed {
     return new EntryId(from.number(), from.number());
-  }
-
-  private static String raw(Bytes bytes) {
-    return RawText.fromBytes(bytes.array());
   }
 
   /** The next id of a consumer. */

@@ -69,7 +69,7 @@ final class BenchCommandTest extends ConsoleFixture {
   @ParameterizedTest
   @CsvSource({"127.0.0.1, true", "127.0.1.1, true", "192.0.2.1, false"})
   void knowsTheAddressesOfThisMachine(String host, boolean isHere) {
-    assertEquals(isHere, BenchCommand.isHere(new Address(1, host, 7001)));
+    assertEquals(isHere, new Address(1, host, 7001).isOnThisMachine());
   }
 
   @Test
