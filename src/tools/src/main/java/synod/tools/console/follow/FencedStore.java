@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import synod.client.ErrorCode;
-import synod.commands.RefusalCode;
 import synod.tools.console.keys.StoreWriter;
+import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
@@ -197,7 +197,7 @@ final class FencedStore {
     }
     if (failure.is(ErrorCode.MISCONF)
         || failure.is(ErrorCode.NOAUTH)
-        || failure.message().startsWith(RefusalCode.NO_ROOM.beginning())) {
+        || ErrorSentences.isFull(failure)) {
       throw refusal(failure);
     }
   }

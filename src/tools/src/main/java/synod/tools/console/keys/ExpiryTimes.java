@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import synod.client.ErrorCode;
+import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
@@ -67,8 +68,8 @@ public final class ExpiryTimes {
 
   /** A node of a cluster may send the question to another one, and a user may lack the key. */
   public static boolean hasPexpiretime(Pipeline server) throws Command.Failed {
-    return !(server.callOne("PEXPIRETIME", "synod") instanceof RespReply.Failure failure
-        && (failure.is(ErrorCode.ERR) || failure.message().contains("to run")));
+    RespReply reply = server.callOne("PEXPIRETIME", "synod");
+    return !reply.is(ErrorCode.ERR) && !ErrorSentences.deniesCommand(reply);
   }
 
   /** For the keys of the store itself. */

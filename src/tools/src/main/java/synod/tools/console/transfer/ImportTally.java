@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.client.ErrorCode;
-import synod.commands.CommandError;
 import synod.commands.RefusalCode;
 import synod.tools.console.keys.KeyReader;
+import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
@@ -97,14 +97,13 @@ public final class ImportTally {
 
   private static Optional<String> reason(RespReply.Failure failure) {
     String text = failure.message();
-    if (failure.is(ErrorCode.NOPERM)) {
-      // Redis gives a denied key and a denied command the same code.
-      return Optional.of("names that the user may not write").filter(any -> text.endsWith(" key"));
+    if (ErrorSentences.deniesKey(failure)) {
+      return Optional.of("names that the user may not write");
     }
     boolean isOfKey =
-        (failure.is(ErrorCode.ERR) && !text.equals(CommandError.noTimeOfDay().text()))
+        (failure.is(ErrorCode.ERR) && !ErrorSentences.lacksTimeOfDay(failure))
             || failure.is(ErrorCode.WRONGTYPE);
-    return RefusedData.codeOf(failure)
+    return ErrorSentences.refusedData(failure)
         .map(refusal -> reason(refusal, text))
         .or(() -> Optional.of(text).filter(any -> isOfKey));
   }

@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import synod.client.ErrorCode;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
+import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.Screen;
@@ -151,10 +151,7 @@ public final class Preflight {
     List<RespReply> replies = server.call(commands);
     List<String> denied = new ArrayList<>();
     for (int i = 0; i < commands.size(); i++) {
-      // Redis gives a denied key and a denied command the same code.
-      if (replies.get(i) instanceof RespReply.Failure failure
-          && failure.is(ErrorCode.NOPERM)
-          && failure.message().contains("to run")) {
+      if (ErrorSentences.deniesCommand(replies.get(i))) {
         List<String> command = commands.get(i);
         int words = List.of("SYNOD", "XINFO").contains(command.get(0)) ? 2 : 1;
         denied.add("+" + String.join("|", command.subList(0, words)).toLowerCase(Locale.ROOT));

@@ -8,6 +8,7 @@ import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
+import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
@@ -25,7 +26,7 @@ record SmallValues(Pipeline store, ImportTally tally) {
       KeyReader.Entry key = wanted.get(i).key();
       if (!(replies.get(i) instanceof RespReply.Failure failure)) {
         tally.addCopied();
-      } else if (RefusedData.codeOf(failure).filter(why -> fitsInParts(why, key)).isPresent()) {
+      } else if (ErrorSentences.refusedData(failure).filter(why -> fitsInParts(why, key)).isPresent()) {
         inParts.add(wanted.get(i));
       } else {
         tally.refuse(failure, key.name());
@@ -61,7 +62,7 @@ record SmallValues(Pipeline store, ImportTally tally) {
 
   /** Whether a command with no argument but a key was refused for the length of that key. */
   static boolean refusesName(RespReply reply) {
-    return reply instanceof RespReply.Failure failure && RefusedData.codeOf(failure).isPresent();
+    return reply instanceof RespReply.Failure failure && ErrorSentences.refusedData(failure).isPresent();
   }
 
   /**
