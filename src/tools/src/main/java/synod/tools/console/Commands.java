@@ -36,7 +36,6 @@ import synod.tools.console.shell.Screen;
 import synod.tools.console.top.TopCommand;
 import synod.tools.console.trace.TraceCommand;
 import synod.tools.console.transfer.ExportCommand;
-import synod.tools.console.transfer.ImportCommand;
 import synod.tools.console.transfer.PrefixCommands;
 
 /** All commands, by name. State: whether {@code exit} was called. */
@@ -75,7 +74,7 @@ public final class Commands {
     this.follow = new FollowCommand(client, screen, this::ask, System.getenv());
     new DataCommands(client, screen, launcher).all().forEach(this::add);
     new PrefixCommands(client, screen, this::ask).all().forEach(this::add);
-    add(follow.addTo(new ImportCommand(client, screen, this::ask, System.getenv()).command()));
+    add(follow.command());
     add(new ExportCommand(client, screen, launcher).command());
     new ClusterCommands(client, screen, launcher).all().forEach(this::add);
     new MemberCommands(client, screen).all().forEach(this::add);

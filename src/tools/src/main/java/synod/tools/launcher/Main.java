@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Endpoint;
@@ -52,6 +54,8 @@ public final class Main {
       System.exit(new Main().run(commandLine));
     } catch (Refused e) {
       end(e.exitCode(), Endpoint.hidePasswords(String.valueOf(e.getMessage())));
+    } catch (WrongUse e) {
+      end(Refused.WRONG_USE, Endpoint.hidePasswords(e.getMessage()));
     } catch (StoreException e) {
       end(Refused.FAILED, String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -64,7 +68,7 @@ public final class Main {
     System.exit(exitCode);
   }
 
-  private int run(String[] commandLine) throws Refused, IOException {
+  private int run(String[] commandLine) throws Refused, IOException, WrongUse {
     List<String> arguments = new ArrayList<>(List.of(commandLine));
     url = Target.takeUrl(arguments, installation.variable(Target.VARIABLE));
     String command = arguments.isEmpty() ? "" : arguments.remove(0);
@@ -136,7 +140,7 @@ public final class Main {
       }
       case "demo", "bench" -> {
         if (url.isEmpty() && processes.all().isEmpty()) {
-          start(List.of());
+          start(List.of(), true);
         }
         yield console(command, arguments);
       }
@@ -231,7 +235,13 @@ public final class Main {
     return new Replicas(installation, settings(), startLimit);
   }
 
-  private void start(List<String> arguments) throws Refused, IOException {
+  private void start(List<String> arguments) throws Refused, IOException, WrongUse {
+    Options options = CommandTable.options("start", arguments);
+    boolean waits = !options.flag(NO_WAIT);
+    start(options.rest(CommandTable.synopsis("start")), waits);
+  }
+
+  private void start(List<String> wanted, boolean waits) throws Refused, IOException {
     if (!installation.variable("SYNOD_DATA").isEmpty()) {
       throw usage(
           "SYNOD_DATA is one replica's directory: use it with '%s replica N', and SYNOD_RUN here");
@@ -239,20 +249,21 @@ public final class Main {
     Settings settings = settings(true);
     settings.warnings().forEach(warning -> System.err.println("warning: " + warning));
     Replicas replicas = new Replicas(installation, settings, startLimit);
-    List<String> wanted = arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).toList();
     for (String id : wanted) {
       replicas.member(id);
     }
     List<String> ids = wanted.isEmpty() ? replicas.ids() : wanted;
     new ClassArchives(installation, replicas.share(ids.get(0))).prepare(startLimit);
-    replicas.start(ids, !arguments.contains(NO_WAIT));
+    replicas.start(ids, waits);
   }
 
-  private void join(List<String> arguments) throws Refused, IOException {
-    List<String> wanted = arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).toList();
+  private void join(List<String> arguments) throws Refused, IOException, WrongUse {
+    Options options = CommandTable.options("join", arguments);
+    boolean waits = !options.flag(NO_WAIT);
+    List<String> wanted = options.rest(CommandTable.synopsis("join"));
     require(!wanted.isEmpty(), "which replica joins?", "join");
     installation.environment().put(Settings.JOIN, "true");
-    start(arguments);
+    start(wanted, waits);
     Replicas replicas = replicas();
     StringBuilder members = new StringBuilder();
     for (String id : wanted) {
@@ -326,7 +337,7 @@ public final class Main {
 
   /** Starts all replicas, then does commands on the standard input, or opens the console. */
   private int everything() throws Refused, IOException {
-    start(List.of());
+    start(List.of(), true);
     if (Terminal.isComplete()) {
       return console("console", List.of());
     }

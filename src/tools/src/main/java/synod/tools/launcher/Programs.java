@@ -101,7 +101,7 @@ record Programs(Installation installation) {
 
   /** Only this command needs RocksDB, so only this command fetches it. */
   int migrate(List<String> arguments) throws Refused, IOException {
-    boolean onlyBackup = !arguments.isEmpty() && arguments.get(0).equals("--to");
+    boolean onlyBackup = arguments.stream().anyMatch(one -> one.matches("(?s)--to(=.*)?"));
     if (!onlyBackup) {
       needNoReplica("");
       if (!installation.variable("SYNOD_DATA").isEmpty()) {

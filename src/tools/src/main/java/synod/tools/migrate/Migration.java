@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.Bytes;
 import synod.base.StoreException;
-import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.storage.BackupRestore;
 import synod.storage.DataDirectory;
@@ -21,6 +22,7 @@ import synod.store.SnapshotWriter;
 import synod.store.StateImport;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.tools.console.shell.CommandTable;
 import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.Ports;
 
@@ -52,30 +54,17 @@ public final class Migration {
         commandLine, (settings, rest) -> new Migration(settings, databases).run(rest));
   }
 
-  private void run(List<String> commandLine) throws BadSettings {
-    List<String> arguments = new ArrayList<>(commandLine);
-    Optional<Path> to = target(arguments);
+  private void run(List<String> commandLine) throws WrongUse {
+    Options options = new Options(commandLine);
+    Optional<Path> to = options.text("--to").map(name -> Path.of(name).toAbsolutePath().normalize());
+    List<String> arguments = options.rest(CommandTable.synopsis("migrate"));
     if (to.isPresent()) {
       export(arguments.stream().map(Path::of).toList(), to.get());
     } else if (arguments.isEmpty()) {
       replace();
     } else {
-      throw new BadSettings(List.of("--to FILE is missing: it names the new backup"));
+      throw new WrongUse("--to FILE is missing: it names the new backup");
     }
-  }
-
-  /** Removes the option from the arguments. */
-  private static Optional<Path> target(List<String> arguments) throws BadSettings {
-    int at = arguments.indexOf("--to");
-    if (at < 0) {
-      return Optional.empty();
-    }
-    if (at + 1 == arguments.size()) {
-      throw new BadSettings(List.of("--to takes the name of a new file"));
-    }
-    Path file = Path.of(arguments.get(at + 1)).toAbsolutePath().normalize();
-    arguments.subList(at, at + 2).clear();
-    return Optional.of(file);
   }
 
   private static void say(String line) {

@@ -2,11 +2,14 @@ package synod.tools.offline;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import synod.backup.replay.HeapAdvice;
+import synod.backup.replay.Options;
 import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.config.BadSettings;
 import synod.config.Settings;
+import synod.storage.BackupRestore;
 import synod.store.HeapTooSmall;
 
 /** Runs a command that writes data directories, and ends the process if it fails. */
@@ -16,10 +19,19 @@ public final class OfflineCommand {
 
   /** Does the work of the command. */
   public interface Action {
-    void run(Settings settings, List<String> arguments) throws BadSettings, WrongUse;
+    void run(Settings settings, List<String> arguments) throws WrongUse;
   }
 
   private OfflineCommand() {}
+
+  /** Takes the highest fencing token that the operator knows. */
+  public static OptionalLong above(Options options) throws WrongUse {
+    try {
+      return options.text("--above").stream().mapToLong(BackupRestore.Known::parseToken).findAny();
+    } catch (IllegalArgumentException e) {
+      throw new WrongUse(String.valueOf(e.getMessage()));
+    }
+  }
 
   /** {@code commandLine}: the configuration file, then the arguments of the user. */
   public static void run(String[] commandLine, Action action) {

@@ -5,10 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.config.BadSettings;
+import java.util.stream.Stream;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
+import synod.base.UserText;
 import synod.paxos.ReplicaId;
-import synod.storage.BackupRestore;
 import synod.tools.console.shell.CommandTable;
+import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.Surroundings;
 
 /**
@@ -32,18 +35,19 @@ record Arguments(
 
   private static final String USAGE = CommandTable.synopsis("recover");
 
-  static Arguments parse(List<String> arguments, Surroundings around) throws BadSettings {
-    List<String> rest = new ArrayList<>(arguments);
-    boolean isDryRun = rest.removeIf("--dry-run"::equals);
-    boolean usesBackups = !rest.removeIf(NO_BACKUPS::equals);
-    Optional<Path> to = option("--to", "a directory", rest).map(around::path);
-    Optional<Path> from = option("--from", "a directory", rest).map(around::path);
-    OptionalLong above = token(option("--above", "a fencing token", rest));
+  static Arguments parse(List<String> arguments, Surroundings around) throws WrongUse {
+    Options options = CommandTable.options("recover", arguments);
+    boolean isDryRun = options.flag("--dry-run");
+    boolean usesBackups = !options.flag(NO_BACKUPS);
+    Optional<String> to = options.text("--to");
+    Optional<String> from = options.text("--from");
+    OptionalLong above = OfflineCommand.above(options);
+    List<String> rest = new ArrayList<>(options.rest(USAGE));
     Optional<ReplicaId> replica =
         !rest.isEmpty() && rest.get(0).matches("[0-9]{1,9}")
             ? Optional.of(new ReplicaId(Integer.parseInt(rest.remove(0))))
             : Optional.empty();
-    for (String argument : rest) {
+    for (String argument : Stream.concat(to.or(() -> from).stream(), rest.stream()).toList()) {
       if (argument.startsWith("-")) {
         throw wrong("unexpected option " + argument);
       }
@@ -55,32 +59,10 @@ record Arguments(
       throw wrong("--from takes the tokens as they are: give --above on the first machine");
     }
     return new Arguments(
-        replica, rest.stream().map(around::path).toList(), to, from, above, usesBackups, isDryRun);
+        replica, rest.stream().map(around::path).toList(), to.map(around::path), from.map(around::path), above, usesBackups, isDryRun);
   }
 
-  private static OptionalLong token(Optional<String> text) throws BadSettings {
-    try {
-      return text.stream().mapToLong(BackupRestore.Known::parseToken).findAny();
-    } catch (IllegalArgumentException e) {
-      throw wrong(String.valueOf(e.getMessage()));
-    }
-  }
-
-  /** Removes the option from the arguments. */
-  private static Optional<String> option(String name, String value, List<String> arguments)
-      throws BadSettings {
-    int at = arguments.indexOf(name);
-    if (at < 0) {
-      return Optional.empty();
-    }
-    if (at + 1 == arguments.size() || arguments.get(at + 1).startsWith("-")) {
-      throw wrong(name + " needs " + value);
-    }
-    arguments.remove(at);
-    return Optional.of(arguments.remove(at));
-  }
-
-  private static BadSettings wrong(String why) {
-    return new BadSettings(List.of(why + "; usage: " + USAGE));
+  private static WrongUse wrong(String why) {
+    return new WrongUse(UserText.inLine(why) + "; usage: " + USAGE);
   }
 }

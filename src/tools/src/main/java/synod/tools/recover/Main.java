@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
-import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory.Owner;
@@ -32,7 +32,7 @@ public final class Main {
   private final Plan plan;
   private final Report report;
 
-  public Main(Settings settings, List<String> arguments, Surroundings around) throws BadSettings {
+  public Main(Settings settings, List<String> arguments, Surroundings around) throws WrongUse {
     this.settings = settings;
     this.arguments = Arguments.parse(arguments, around);
     this.around = around;

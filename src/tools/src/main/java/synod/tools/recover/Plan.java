@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import synod.backup.BackupDirectory;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
-import synod.config.BadSettings;
+import synod.base.UserText;
 import synod.config.HostAddress;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
@@ -32,7 +33,7 @@ record Plan(
     List<Path> given,
     List<Path> backups) {
 
-  static Plan of(Arguments arguments, Settings settings) throws BadSettings {
+  static Plan of(Arguments arguments, Settings settings) throws WrongUse {
     Map<Path, DataDirectory.Owner> owners = new LinkedHashMap<>();
     for (ReplicaId id : replicasHere(arguments, settings)) {
       owners.put(
@@ -74,7 +75,7 @@ record Plan(
   }
 
   private static List<ReplicaId> replicasHere(Arguments arguments, Settings settings)
-      throws BadSettings {
+      throws WrongUse {
     List<ReplicaId> all = settings.members().replicas();
     if (arguments.replica().isEmpty()) {
       if (all.size() > 1 && (settings.store().own().isPresent() || !isOneMachine(settings))) {
@@ -106,8 +107,8 @@ record Plan(
     return hosts.size() == 1 || hosts.stream().allMatch(HostAddress::isLoopback);
   }
 
-  private static BadSettings wrong(String why) {
-    return new BadSettings(List.of(why));
+  private static WrongUse wrong(String why) {
+    return new WrongUse(UserText.inLine(why));
   }
 
   /** Refuses what has neither data nor backups: a mistyped name must not pass for a lost disk. */

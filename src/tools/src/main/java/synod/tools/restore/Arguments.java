@@ -12,8 +12,8 @@ import synod.backup.replay.Times;
 import synod.base.UserText;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
-import synod.storage.BackupRestore.Known;
 import synod.tools.console.shell.CommandTable;
+import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.Surroundings;
 
 /**
@@ -38,7 +38,7 @@ record Arguments(
       throws WrongUse {
     Options options = new Options(arguments);
     OptionalLong clusterId = clusterId(options);
-    OptionalLong above = above(options);
+    OptionalLong above = OfflineCommand.above(options);
     Target target = Target.of(options, Times.ofMachine());
     List<String> values = options.rest(USAGE);
     if (values.isEmpty() || values.size() > 2) {
@@ -76,13 +76,5 @@ record Arguments(
       throw new WrongUse(CLUSTER_ID + " takes the 16 digits that the first restore has printed");
     }
     return OptionalLong.of(Long.parseUnsignedLong(id.get(), 16));
-  }
-
-  private static OptionalLong above(Options options) throws WrongUse {
-    try {
-      return options.text("--above").stream().mapToLong(Known::parseToken).findAny();
-    } catch (IllegalArgumentException e) {
-      throw new WrongUse(String.valueOf(e.getMessage()));
-    }
   }
 }

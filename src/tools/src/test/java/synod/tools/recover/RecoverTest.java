@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.StoreException;
@@ -239,10 +240,10 @@ class RecoverTest {
   @Test
   void refusesWhatIsNoToken() {
     for (String token : List.of("", "-1", "1.7e18", "x", "" + Long.MAX_VALUE, "9".repeat(20))) {
-      assertSays(assertThrows(BadSettings.class, () -> recover("--above", token)), "--above ");
+      assertSays(assertThrows(WrongUse.class, () -> recover("--above", token)), "--above ");
     }
     assertSays(
-        assertThrows(BadSettings.class, () -> recover("1", "--from", "x", "--above", "1")),
+        assertThrows(WrongUse.class, () -> recover("1", "--from", "x", "--above", "1")),
         "on the first machine");
   }
 
@@ -381,14 +382,14 @@ class RecoverTest {
       assertEquals(1, running.machine().applied());
     }
     for (String wrong : List.of("1", "9", "--to", "--force", "--from a --to b")) {
-      assertThrows(BadSettings.class, () -> recover(wrong.split(" ", -1)), wrong);
+      assertThrows(WrongUse.class, () -> recover(wrong.split(" ", -1)), wrong);
     }
     assertEquals(OLD_ID, clusterId(1));
   }
 
   // ---------------------------------------------------------------- helpers
 
-  private String recover(String... arguments) throws IOException, BadSettings {
+  private String recover(String... arguments) throws IOException, BadSettings, WrongUse {
     String replicas =
         IntStream.of(configured)
             .mapToObj(

@@ -1,6 +1,5 @@
 package synod.tools.console.follow;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,14 +7,17 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import synod.backup.replay.Options;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.Command;
+import synod.tools.console.shell.CommandTable;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
+import synod.tools.console.transfer.ImportCommand;
 import synod.tools.console.transfer.ImportFile;
 import synod.tools.console.transfer.ImportSource;
 import synod.tools.console.transfer.Preflight;
@@ -28,7 +30,6 @@ public final class FollowCommand {
   private static final String FOLLOW = "--follow";
   private static final String FINISH = "--finish";
   private static final String ABANDON = "--abandon";
-  private static final String DELETE = "--delete";
 
   private final ClusterClient client;
   private final Screen screen;
@@ -50,50 +51,52 @@ public final class FollowCommand {
     enter = Optional.of(wasPressed);
   }
 
-  /** Adds the option to the command {@code import}. */
-  public Command addTo(Command plain) {
-    List<String> parameters = new ArrayList<>(plain.parameters());
-    parameters.addAll(List.of("[" + FOLLOW, "[" + FINISH + "|" + ABANDON + "]]"));
+  /** The command {@code import}. Without {@code --follow}, {@link ImportCommand} does the work. */
+  public Command command() {
     return new Command(
-        plain.name(),
-        parameters,
-        plain.summary(),
-        arguments -> {
-          if (arguments.contains(FOLLOW)) {
-            run(arguments);
-          } else if (arguments.contains(FINISH) || arguments.contains(ABANDON)) {
-            throw new Command.Failed(FINISH + " and " + ABANDON + " need " + FOLLOW);
-          } else {
-            plain.run(arguments);
-          }
-        });
+        "import",
+        List.of("SOURCE[/DB]", "[--delete]", "[--yes]", "[--follow", "[--finish|--abandon]]"),
+        "copy a Redis (HOST:PORT) or its dump.rdb",
+        this::run);
   }
 
   private void run(List<String> arguments) throws Command.Failed {
-    List<String> known = List.of(FOLLOW, FINISH, ABANDON, DELETE, Question.YES);
-    List<String> others = arguments.stream().filter(one -> !known.contains(one)).toList();
-    for (String other : others) {
-      if (other.startsWith("--")) {
-        String name = RawText.display(other.split("=", 2)[0]);
-        throw new Command.Failed("there is no option '" + name + "' of import");
-      }
+    Options options = CommandTable.options("import", arguments);
+    boolean follows = options.flag(FOLLOW);
+    boolean finishes = options.flag(FINISH);
+    boolean abandons = options.flag(ABANDON);
+    var deletion = new ImportCommand.Deletion(options.flag("--delete"), options.flag(Question.YES));
+    List<String> sources = sources(options);
+    if (!follows && (finishes || abandons)) {
+      throw new Command.Failed(FINISH + " and " + ABANDON + " need " + FOLLOW);
     }
-    if (arguments.contains(ABANDON) && !arguments.contains(FINISH) && others.size() <= 1) {
+    if (!follows && sources.equals(arguments.subList(0, 1))) {
+      new ImportCommand(client, screen, question, environment).run(sources.get(0), deletion);
+    } else if (abandons && !finishes && sources.size() <= 1) {
       abandon();
-    } else if (others.size() == 1 && !arguments.contains(ABANDON)) {
-      if (ImportFile.of(others.get(0)).isPresent()) {
+    } else if (follows && !abandons && sources.size() == 1) {
+      if (ImportFile.of(sources.get(0)).isPresent()) {
         throw new Command.Failed("a file has no changes to follow: import it without " + FOLLOW);
       }
       try (Report report = new Report(screen);
-          Source source = new Source(RawText.decode(others.get(0)), environment, report)) {
-        follow(source, report, arguments);
+          Source source = new Source(RawText.decode(sources.get(0)), environment, report)) {
+        follow(source, report, new Consent(deletion.isWanted(), deletion.isConfirmed()), finishes);
       }
     } else {
-      throw new Command.Failed("usage: import HOST:PORT[/DB] --follow [--finish|--abandon]");
+      throw new Command.Failed("usage: " + command().usage());
     }
   }
 
-  private void follow(Source source, Report report, List<String> options) throws Command.Failed {
+  /** The error does not repeat the option, whose value may be a password. */
+  private List<String> sources(Options options) throws Command.Failed {
+    try {
+      return options.rest("");
+    } catch (Options.WrongUse e) {
+      throw new Command.Failed("import has no such option; usage: " + command().usage());
+    }
+  }
+
+  private void follow(Source source, Report report, Consent consent, boolean finishes) throws Command.Failed {
     try (StoreWriter reader = new StoreWriter(client);
         StoreWriter writer = new StoreWriter(client)) {
       if (!ImportState.areKnown(reader)) {
@@ -107,7 +110,6 @@ public final class FollowCommand {
       SortedSet<Integer> wanted = wanted(source, scope);
       // A mistaken command must end no other run, so all checks come before this one takes over.
       Set<Integer> own = ownDatabases(scope, wanted, old, reader);
-      Consent consent = new Consent(options.contains(DELETE), options.contains(Question.YES));
       report.pause();
       consent.ask(reader, wanted, own, question);
       report.progress("connecting");
@@ -115,7 +117,7 @@ public final class FollowCommand {
       Target target = new Target(scope, FencedStore.takeOver(writer, scope), reader, consent);
       try {
         begin(target, source, old.isPresent() ? Set.of() : wanted);
-        new Follower(source, target, report, old).run(finish(options), screen);
+        new Follower(source, target, report, old).run(finish(finishes), screen);
       } catch (Command.Failed e) {
         endIfUnused(target.fence());
         throw e;
@@ -186,8 +188,8 @@ public final class FollowCommand {
     }
   }
 
-  private Follower.Finish finish(List<String> options) {
-    if (options.contains(FINISH)) {
+  private Follower.Finish finish(boolean atOnce) {
+    if (atOnce) {
       return new Follower.Finish(() -> true, "");
     }
     return new Follower.Finish(

@@ -5,8 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import synod.backup.replay.Options;
 
 /**
  * The launcher's commands and their flags, from {@code help.txt}. The table is text because {@code
@@ -18,6 +23,9 @@ import java.util.Optional;
  */
 public final class CommandTable {
   private static final String[] PARTS = load().split("(?m)^----\n", 2);
+
+  /** In a synopsis, the name of a value has capital letters. */
+  private static final Pattern FLAG = Pattern.compile("--[a-z-]++(?!]? [A-Z])");
 
   private CommandTable() {}
 
@@ -38,6 +46,17 @@ public final class CommandTable {
   /** The name, arguments and flags in one line; empty if there is no such command. */
   public static String synopsis(String name) {
     return paragraph(name).orElse("").replace("\n    ", " ").split("\n", 2)[0];
+  }
+
+  /** The parser for the arguments of a command. Its flags without a value may be repeated. */
+  public static Options options(String name, List<String> arguments) {
+    List<String> once = new ArrayList<>(arguments);
+    for (String flag : FLAG.matcher(synopsis(name)).results().map(MatchResult::group).toList()) {
+      while (once.indexOf(flag) < once.lastIndexOf(flag)) {
+        once.remove(once.lastIndexOf(flag));
+      }
+    }
+    return new Options(once);
   }
 
   private static Optional<String> paragraph(String name) {

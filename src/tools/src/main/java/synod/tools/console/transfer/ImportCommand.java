@@ -13,7 +13,8 @@ import synod.tools.console.shell.Screen;
 
 /** {@code import}: copies the keys of a running Redis or Valkey, or of an RDB file. */
 public final class ImportCommand {
-  private static final String DELETE = "--delete";
+  /** The flags {@code --delete} and {@code --yes}. */
+  public record Deletion(boolean isWanted, boolean isConfirmed) {}
 
   private final ClusterClient client;
   private final Screen screen;
@@ -29,58 +30,44 @@ public final class ImportCommand {
     this.environment = environment;
   }
 
-  public Command command() {
-    return new Command(
-        "import",
-        List.of("SOURCE[/DB]", "[" + DELETE + "]", "[" + Question.YES + "]"),
-        "copy a Redis (HOST:PORT) or its dump.rdb",
-        this::run);
-  }
-
-  private void run(List<String> arguments) throws Command.Failed {
-    List<String> options = arguments.subList(1, arguments.size());
-    for (String option : options) {
-      if (!List.of(DELETE, Question.YES).contains(option)) {
-        throw new Command.Failed("there is no option '" + RawText.decode(option) + "' of import");
-      }
-    }
-    Optional<ImportFile> file = ImportFile.of(arguments.get(0));
+  public void run(String source, Deletion deletion) throws Command.Failed {
+    Optional<ImportFile> file = ImportFile.of(source);
     if (file.isPresent()) {
-      importFile(file.get(), options);
+      importFile(file.get(), deletion);
     } else {
-      importLive(RawText.decode(arguments.get(0)), options);
+      importLive(RawText.decode(source), deletion);
     }
   }
 
-  private void importFile(ImportFile file, List<String> options) throws Command.Failed {
+  private void importFile(ImportFile file, Deletion deletion) throws Command.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
-      Preflight.checkStore(store, options.contains(DELETE), screen);
+      Preflight.checkStore(store, deletion.isWanted(), screen);
       FileImport copy = new FileImport(file, store, screen);
       KeyNames names = copy.copy(client.database());
-      deleteLeftovers(store, names, file.onlyDatabase().isPresent(), options);
+      deleteLeftovers(store, names, file.onlyDatabase().isPresent(), deletion);
       copy.tally().report(screen);
     }
   }
 
-  private void importLive(String address, List<String> options) throws Command.Failed {
+  private void importLive(String address, Deletion deletion) throws Command.Failed {
     try (ImportSource source = ImportSource.open(address, environment);
         StoreWriter store = new StoreWriter(client);
         LiveImport copy = new LiveImport(source, store, screen)) {
-      Preflight.checkStore(store, options.contains(DELETE), screen);
-      copy.prepare(options.contains(DELETE));
+      Preflight.checkStore(store, deletion.isWanted(), screen);
+      copy.prepare(deletion.isWanted());
       ImportTally tally = copy.copy(client.database());
-      deleteLeftovers(store, copy, source.onlyDatabase().isPresent(), options);
+      deleteLeftovers(store, copy, source.onlyDatabase().isPresent(), deletion);
       tally.report(screen);
     }
   }
 
   private void deleteLeftovers(
-      Pipeline store, Leftovers.Source source, boolean isOfOneDatabase, List<String> options)
+      Pipeline store, Leftovers.Source source, boolean isOfOneDatabase, Deletion deletion)
       throws Command.Failed {
-    if (options.contains(DELETE)) {
+    if (deletion.isWanted()) {
       List<Integer> databases = isOfOneDatabase ? List.of(client.database()) : store.databases();
       new Leftovers(store, screen, question)
-          .delete(source, databases, options.contains(Question.YES));
+          .delete(source, databases, deletion.isConfirmed());
     }
   }
 }

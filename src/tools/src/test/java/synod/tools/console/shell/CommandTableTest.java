@@ -2,6 +2,7 @@ package synod.tools.console.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import synod.backup.replay.Options;
 import synod.fixtures.Tools;
 
 final class CommandTableTest {
@@ -21,6 +23,17 @@ final class CommandTableTest {
       assertTrue(line.length() <= 80 && CommandTable.help(name).lines().count() < 24, line);
       assertTrue(name.isEmpty() || overview.contains(name), line);
     }
+  }
+
+  @Test
+  void onlyAFlagWithoutAValueMayBeRepeated() throws Options.WrongUse {
+    Options flags = CommandTable.options("recover", List.of("--dry-run", "1", "--dry-run"));
+    assertTrue(flags.flag("--dry-run"));
+    assertEquals(List.of("1"), flags.rest(""));
+
+    Options values = CommandTable.options("recover", List.of("--to", "a", "--to", "b"));
+    assertEquals("a", values.text("--to").orElseThrow());
+    assertThrows(Options.WrongUse.class, () -> values.rest(""));
   }
 
   @Test
