@@ -1,19 +1,15 @@
 package synod.tools.backups;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import synod.backup.replay.Catalog;
-import synod.backup.replay.HeapAdvice;
 import synod.backup.replay.Options;
 import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.Times;
-import synod.base.StoreException;
-import synod.store.HeapTooSmall;
 import synod.tools.console.shell.CommandTable;
+import synod.tools.offline.OfflineCommand;
 
 /**
  * {@code backups DIR [OPTION...]}. Without options it lists and verifies; with them it searches.
@@ -23,33 +19,14 @@ import synod.tools.console.shell.CommandTable;
  */
 public final class Main {
   private static final int INCOMPLETE = 1;
-  private static final int WRONG_USE = 2;
-  private static final int CANNOT_READ = 3;
   private static final String USAGE = CommandTable.synopsis("backups");
 
   private Main() {}
 
-  /** See {@link Main}. */
-  public static void main(String[] arguments) {
-    PrintStream out = new PrintStream(System.out, true, UTF_8);
-    PrintStream errors = new PrintStream(System.err, true, UTF_8);
-    System.exit(run(List.of(arguments), Times.ofMachine(), out, errors));
-  }
-
   /** Returns the exit code. */
-  static int run(List<String> arguments, Times times, PrintStream out, PrintStream errors) {
-    try {
-      return isSuccess(arguments, times, out, errors) ? 0 : INCOMPLETE;
-    } catch (WrongUse e) {
-      errors.println("synod: " + e.getMessage());
-      return WRONG_USE;
-    } catch (HeapTooSmall | OutOfMemoryError e) {
-      errors.println("synod: " + HeapAdvice.of(e));
-      return CANNOT_READ;
-    } catch (StoreException e) {
-      errors.println("synod: " + e.getMessage());
-      return CANNOT_READ;
-    }
+  public static int run(List<String> arguments, Times times, PrintStream out, PrintStream errors) {
+    return OfflineCommand.exitCode(
+        errors, () -> isSuccess(arguments, times, out, errors) ? 0 : INCOMPLETE);
   }
 
   private static boolean isSuccess(

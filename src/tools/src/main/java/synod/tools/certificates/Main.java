@@ -27,33 +27,28 @@ public final class Main {
   private Main() {}
 
   /** Arguments: the configuration file, the directory, and any {@link SharedNames}. */
-  public static void main(String[] arguments) {
-    if (arguments.length < 2) {
-      end(BAD_ARGUMENTS, "usage: certificates DIRECTORY [NAME...]");
-    }
+  public static int run(List<String> arguments) {
     try {
-      Path directory = Path.of(arguments[1]).toAbsolutePath().normalize();
-      List<Settings.Member> replicas = Settings.loadReplicas(Path.of(arguments[0]));
+      Path directory = Path.of(arguments.get(1)).toAbsolutePath().normalize();
+      List<Settings.Member> replicas = Settings.loadReplicas(Path.of(arguments.get(0)));
       List<String> shared =
           SharedNames.choose(
               directory,
-              List.of(arguments).subList(2, arguments.length),
+              arguments.subList(2, arguments.size()),
               replicas.stream().map(Settings.Member::host).toList());
       make(directory, replicas, shared);
       if (!shared.isEmpty()) {
         System.out.println("all replicas also have the names " + String.join(" ", shared));
       }
       System.out.println(nextSteps(directory));
+      return 0;
     } catch (BadSettings e) {
-      end(BAD_ARGUMENTS, e.getMessage());
+      System.err.println(e.getMessage());
+      return BAD_ARGUMENTS;
     } catch (IOException | GeneralSecurityException e) {
-      end(CANNOT_WRITE, "no certificates: " + e.getMessage());
+      System.err.println("no certificates: " + e.getMessage());
+      return CANNOT_WRITE;
     }
-  }
-
-  private static void end(int code, String why) {
-    System.err.println(why);
-    System.exit(code);
   }
 
   private static void make(Path directory, List<Settings.Member> replicas, List<String> shared)

@@ -1,7 +1,6 @@
 package synod.tools.console;
 
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,12 +33,6 @@ public final class BackupExport {
   private static final String USAGE = CommandTable.synopsis("export");
 
   private BackupExport() {}
-
-  /** See {@link BackupExport}. */
-  public static void main(String[] arguments) {
-    PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-    System.exit(run(List.of(arguments), out, System.err));
-  }
 
   /** Returns the exit code. */
   public static int run(List<String> arguments, PrintStream out, PrintStream errors) {

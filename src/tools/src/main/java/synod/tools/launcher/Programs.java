@@ -70,7 +70,7 @@ record Programs(Installation installation) {
               + RunningReplicas.FOR_ONE_DISK);
       List<String> options = large();
       options.add(EXPLAINS_FULL_HEAP);
-      int exitCode = run(options, "synod.tools.restore.Main", configured(arguments));
+      int exitCode = run(options, Forked.RESTORE, configured(arguments));
       if (exitCode == 0) {
         new Clean(installation.run()).protect();
         System.out.println(installation.howToStart());
@@ -83,7 +83,7 @@ record Programs(Installation installation) {
     Closeable lock = installation.lockData();
     try (lock) {
       needNoReplica("");
-      int exitCode = run(large(), "synod.tools.recover.Main", configured(arguments));
+      int exitCode = run(large(), Forked.RECOVER, configured(arguments));
       if (exitCode == 0 && !arguments.contains("--dry-run")) {
         new Clean(installation.run()).protect();
       }
@@ -173,17 +173,17 @@ record Programs(Installation installation) {
 
   /** Writes the keys of a backup. */
   int export(List<String> arguments) throws IOException {
-    return run(large(EXPLAINS_FULL_HEAP), "synod.tools.console.BackupExport", arguments);
+    return run(large(EXPLAINS_FULL_HEAP), Forked.EXPORT, arguments);
   }
 
   /** Lists, verifies or searches a backup directory. */
   int backups(List<String> arguments) throws IOException {
-    return run(large(EXPLAINS_FULL_HEAP), "synod.tools.backups.Main", arguments);
+    return run(large(EXPLAINS_FULL_HEAP), Forked.BACKUPS, arguments);
   }
 
   /** The configuration may be one that cannot start yet, since its hosts need certificates. */
   int certificates(List<String> arguments) throws IOException {
-    return run(SMALL, "synod.tools.certificates.Main", configured(arguments));
+    return run(SMALL, Forked.CERTIFICATES, configured(arguments));
   }
 
   /** No replica has the simulator's jar on its class path. */
@@ -210,8 +210,9 @@ record Programs(Installation installation) {
     return Stream.concat(Stream.of(file), arguments.stream()).toList();
   }
 
-  private int run(List<String> options, String program, List<String> arguments) throws IOException {
-    return run(options, installation.classPath(), program, arguments);
+  private int run(List<String> options, Forked command, List<String> arguments) throws IOException {
+    List<String> line = Stream.concat(Stream.of(command.name()), arguments.stream()).toList();
+    return run(options, installation.classPath(), Forked.class.getName(), line);
   }
 
   private int run(List<String> options, String classPath, String program, List<String> arguments)

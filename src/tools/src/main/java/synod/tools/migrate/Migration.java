@@ -50,8 +50,7 @@ public final class Migration {
 
   /** See {@link Migration}. */
   public static void main(String[] commandLine, Database.Opener databases) {
-    OfflineCommand.run(
-        commandLine, (settings, rest) -> new Migration(settings, databases).run(rest));
+    System.exit(OfflineCommand.run(List.of(commandLine), (settings, rest) -> new Migration(settings, databases).run(rest)));
   }
 
   private void run(List<String> commandLine) throws WrongUse {

@@ -1,5 +1,6 @@
 package synod.tools.offline;
 
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -12,7 +13,7 @@ import synod.config.Settings;
 import synod.storage.BackupRestore;
 import synod.store.HeapTooSmall;
 
-/** Runs a command that writes data directories, and ends the process if it fails. */
+/** Runs a command on data directories or backups, and gives each failure its exit code. */
 public final class OfflineCommand {
   private static final int WRONG_USE = 2;
   private static final int UNUSABLE_DATA = 3;
@@ -20,6 +21,11 @@ public final class OfflineCommand {
   /** Does the work of the command. */
   public interface Action {
     void run(Settings settings, List<String> arguments) throws WrongUse;
+  }
+
+  /** Returns an exit code. */
+  public interface Task {
+    int run() throws BadSettings, WrongUse;
   }
 
   private OfflineCommand() {}
@@ -34,24 +40,28 @@ public final class OfflineCommand {
   }
 
   /** {@code commandLine}: the configuration file, then the arguments of the user. */
-  public static void run(String[] commandLine, Action action) {
-    try {
-      action.run(
-          Settings.loadForTool(Path.of(commandLine[0]), System.getenv()),
-          List.of(commandLine).subList(1, commandLine.length));
-    } catch (BadSettings | WrongUse e) {
-      end(WRONG_USE, String.valueOf(e.getMessage()));
-    } catch (HeapTooSmall | OutOfMemoryError e) {
-      end(UNUSABLE_DATA, HeapAdvice.of(e));
-    } catch (RunningReplicas.Found e) {
-      end(RunningReplicas.EXIT_CODE, String.valueOf(e.getMessage()));
-    } catch (StoreException e) {
-      end(UNUSABLE_DATA, String.valueOf(e.getMessage()));
-    }
+  public static int run(List<String> commandLine, Action action) {
+    return exitCode(
+        System.err,
+        () -> {
+          Settings settings = Settings.loadForTool(Path.of(commandLine.get(0)), System.getenv());
+          action.run(settings, commandLine.subList(1, commandLine.size()));
+          return 0;
+        });
   }
 
-  private static void end(int code, String why) {
-    System.err.println("synod: " + why);
-    System.exit(code);
+  public static int exitCode(PrintStream errors, Task task) {
+    try {
+      return task.run();
+    } catch (BadSettings | WrongUse e) {
+      errors.println("synod: " + e.getMessage());
+      return WRONG_USE;
+    } catch (HeapTooSmall | OutOfMemoryError e) {
+      errors.println("synod: " + HeapAdvice.of(e));
+      return UNUSABLE_DATA;
+    } catch (StoreException e) {
+      errors.println("synod: " + e.getMessage());
+      return e instanceof RunningReplicas.Found ? RunningReplicas.EXIT_CODE : UNUSABLE_DATA;
+    }
   }
 }

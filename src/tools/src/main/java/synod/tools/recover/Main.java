@@ -15,7 +15,6 @@ import synod.storage.DirectorySwap.Command;
 import synod.storage.RecoveredState;
 import synod.storage.Recovery;
 import synod.tools.offline.KnownBackups;
-import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.SharedId;
 import synod.tools.offline.Surroundings;
 
@@ -38,12 +37,6 @@ public final class Main {
     this.around = around;
     this.plan = Plan.of(this.arguments, settings);
     this.report = new Report(around.out());
-  }
-
-  /** See {@link Main}. */
-  public static void main(String[] arguments) {
-    OfflineCommand.run(
-        arguments, (settings, rest) -> new Main(settings, rest, Surroundings.ofProcess()).run());
   }
 
   /**
