@@ -36,8 +36,7 @@ record ImportState(
 
   /** Whether the level of the store has imports. */
   static boolean areKnown(Pipeline store) throws Command.Failed {
-    return !(store.callOne("SYNOD", "IMPORTS") instanceof RespReply.Failure failure
-        && failure.is(ErrorCode.ERR));
+    return !store.callOne("SYNOD", "IMPORTS").is(ErrorCode.ERR);
   }
 
   /** With the notes whose names have this prefix. */

@@ -17,7 +17,7 @@ public final class FunctionLibraries {
   public static Map<String, String> read(Pipeline server) throws Command.Failed {
     Map<String, String> texts = new TreeMap<>();
     RespReply all = server.callOne("FUNCTION", "LIST");
-    if (all instanceof RespReply.Failure failure && failure.is(ErrorCode.ERR)) {
+    if (all.is(ErrorCode.ERR)) {
       return texts;
     }
     for (RespReply library : KeyReader.items(all)) {
@@ -72,6 +72,6 @@ public final class FunctionLibraries {
   /** A user that was made for an earlier version of this tool may lack the right. */
   public static boolean isDenied(Pipeline server) throws Command.Failed {
     RespReply none = server.callOne("FUNCTION", "LIST", "LIBRARYNAME", "");
-    return none instanceof RespReply.Failure failure && failure.is(ErrorCode.NOPERM);
+    return none.is(ErrorCode.NOPERM);
   }
 }

@@ -31,7 +31,7 @@ public final class HashPieces {
   /** Whether fields can expire at this server. */
   public static boolean hasTimes(Pipeline server, String key) throws Command.Failed {
     RespReply reply = server.callOne("HPTTL", key, "FIELDS", "1", "");
-    return !(reply instanceof RespReply.Failure failure && failure.is(ErrorCode.ERR));
+    return !reply.is(ErrorCode.ERR);
   }
 
   /**

@@ -3,7 +3,6 @@ package synod.tools.console.load;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -230,12 +229,7 @@ public final class BenchCommand {
   }
 
   private Result measure(Plan plan) throws InterruptedException {
-    List<InetSocketAddress> targets =
-        client.replicas().stream()
-            .filter(Address::hasRoute)
-            .map(replica -> new InetSocketAddress(replica.host(), replica.port()))
-            .toList();
-    Run run = Run.start(plan, targets, client.access(), progress -> {});
+    Run run = Run.start(plan, Address.sockets(client.replicas()), client.access(), progress -> {});
     run.done().await();
     return run.stop();
   }

@@ -172,10 +172,7 @@ public final class LoadCommand {
 
   /** The selected replica, or all. */
   private List<InetSocketAddress> targets() {
-    return client.selected().map(List::of).orElse(client.replicas()).stream()
-        .filter(Address::hasRoute)
-        .map(replica -> new InetSocketAddress(replica.host(), replica.port()))
-        .toList();
+    return Address.sockets(client.selected().map(List::of).orElse(client.replicas()));
   }
 
   private int leader() {

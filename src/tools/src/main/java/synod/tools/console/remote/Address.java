@@ -2,6 +2,7 @@ package synod.tools.console.remote;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,14 @@ public record Address(int id, String host, int port, Access access) {
   public static List<Address> of(List<Endpoint> given, Access otherwise) {
     Access access = Endpoint.access(given, otherwise);
     return given.stream().map(at -> new Address(NO_ID, at.host(), at.port(), access)).toList();
+  }
+
+  /** Of those replicas to which this console has a route. */
+  public static List<InetSocketAddress> sockets(List<Address> replicas) {
+    return replicas.stream()
+        .filter(Address::hasRoute)
+        .map(replica -> new InetSocketAddress(replica.host, replica.port))
+        .toList();
   }
 
   Address withId(int other) {

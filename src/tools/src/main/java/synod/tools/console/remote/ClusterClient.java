@@ -220,14 +220,10 @@ public final class ClusterClient {
 
   private RespReply call(List<String> arguments, boolean repeatable) throws Command.Failed {
     RespReply reply = callFirstReachable(arguments, repeatable);
-    if (selected.isEmpty() && isBusy(reply) && hasAskedAnOutsider()) {
+    if (selected.isEmpty() && reply.is(ErrorCode.BUSY) && hasAskedAnOutsider()) {
       reply = callFirstReachable(arguments, repeatable);
     }
     return checked(reply);
-  }
-
-  private static boolean isBusy(RespReply reply) {
-    return reply instanceof RespReply.Failure failure && failure.is(ErrorCode.BUSY);
   }
 
   /**

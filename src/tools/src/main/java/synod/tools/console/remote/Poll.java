@@ -80,8 +80,7 @@ public final class Poll {
   private static boolean saysItIsFull(Address replica) {
     Address plain = new Address(replica.id(), replica.host(), replica.port());
     try (RespConnection connection = new RespConnection(plain, GREETING_MS)) {
-      return connection.read() instanceof RespReply.Failure failure
-          && failure.is(ErrorCode.MAX_CLIENTS);
+      return connection.read().is(ErrorCode.MAX_CLIENTS);
     } catch (IOException e) {
       return false;
     }
@@ -90,7 +89,7 @@ public final class Poll {
   /** Converts the reply to {@link #STATUS}. */
   public static ReplicaStatus toStatus(RespReply reply) {
     long now = System.nanoTime();
-    if (reply instanceof RespReply.Failure failure && failure.is(ErrorCode.MAX_CLIENTS)) {
+    if (reply.is(ErrorCode.MAX_CLIENTS)) {
       return ReplicaStatus.withoutAnswer(ReplicaStatus.Presence.FULL, now);
     }
     if (reply instanceof RespReply.Failure failure) {

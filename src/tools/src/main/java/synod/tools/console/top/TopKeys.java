@@ -249,11 +249,7 @@ final class TopKeys implements AutoCloseable {
         stop();
         return "load off, its keys are removed";
       }
-      List<InetSocketAddress> addresses =
-          replicas.get().stream()
-              .filter(Address::hasRoute)
-              .map(r -> new InetSocketAddress(r.host(), r.port()))
-              .toList();
+      List<InetSocketAddress> addresses = Address.sockets(replicas.get());
       run = Optional.of(Run.start(PLAN, addresses, replicas.get().get(0).access(), progress -> {}));
       return "load on: " + PLAN.clients() + " clients put";
     }

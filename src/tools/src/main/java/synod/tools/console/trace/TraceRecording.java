@@ -105,7 +105,7 @@ final class TraceRecording implements AutoCloseable {
   /** A replica of an earlier version sends events without their fields. */
   private static void startTrace(RespConnection connection) throws IOException {
     RespReply reply = connection.call(List.of("SYNOD", "TRACE", "FIELDS"));
-    if (reply instanceof RespReply.Failure failure && failure.is(ErrorCode.ERR)) {
+    if (reply.is(ErrorCode.ERR)) {
       reply = connection.call(List.of("SYNOD", "TRACE"));
     }
     if (reply instanceof RespReply.Failure failure) {

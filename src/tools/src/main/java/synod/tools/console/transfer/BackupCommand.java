@@ -208,7 +208,7 @@ public final class BackupCommand {
   private static Optional<ReplicaFields> fetch(Address replica, Path file) throws Command.Failed {
     try (RespConnection connection = new RespConnection(replica, 0)) {
       RespReply offer = connection.call(List.of("SYNOD", "BACKUP"));
-      if (offer instanceof RespReply.Failure failure && failure.is(ErrorCode.NOPERM)) {
+      if (offer.is(ErrorCode.NOPERM)) {
         return Optional.empty();
       }
       ReplicaFields fields = new ReplicaFields(replica.id(), offer.orFail().fields());

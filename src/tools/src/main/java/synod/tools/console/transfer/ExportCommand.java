@@ -236,16 +236,11 @@ public final class ExportCommand {
     }
 
     private void addSmall(List<KeyReader.Entry> small) throws Command.Failed {
-      List<List<String>> reads = new ArrayList<>();
-      for (KeyReader.Entry key : small) {
-        reads.add(List.of(times.command(), key.name()));
-        reads.add(List.of("DUMP", key.name()));
-      }
       List<KeyReader.Entry> refused = new ArrayList<>();
       Iterator<KeyReader.Entry> keys = small.iterator();
       store.callGroups(
           2,
-          reads,
+ times.withDumps(small),
           replies -> {
             KeyReader.Entry key = keys.next();
             boolean isRefused =

@@ -85,7 +85,7 @@ final class LargeValue {
       RespReply reply =
           store.callOne(StreamWrites.RELEASE, unfinished, "", "FAIL", "IDS", "1", "0-0");
       canRelease =
-          Optional.of(!(reply instanceof RespReply.Failure refusal && refusal.is(ErrorCode.ERR)));
+          Optional.of(!reply.is(ErrorCode.ERR));
     }
     return canRelease.get();
   }

@@ -19,11 +19,7 @@ public record Leftovers(Pipeline store, Screen screen, Question question) {
     List<String> missing(int database, List<String> names) throws Command.Failed;
   }
 
-  /** Deletes in all databases. It counts the keys and asks first, unless that is confirmed. */
-  public void delete(Source source, boolean isConfirmed) throws Command.Failed {
-    delete(source, store.databases(), isConfirmed);
-  }
-
+  /** Counts the keys and asks first, unless the deletion is confirmed. */
   void delete(Source source, List<Integer> databases, boolean isConfirmed) throws Command.Failed {
     long[] count = {0};
     scan(source, databases, names -> count[0] += names.size());
