@@ -98,7 +98,8 @@ public final class Main {
       case "help", "-h", "--help" -> help(first);
       case "version", "--version" -> System.out.println(installation.version());
       // For the build of the container image.
-      case "archives" -> new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
+      case "archives" ->
+          new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
       // For run-cluster.sh, which builds only while nothing runs.
       case "runs" -> {
         return processes.all().isEmpty() ? 1 : 0;

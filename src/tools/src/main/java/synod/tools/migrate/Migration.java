@@ -50,12 +50,16 @@ public final class Migration {
 
   /** See {@link Migration}. */
   public static void main(String[] commandLine, Database.Opener databases) {
-    System.exit(OfflineCommand.run(List.of(commandLine), (settings, rest) -> new Migration(settings, databases).run(rest)));
+    System.exit(
+        OfflineCommand.run(
+            List.of(commandLine),
+            (settings, rest) -> new Migration(settings, databases).run(rest)));
   }
 
   private void run(List<String> commandLine) throws WrongUse {
     Options options = new Options(commandLine);
-    Optional<Path> to = options.text("--to").map(name -> Path.of(name).toAbsolutePath().normalize());
+    Optional<Path> to =
+        options.text("--to").map(name -> Path.of(name).toAbsolutePath().normalize());
     List<String> arguments = options.rest(CommandTable.synopsis("migrate"));
     if (to.isPresent()) {
       export(arguments.stream().map(Path::of).toList(), to.get());

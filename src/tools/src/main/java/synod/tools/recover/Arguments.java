@@ -59,7 +59,13 @@ record Arguments(
       throw wrong("--from takes the tokens as they are: give --above on the first machine");
     }
     return new Arguments(
-        replica, rest.stream().map(around::path).toList(), to.map(around::path), from.map(around::path), above, usesBackups, isDryRun);
+        replica,
+        rest.stream().map(around::path).toList(),
+        to.map(around::path),
+        from.map(around::path),
+        above,
+        usesBackups,
+        isDryRun);
   }
 
   private static WrongUse wrong(String why) {

@@ -57,7 +57,10 @@ public final class Main {
 
   /** See {@link Main}. */
   public static void main(String[] arguments) {
-    System.exit(OfflineCommand.run(List.of(arguments), (settings, rest) -> new Main(settings, rest, Surroundings.ofProcess()).run()));
+    System.exit(
+        OfflineCommand.run(
+            List.of(arguments),
+            (settings, rest) -> new Main(settings, rest, Surroundings.ofProcess()).run()));
   }
 
   /**

@@ -149,8 +149,8 @@ public final class Verdict {
   }
 
   /**
-   * Whether the verdict may soon improve by itself: an election runs, or all replicas answer and one
-   * has just started or waits for its vote.
+   * Whether the verdict may soon improve by itself: an election runs, or all replicas answer and
+   * one has just started or waits for its vote.
    */
   public boolean isSettling() {
     if (service() == Service.ELECTING && !needsHiddenVotes()) {

@@ -28,10 +28,10 @@ import synod.tools.console.shell.Screen;
  *       silent. One that has just been started is silent for longer, so the request is repeated.
  *   <li>A change of members names the epoch for which it was explained. It is refused if the change
  *       of another operator comes in between.
- *   <li>Such a change gets {@code ERR} if a voter is slow to answer, as during an election. So it is
- *       sent a second time.
- *   <li>All these refusals mean that nothing has changed. No other request is repeated, so no change
- *       is made twice.
+ *   <li>Such a change gets {@code ERR} if a voter is slow to answer, as during an election. So it
+ *       is sent a second time.
+ *   <li>All these refusals mean that nothing has changed. No other request is repeated, so no
+ *       change is made twice.
  * </ul>
  */
 final class EpochChange {

@@ -96,7 +96,8 @@ public final class FollowCommand {
     }
   }
 
-  private void follow(Source source, Report report, Consent consent, boolean finishes) throws Command.Failed {
+  private void follow(Source source, Report report, Consent consent, boolean finishes)
+      throws Command.Failed {
     try (StoreWriter reader = new StoreWriter(client);
         StoreWriter writer = new StoreWriter(client)) {
       if (!ImportState.areKnown(reader)) {

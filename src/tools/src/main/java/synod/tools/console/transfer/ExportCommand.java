@@ -240,7 +240,7 @@ public final class ExportCommand {
       Iterator<KeyReader.Entry> keys = small.iterator();
       store.callGroups(
           2,
- times.withDumps(small),
+          times.withDumps(small),
           replies -> {
             KeyReader.Entry key = keys.next();
             boolean isRefused =

@@ -66,8 +66,7 @@ public final class ImportCommand {
       throws Command.Failed {
     if (deletion.isWanted()) {
       List<Integer> databases = isOfOneDatabase ? List.of(client.database()) : store.databases();
-      new Leftovers(store, screen, question)
-          .delete(source, databases, deletion.isConfirmed());
+      new Leftovers(store, screen, question).delete(source, databases, deletion.isConfirmed());
     }
   }
 }

@@ -84,8 +84,7 @@ final class LargeValue {
     if (canRelease.isEmpty()) {
       RespReply reply =
           store.callOne(StreamWrites.RELEASE, unfinished, "", "FAIL", "IDS", "1", "0-0");
-      canRelease =
-          Optional.of(!reply.is(ErrorCode.ERR));
+      canRelease = Optional.of(!reply.is(ErrorCode.ERR));
     }
     return canRelease.get();
   }

@@ -26,7 +26,9 @@ record SmallValues(Pipeline store, ImportTally tally) {
       KeyReader.Entry key = wanted.get(i).key();
       if (!(replies.get(i) instanceof RespReply.Failure failure)) {
         tally.addCopied();
-      } else if (ErrorSentences.refusedData(failure).filter(why -> fitsInParts(why, key)).isPresent()) {
+      } else if (ErrorSentences.refusedData(failure)
+          .filter(why -> fitsInParts(why, key))
+          .isPresent()) {
         inParts.add(wanted.get(i));
       } else {
         tally.refuse(failure, key.name());
@@ -62,7 +64,8 @@ record SmallValues(Pipeline store, ImportTally tally) {
 
   /** Whether a command with no argument but a key was refused for the length of that key. */
   static boolean refusesName(RespReply reply) {
-    return reply instanceof RespReply.Failure failure && ErrorSentences.refusedData(failure).isPresent();
+    return reply instanceof RespReply.Failure failure
+        && ErrorSentences.refusedData(failure).isPresent();
   }
 
   /**
