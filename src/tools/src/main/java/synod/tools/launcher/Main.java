@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Endpoint;
@@ -31,7 +33,7 @@ public final class Main {
 
   private final Installation installation = Installation.find();
   private final Processes processes = new Processes(installation.run());
-  private final Serving serving;
+  private final Duration startLimit;
 
   /** Empty if the console talks to the configured replicas. */
   private Optional<String> url = Optional.empty();
@@ -39,9 +41,8 @@ public final class Main {
   private Main() throws Refused {
     String seconds = installation.variable("SYNOD_START_TIMEOUT");
     try {
-      this.serving =
-          new Serving(
-              Duration.ofSeconds(Long.parseLong(seconds.isEmpty() ? START_SECONDS : seconds)));
+      this.startLimit =
+          Duration.ofSeconds(Long.parseLong(seconds.isEmpty() ? START_SECONDS : seconds));
     } catch (NumberFormatException e) {
       throw new Refused(
           Refused.WRONG_USE, "SYNOD_START_TIMEOUT is a number of seconds, not '" + seconds + "'");
@@ -53,6 +54,8 @@ public final class Main {
       System.exit(new Main().run(commandLine));
     } catch (Refused e) {
       end(e.exitCode(), Endpoint.hidePasswords(String.valueOf(e.getMessage())));
+    } catch (WrongUse e) {
+      end(Refused.WRONG_USE, Endpoint.hidePasswords(e.getMessage()));
     } catch (StoreException e) {
       end(Refused.FAILED, String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -65,7 +68,7 @@ public final class Main {
     System.exit(exitCode);
   }
 
-  private int run(String[] commandLine) throws Refused, IOException {
+  private int run(String[] commandLine) throws Refused, IOException, WrongUse {
     List<String> arguments = new ArrayList<>(List.of(commandLine));
     url = Target.takeUrl(arguments, installation.variable(Target.VARIABLE));
     String command = arguments.isEmpty() ? "" : arguments.remove(0);
@@ -81,7 +84,7 @@ public final class Main {
       case "stop" -> stop(first);
       case "restart" -> {
         if (first.equals("--rolling")) {
-          new Replicas(installation, settings(true), serving).needAll();
+          new Replicas(installation, settings(true), startLimit).needAll();
           return console("rolling", List.of());
         }
         stop(first);
@@ -95,7 +98,8 @@ public final class Main {
       case "help", "-h", "--help" -> help(first);
       case "version", "--version" -> System.out.println(installation.version());
       // For the build of the container image.
-      case "archives" -> new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(serving);
+      case "archives" ->
+          new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
       // For run-cluster.sh, which builds only while nothing runs.
       case "runs" -> {
         return processes.all().isEmpty() ? 1 : 0;
@@ -137,7 +141,7 @@ public final class Main {
       }
       case "demo", "bench" -> {
         if (url.isEmpty() && processes.all().isEmpty()) {
-          start(List.of());
+          start(List.of(), true);
         }
         yield console(command, arguments);
       }
@@ -147,7 +151,7 @@ public final class Main {
           System.setOut(System.err); // the script reads the command line from the standard output
         }
         require(arguments.size() == 1, "which replica?", command);
-        new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(serving);
+        new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
         yield programs.replica(arguments.get(0), out);
       }
       case "restore" -> {
@@ -229,31 +233,38 @@ public final class Main {
   }
 
   private Replicas replicas() throws Refused {
-    return new Replicas(installation, settings(), serving);
+    return new Replicas(installation, settings(), startLimit);
   }
 
-  private void start(List<String> arguments) throws Refused, IOException {
+  private void start(List<String> arguments) throws Refused, IOException, WrongUse {
+    Options options = CommandTable.options("start", arguments);
+    boolean waits = !options.flag(NO_WAIT);
+    start(options.rest(CommandTable.synopsis("start")), waits);
+  }
+
+  private void start(List<String> wanted, boolean waits) throws Refused, IOException {
     if (!installation.variable("SYNOD_DATA").isEmpty()) {
       throw usage(
           "SYNOD_DATA is one replica's directory: use it with '%s replica N', and SYNOD_RUN here");
     }
     Settings settings = settings(true);
     settings.warnings().forEach(warning -> System.err.println("warning: " + warning));
-    Replicas replicas = new Replicas(installation, settings, serving);
-    List<String> wanted = arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).toList();
+    Replicas replicas = new Replicas(installation, settings, startLimit);
     for (String id : wanted) {
       replicas.member(id);
     }
     List<String> ids = wanted.isEmpty() ? replicas.ids() : wanted;
-    new ClassArchives(installation, replicas.share(ids.get(0))).prepare(serving);
-    replicas.start(ids, !arguments.contains(NO_WAIT));
+    new ClassArchives(installation, replicas.share(ids.get(0))).prepare(startLimit);
+    replicas.start(ids, waits);
   }
 
-  private void join(List<String> arguments) throws Refused, IOException {
-    List<String> wanted = arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).toList();
+  private void join(List<String> arguments) throws Refused, IOException, WrongUse {
+    Options options = CommandTable.options("join", arguments);
+    boolean waits = !options.flag(NO_WAIT);
+    List<String> wanted = options.rest(CommandTable.synopsis("join"));
     require(!wanted.isEmpty(), "which replica joins?", "join");
     installation.environment().put(Settings.JOIN, "true");
-    start(arguments);
+    start(wanted, waits);
     Replicas replicas = replicas();
     StringBuilder members = new StringBuilder();
     for (String id : wanted) {
@@ -327,7 +338,7 @@ public final class Main {
 
   /** Starts all replicas, then does commands on the standard input, or opens the console. */
   private int everything() throws Refused, IOException {
-    start(List.of());
+    start(List.of(), true);
     if (Terminal.isComplete()) {
       return console("console", List.of());
     }

@@ -34,17 +34,8 @@ record Programs(Installation installation) {
               + installation.run().resolve("logs")
               + " is not writable");
     }
-    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
-    options.addAll(new ClassArchives(installation, HeapOptions.Share.ALONE).option());
-    options.addAll(Jvm.userOptions(installation));
-    options.add("-Dsynod.id=" + id);
-    options.addAll(
-        List.of(
-            "-cp",
-            installation.classPath(),
-            "synod.Main",
-            installation.configurationName().toString(),
-            id));
+    List<String> options =
+        Jvm.replicaLine(installation, HeapOptions.Share.ALONE, id, List.of("-Dsynod.id=" + id));
     if (!Installation.isCalledByScript()) {
       return Jvm.run(installation, options);
     }
@@ -79,7 +70,7 @@ record Programs(Installation installation) {
               + RunningReplicas.FOR_ONE_DISK);
       List<String> options = large();
       options.add(EXPLAINS_FULL_HEAP);
-      int exitCode = run(options, "synod.tools.restore.Main", configured(arguments));
+      int exitCode = run(options, Forked.RESTORE, configured(arguments));
       if (exitCode == 0) {
         new Clean(installation.run()).protect();
         System.out.println(installation.howToStart());
@@ -92,7 +83,7 @@ record Programs(Installation installation) {
     Closeable lock = installation.lockData();
     try (lock) {
       needNoReplica("");
-      int exitCode = run(large(), "synod.tools.recover.Main", configured(arguments));
+      int exitCode = run(large(), Forked.RECOVER, configured(arguments));
       if (exitCode == 0 && !arguments.contains("--dry-run")) {
         new Clean(installation.run()).protect();
       }
@@ -110,7 +101,7 @@ record Programs(Installation installation) {
 
   /** Only this command needs RocksDB, so only this command fetches it. */
   int migrate(List<String> arguments) throws Refused, IOException {
-    boolean onlyBackup = !arguments.isEmpty() && arguments.get(0).equals("--to");
+    boolean onlyBackup = arguments.stream().anyMatch(one -> one.matches("(?s)--to(=.*)?"));
     if (!onlyBackup) {
       needNoReplica("");
       if (!installation.variable("SYNOD_DATA").isEmpty()) {
@@ -182,17 +173,17 @@ record Programs(Installation installation) {
 
   /** Writes the keys of a backup. */
   int export(List<String> arguments) throws IOException {
-    return run(large(EXPLAINS_FULL_HEAP), "synod.tools.console.BackupExport", arguments);
+    return run(large(EXPLAINS_FULL_HEAP), Forked.EXPORT, arguments);
   }
 
   /** Lists, verifies or searches a backup directory. */
   int backups(List<String> arguments) throws IOException {
-    return run(large(EXPLAINS_FULL_HEAP), "synod.tools.backups.Main", arguments);
+    return run(large(EXPLAINS_FULL_HEAP), Forked.BACKUPS, arguments);
   }
 
   /** The configuration may be one that cannot start yet, since its hosts need certificates. */
   int certificates(List<String> arguments) throws IOException {
-    return run(SMALL, "synod.tools.certificates.Main", configured(arguments));
+    return run(SMALL, Forked.CERTIFICATES, configured(arguments));
   }
 
   /** No replica has the simulator's jar on its class path. */
@@ -219,8 +210,9 @@ record Programs(Installation installation) {
     return Stream.concat(Stream.of(file), arguments.stream()).toList();
   }
 
-  private int run(List<String> options, String program, List<String> arguments) throws IOException {
-    return run(options, installation.classPath(), program, arguments);
+  private int run(List<String> options, Forked command, List<String> arguments) throws IOException {
+    List<String> line = Stream.concat(Stream.of(command.name()), arguments.stream()).toList();
+    return run(options, installation.classPath(), Forked.class.getName(), line);
   }
 
   private int run(List<String> options, String classPath, String program, List<String> arguments)

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,13 +26,13 @@ final class Replicas {
   private final Installation installation;
   private final Settings settings;
   private final Processes processes;
-  private final Serving serving;
+  private final Duration startLimit;
 
-  Replicas(Installation installation, Settings settings, Serving serving) {
+  Replicas(Installation installation, Settings settings, Duration startLimit) {
     this.installation = installation;
     this.settings = settings;
     this.processes = new Processes(installation.run());
-    this.serving = serving;
+    this.startLimit = startLimit;
   }
 
   /** A process of this start, and where its log began: what stands above is of an earlier life. */
@@ -134,18 +135,9 @@ final class Replicas {
   }
 
   private Started launch(String id) throws Refused, IOException {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, share(id)));
-    options.addAll(new ClassArchives(installation, share(id)).option());
-    options.addAll(Jvm.userOptions(installation));
-    options.add("-Dsynod.stdout=OFF");
-    options.addAll(processes.marks(id));
-    options.addAll(
-        List.of(
-            "-cp",
-            installation.classPath(),
-            "synod.Main",
-            installation.configurationName().toString(),
-            id));
+    List<String> properties = new ArrayList<>(List.of("-Dsynod.stdout=OFF"));
+    properties.addAll(processes.marks(id));
+    List<String> options = Jvm.replicaLine(installation, share(id), id, properties);
     Path log = installation.log(id);
     long length = Files.exists(log) ? Files.size(log) : 0;
     Process process = Jvm.detach(installation, options, installation.output(id));
@@ -160,7 +152,7 @@ final class Replicas {
     String served = "";
     boolean allServe = true;
     boolean hasDiverged = false;
-    Await await = new Await(serving.limit(), POLL_MS);
+    Await await = new Await(startLimit, POLL_MS);
     do {
       if (!Logs.starts(installation.run().resolve("logs")).isEmpty()) {
         await.renew();
@@ -230,7 +222,7 @@ final class Replicas {
         "%s: replica %s does not serve after %s s; its log ends with:%n",
         installation.name(),
         id,
-        serving.limit().toSeconds());
+        startLimit.toSeconds());
     Logs.tail(installation.log(id), log, LAST_WORDS).forEach(System.err::println);
   }
 

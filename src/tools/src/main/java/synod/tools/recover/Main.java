@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
-import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory.Owner;
@@ -15,7 +15,6 @@ import synod.storage.DirectorySwap.Command;
 import synod.storage.RecoveredState;
 import synod.storage.Recovery;
 import synod.tools.offline.KnownBackups;
-import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.SharedId;
 import synod.tools.offline.Surroundings;
 
@@ -32,18 +31,12 @@ public final class Main {
   private final Plan plan;
   private final Report report;
 
-  public Main(Settings settings, List<String> arguments, Surroundings around) throws BadSettings {
+  public Main(Settings settings, List<String> arguments, Surroundings around) throws WrongUse {
     this.settings = settings;
     this.arguments = Arguments.parse(arguments, around);
     this.around = around;
     this.plan = Plan.of(this.arguments, settings);
     this.report = new Report(around.out());
-  }
-
-  /** See {@link Main}. */
-  public static void main(String[] arguments) {
-    OfflineCommand.run(
-        arguments, (settings, rest) -> new Main(settings, rest, Surroundings.ofProcess()).run());
   }
 
   /**

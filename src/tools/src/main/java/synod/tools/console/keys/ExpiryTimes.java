@@ -2,7 +2,9 @@ package synod.tools.console.keys;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import synod.client.ErrorCode;
+import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
@@ -66,8 +68,8 @@ public final class ExpiryTimes {
 
   /** A node of a cluster may send the question to another one, and a user may lack the key. */
   public static boolean hasPexpiretime(Pipeline server) throws Command.Failed {
-    return !(server.callOne("PEXPIRETIME", "synod") instanceof RespReply.Failure failure
-        && (failure.is(ErrorCode.ERR) || failure.message().contains("to run")));
+    RespReply reply = server.callOne("PEXPIRETIME", "synod");
+    return !reply.is(ErrorCode.ERR) && !ErrorSentences.deniesCommand(reply);
   }
 
   /** For the keys of the store itself. */
@@ -89,6 +91,13 @@ public final class ExpiryTimes {
   /** The command whose answer {@link #read} takes at once. */
   public String command() {
     return command;
+  }
+
+  /** Two commands for each key: {@link #command}, and {@code DUMP}. */
+  public List<List<String>> withDumps(List<KeyReader.Entry> keys) {
+    return keys.stream()
+        .flatMap(key -> Stream.of(List.of(command, key.name()), List.of("DUMP", key.name())))
+        .toList();
   }
 
   /** The time in ms since 1970; 0 if the key does not expire. Empty if there is no such key. */

@@ -2,6 +2,7 @@ package synod.tools.console.remote;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,14 @@ public record Address(int id, String host, int port, Access access) {
     return given.stream().map(at -> new Address(NO_ID, at.host(), at.port(), access)).toList();
   }
 
+  /** Of those replicas to which this console has a route. */
+  public static List<InetSocketAddress> sockets(List<Address> replicas) {
+    return replicas.stream()
+        .filter(Address::hasRoute)
+        .map(replica -> new InetSocketAddress(replica.host, replica.port))
+        .toList();
+  }
+
   Address withId(int other) {
     return new Address(other, host, port, access);
   }
@@ -79,6 +88,7 @@ public record Address(int id, String host, int port, Access access) {
 
   public boolean isOnThisMachine() {
     try {
+      // Linux answers at all of 127.0.0.0/8, and its interface has only 127.0.0.1.
       InetAddress address = InetAddress.getByName(host);
       return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     } catch (IOException e) {

@@ -1,5 +1,7 @@
 package synod.tools.console.transfer;
 
+import static synod.tools.console.shell.RawText.raw;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -234,16 +236,11 @@ public final class ExportCommand {
     }
 
     private void addSmall(List<KeyReader.Entry> small) throws Command.Failed {
-      List<List<String>> reads = new ArrayList<>();
-      for (KeyReader.Entry key : small) {
-        reads.add(List.of(times.command(), key.name()));
-        reads.add(List.of("DUMP", key.name()));
-      }
       List<KeyReader.Entry> refused = new ArrayList<>();
       Iterator<KeyReader.Entry> keys = small.iterator();
       store.callGroups(
           2,
-          reads,
+          times.withDumps(small),
           replies -> {
             KeyReader.Entry key = keys.next();
             boolean isRefused =
@@ -310,10 +307,6 @@ public final class ExportCommand {
         return;
       }
       RdbValue.writeElements(value, name, this::write);
-    }
-
-    private static String raw(Bytes bytes) {
-      return RawText.fromBytes(bytes.array());
     }
 
     private void write(List<String> arguments) {

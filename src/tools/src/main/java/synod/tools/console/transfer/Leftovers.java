@@ -1,6 +1,5 @@
 package synod.tools.console.transfer;
 
-import java.util.ArrayList;
 import java.util.List;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
@@ -20,11 +19,7 @@ public record Leftovers(Pipeline store, Screen screen, Question question) {
     List<String> missing(int database, List<String> names) throws Command.Failed;
   }
 
-  /** Deletes in all databases. It counts the keys and asks first, unless that is confirmed. */
-  public void delete(Source source, boolean isConfirmed) throws Command.Failed {
-    delete(source, store.databases(), isConfirmed);
-  }
-
+  /** Counts the keys and asks first, unless the deletion is confirmed. */
   void delete(Source source, List<Integer> databases, boolean isConfirmed) throws Command.Failed {
     long[] count = {0};
     scan(source, databases, names -> count[0] += names.size());
@@ -43,10 +38,8 @@ public record Leftovers(Pipeline store, Screen screen, Question question) {
         databases,
         names -> {
           StoreWriter.checkAgreed(agreed, deleted[0], names.size());
-          List<String> command = new ArrayList<>(List.of("DEL"));
-          command.addAll(names);
+          store.delete(names);
           deleted[0] += names.size();
-          store.callSure(command.toArray(String[]::new));
         });
     screen.print("deleted", deleted[0], "deleted: " + deleted[0]);
   }

@@ -8,6 +8,7 @@ import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
+import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Command;
 
@@ -25,7 +26,9 @@ record SmallValues(Pipeline store, ImportTally tally) {
       KeyReader.Entry key = wanted.get(i).key();
       if (!(replies.get(i) instanceof RespReply.Failure failure)) {
         tally.addCopied();
-      } else if (RefusedData.codeOf(failure).filter(why -> fitsInParts(why, key)).isPresent()) {
+      } else if (ErrorSentences.refusedData(failure)
+          .filter(why -> fitsInParts(why, key))
+          .isPresent()) {
         inParts.add(wanted.get(i));
       } else {
         tally.refuse(failure, key.name());
@@ -37,11 +40,7 @@ record SmallValues(Pipeline store, ImportTally tally) {
   /** A key that the store refuses to read is different: {@code RESTORE} then tells the reason. */
   private List<KeyDump> different(List<KeyDump> dumps) throws Command.Failed {
     ExpiryTimes times = ExpiryTimes.ofStore();
-    List<List<String>> commands = new ArrayList<>();
-    for (KeyDump dump : dumps) {
-      commands.add(List.of(times.command(), dump.key().name()));
-      commands.add(List.of("DUMP", dump.key().name()));
-    }
+    List<List<String>> commands = times.withDumps(dumps.stream().map(KeyDump::key).toList());
     List<RespReply> replies = dumps.isEmpty() ? List.of() : store.call(commands);
     List<KeyDump> different = new ArrayList<>();
     for (int i = 0; i < dumps.size(); i++) {
@@ -65,7 +64,8 @@ record SmallValues(Pipeline store, ImportTally tally) {
 
   /** Whether a command with no argument but a key was refused for the length of that key. */
   static boolean refusesName(RespReply reply) {
-    return reply instanceof RespReply.Failure failure && RefusedData.codeOf(failure).isPresent();
+    return reply instanceof RespReply.Failure failure
+        && ErrorSentences.refusedData(failure).isPresent();
   }
 
   /**
