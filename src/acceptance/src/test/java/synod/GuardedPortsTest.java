@@ -20,8 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
@@ -38,6 +36,7 @@ import synod.client.ClientSettings;
 import synod.client.SynodClient;
 import synod.config.BadSettings;
 import synod.fixtures.FreePorts;
+import synod.process.Await;
 import synod.tls.PemFiles;
 import synod.tools.certificates.Certificates;
 import synod.transport.PeerPort;
@@ -117,11 +116,7 @@ class GuardedPortsTest {
 
     Certificates.in(certificates, 3);
 
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    while (serialNumber().equals(before)) {
-      assertTrue(System.nanoTime() - end < 0, "the old certificate is still shown");
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-    }
+    Await.until("a new certificate", () -> !serialNumber().equals(before), before::toString);
     clientsWithACertificateAreServed();
   }
 

@@ -1,6 +1,5 @@
 package synod;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,8 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +18,7 @@ import redis.clients.jedis.util.SafeEncoder;
 import synod.config.Settings;
 import synod.fixtures.FreePorts;
 import synod.paxos.ReplicaId;
+import synod.process.Await;
 import synod.tools.certificates.Authority;
 
 /** The ring's token has a port of its own, which can fail while the links work. */
@@ -111,10 +109,6 @@ class TokenPathTest {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() - end < 0, () -> what + ": " + synod(1, "STATUS"));
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
-    }
+    Await.until(what, condition, () -> String.valueOf(synod(1, "STATUS")));
   }
 }

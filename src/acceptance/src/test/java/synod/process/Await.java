@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Waits for a condition: as short as can be, and so long that only a fault gets there. */
-final class Await {
+public final class Await {
   private static final Duration LONGEST = Duration.ofSeconds(90);
   private static final long LEAST_PAUSE_NANOS = 5_000_000;
 
@@ -16,7 +16,7 @@ final class Await {
   private Await() {}
 
   /** Fails with {@code evidence} if the condition does not come true. */
-  static void until(String what, BooleanSupplier condition, Supplier<String> evidence) {
+  public static void until(String what, BooleanSupplier condition, Supplier<String> evidence) {
     until(what, condition, evidence, MOST_PAUSE_NANOS);
   }
 
@@ -24,7 +24,7 @@ final class Await {
    * For a condition that holds only for a moment, whose time a test measures, or that does the work
    * which makes it true.
    */
-  static void closely(String what, BooleanSupplier condition, Supplier<String> evidence) {
+  public static void closely(String what, BooleanSupplier condition, Supplier<String> evidence) {
     until(what, condition, evidence, LEAST_PAUSE_NANOS);
   }
 

@@ -24,18 +24,13 @@ class MembersIT {
 
   private static final long LONGEST_GAP_MS = 5_000;
 
-  private static void awaitPuts(Writers writers, Processes processes) {
-    long now = System.nanoTime();
-    Await.until("puts go on", () -> writers.successesSince(now) > ENOUGH, processes::lastLines);
-  }
-
   @Test
   void threeBecomeFiveAndThreeAgain(@TempDir Path directory) {
     try (Processes processes = new Processes()) {
       processes.startOnly(directory, List.of(1, 2, 3));
       Path all = processes.configure("all", Processes.ALL, "");
       try (Writers writers = new Writers(processes, "grow", List.of(1))) {
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
         for (int newcomer : List.of(4, 5)) {
           processes.join(newcomer, all);
           List<String> add = new ArrayList<>(List.of("ADD", "" + newcomer));
@@ -45,15 +40,15 @@ class MembersIT {
               () -> processes.changes(1, add.toArray(String[]::new)),
               processes::lastLines);
         }
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
 
         // A newcomer votes only when it has applied its own addition. Before, no quorum would stay.
         List.of(4, 5).forEach(processes::awaitVoting);
         processes.process(2).kill();
         processes.process(3).kill();
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
         assertTrue(processes.changes(1, "REMOVE", "2", "3"));
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
 
         writers.end();
         assertEquals(List.of(), writers.failures());
@@ -73,13 +68,13 @@ class MembersIT {
       processes.startIn(directory);
       Away away = new Away(processes);
       try (Writers writers = new Writers(processes, "replace")) {
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
         List<Long> gaps = new ArrayList<>();
         for (int id : Processes.ALL) {
           away.wipe(id);
           processes.start(id);
           away.untilBack(id);
-          awaitPuts(writers, processes);
+          writers.awaitMoreThan(ENOUGH);
           long began = System.nanoTime();
           Await.until(
               id + " answers another member, which replaces it",
@@ -89,7 +84,7 @@ class MembersIT {
               id + " votes on its new disk",
               () -> away.state(id, RoleName.ACCEPTOR).equals("voting"),
               processes::lastLines);
-          awaitPuts(writers, processes);
+          writers.awaitMoreThan(ENOUGH);
           long gap = writers.longestGapMsSince(began);
           System.out.println("replica " + id + " replaced, longest gap " + gap + " ms");
           assertTrue(

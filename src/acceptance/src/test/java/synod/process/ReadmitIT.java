@@ -74,7 +74,7 @@ class ReadmitIT {
   void aReplicaIsReadmittedBeforeItHasCaughtUp() {
     try (Writers writers = new Writers(processes, "early")) {
       int one = away.aFollower();
-      awaitPuts(writers);
+      writers.awaitMoreThan(ENOUGH);
       wipeAndStart(one);
 
       readmit(one);
@@ -91,7 +91,7 @@ class ReadmitIT {
     try (Writers writers = new Writers(processes, "missing")) {
       int one = away.aFollower();
       int other = Away.others(processes.awaitLeader(Processes.ALL)).get(1);
-      awaitPuts(writers);
+      writers.awaitMoreThan(ENOUGH);
       wipeAndStart(one);
       away.untilBack(one);
       processes.process(other).kill();
@@ -99,7 +99,7 @@ class ReadmitIT {
       readmit(one);
 
       awaitState(one, "voting");
-      awaitPuts(writers);
+      writers.awaitMoreThan(ENOUGH);
       processes.start(other);
       away.untilBack(other);
       killTheLeader(writers);
@@ -112,7 +112,7 @@ class ReadmitIT {
   void twoAreReadmittedTogether() {
     try (Writers writers = new Writers(processes, "two")) {
       List<Integer> two = Away.others(processes.awaitLeader(Processes.ALL)).subList(0, 2);
-      awaitPuts(writers);
+      writers.awaitMoreThan(ENOUGH);
       for (int id : two) {
         wipeAndStart(id);
         away.untilBack(id);
@@ -154,15 +154,10 @@ class ReadmitIT {
         processes::lastLines);
   }
 
-  private void awaitPuts(Writers writers) {
-    long now = System.nanoTime();
-    Await.until("puts go on", () -> writers.successesSince(now) > ENOUGH, processes::lastLines);
-  }
-
   private void killTheLeader(Writers writers) {
     int leader = processes.awaitLeader(Processes.ALL);
     processes.process(leader).kill();
-    awaitPuts(writers);
+    writers.awaitMoreThan(ENOUGH);
     processes.start(leader);
     away.untilBack(leader);
   }

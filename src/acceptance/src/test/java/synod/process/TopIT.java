@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +25,6 @@ class TopIT {
   private static final Path HOME = Path.of(System.getProperty("synod.home", "."));
   private static final Pattern SERVING =
       Pattern.compile("serving: leader (\\d), quorum (\\d) of 5");
-  private static final long MOST_SECONDS = 20;
 
   @TempDir Path directory = Path.of("");
 
@@ -112,17 +110,8 @@ class TopIT {
 
   private static void await(String socket, String what, String pattern) {
     Pattern wanted = Pattern.compile(pattern);
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MOST_SECONDS);
     Await.until(
-        what,
-        () -> {
-          String screen = screen(socket);
-          if (System.nanoTime() > end) {
-            throw new AssertionError("no " + what + " on the screen:\n" + screen);
-          }
-          return wanted.matcher(screen.stripTrailing()).find();
-        },
-        () -> screen(socket));
+        what, () -> wanted.matcher(screen(socket).stripTrailing()).find(), () -> screen(socket));
   }
 
   private static String screen(String socket) {

@@ -19,11 +19,6 @@ class VersionsIT {
   private static final int ENOUGH = 20;
   private static final int NEXT = Level.NEWEST + 1;
 
-  private static void awaitPuts(Writers writers, Processes processes) {
-    long now = System.nanoTime();
-    Await.until("puts go on", () -> writers.successesSince(now) > ENOUGH, processes::lastLines);
-  }
-
   /** The leader last. */
   private static List<Integer> inTurn(Processes processes) {
     int leader = processes.awaitLeader(Processes.ALL);
@@ -49,12 +44,12 @@ class VersionsIT {
       processes.startIn(directory);
       Away away = new Away(processes);
       try (Writers writers = new Writers(processes, "versions")) {
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
 
         for (int id : inTurn(processes)) {
           processes.upgrade(id, next);
           restart(processes, away, id);
-          awaitPuts(writers, processes);
+          writers.awaitMoreThan(ENOUGH);
         }
         assertEquals("{log=" + Level.NEWEST + ", version=" + NEXT + "}", levels(processes, 1));
 
@@ -62,7 +57,7 @@ class VersionsIT {
         for (int id : back) {
           processes.downgrade(id);
           restart(processes, away, id);
-          awaitPuts(writers, processes);
+          writers.awaitMoreThan(ENOUGH);
         }
         String old =
             assertThrows(
@@ -76,7 +71,7 @@ class VersionsIT {
         }
         processes.synod(1, "UPGRADE", "FINISH");
         assertEquals("{log=" + NEXT + ", version=" + NEXT + "}", levels(processes, 1));
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
         away.endEqual(writers);
       }
       processes.downgrade(3);

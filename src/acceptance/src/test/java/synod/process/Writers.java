@@ -102,6 +102,12 @@ final class Writers implements AutoCloseable {
     }
   }
 
+  /** Waits until more than so many further puts are acknowledged. */
+  void awaitMoreThan(int puts) {
+    long now = System.nanoTime();
+    Await.until("puts go on", () -> successesSince(now) > puts, processes::lastLines);
+  }
+
   /** How many were acknowledged since {@code moment}. */
   int successesSince(long moment) {
     return successes.tailSet(moment).size();

@@ -1,7 +1,6 @@
 package synod.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.server.FollowingTest.run;
 
 import java.nio.file.Files;
@@ -27,6 +26,7 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.params.SetParams;
 import synod.fixtures.FreePorts;
 import synod.fixtures.RedisServer;
+import synod.process.Await;
 import synod.testing.TestStore;
 import synod.tools.console.remote.Daemon;
 
@@ -135,11 +135,10 @@ final class FollowingAClusterTest {
       run(master, "CLUSTER ADDSLOTSRANGE " + 16384 * i / 3 + " " + (16384 * (i + 1) / 3 - 1));
       run(master, "CLUSTER MEET 127.0.0.1 " + ports.get(0) + " " + firstBus);
     }
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!masters.stream().allMatch(it -> it.clusterInfo().contains("cluster_state:ok"))) {
-      assertTrue(System.nanoTime() < end, masters.get(0)::clusterNodes);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-    }
+    Await.until(
+        "the masters are a cluster",
+        () -> masters.stream().allMatch(it -> it.clusterInfo().contains("cluster_state:ok")),
+        masters.get(0)::clusterNodes);
   }
 
   private Map<String, String> ofMasters() {

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import synod.process.Await;
 import synod.tools.console.Commands;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -57,11 +57,15 @@ final class RunningImport implements AutoCloseable {
   }
 
   void await(BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    for (boolean hasEnded = false; !condition.getAsBoolean(); hasEnded = result.isDone()) {
-      assertTrue(!hasEnded && System.nanoTime() < end, this::output);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-    }
+    Await.closely(
+        "progress of the import",
+        () -> {
+          boolean hasEnded = result.isDone();
+          boolean holds = condition.getAsBoolean();
+          assertTrue(holds || !hasEnded, this::output);
+          return holds;
+        },
+        this::output);
   }
 
   void succeeds() throws Exception {
