@@ -52,11 +52,7 @@ final class Away {
   }
 
   int aFollower() {
-    return others(processes.awaitLeader(Processes.ALL)).get(0);
-  }
-
-  static List<Integer> others(int id) {
-    return Processes.ALL.stream().filter(other -> other != id).toList();
+    return processes.others(processes.awaitLeader(processes.ids())).get(0);
   }
 
   /** Kills them, and returns when what they lack is in no log any more. */
@@ -100,7 +96,7 @@ final class Away {
    * written again: so much is written here.
    */
   private void untilTheOthersHaveTruncated(List<Integer> away, long applied) {
-    List<Integer> others = Processes.ALL.stream().filter(id -> !away.contains(id)).toList();
+    List<Integer> others = processes.ids().stream().filter(id -> !away.contains(id)).toList();
     Await.closely(
         "the others truncate past slot " + applied,
         () -> {
@@ -123,7 +119,7 @@ final class Away {
   void untilBack(int id) {
     processes.awaitServing(id);
     long goal =
-        Processes.ALL.stream()
+        processes.ids().stream()
             .filter(processes::serves)
             .mapToLong(other -> processes.status(other).applied())
             .max()

@@ -65,7 +65,7 @@ class AwayIT {
   void twoComeBackAtOnce() {
     try (Writers writers = new Writers(processes, "two")) {
       int leader = processes.awaitLeader(Processes.ALL);
-      List<Integer> two = Away.others(leader).subList(1, 3);
+      List<Integer> two = processes.others(leader).subList(1, 3);
       away.send(two);
 
       two.forEach(processes::start);

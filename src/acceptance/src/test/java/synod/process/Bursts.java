@@ -146,7 +146,7 @@ final class Bursts implements AutoCloseable {
     end();
     assertEquals(List.of(), failures);
     Stores.holdAll(processes, keys);
-    for (int id : Processes.ALL) {
+    for (int id : processes.ids()) {
       for (Client client : clients) {
         long found = processes.get(id, client.name).map(Long::parseLong).orElse(0L);
         client.assertBounds(found, id);

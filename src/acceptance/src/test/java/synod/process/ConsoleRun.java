@@ -71,7 +71,7 @@ record ConsoleRun(int exitCode, String output) {
 
   /** As the console's option takes them. */
   static String addresses(Processes processes) {
-    return Processes.ALL.stream()
+    return processes.ids().stream()
         .map(id -> id + "@127.0.0.1:" + processes.clientPort(id))
         .collect(Collectors.joining(","));
   }

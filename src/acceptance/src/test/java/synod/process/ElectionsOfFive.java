@@ -57,8 +57,8 @@ abstract class ElectionsOfFive {
       Stores.areEqual(processes);
 
       processes.killAllAtOnce();
-      Processes.ALL.forEach(processes::start);
-      Processes.ALL.forEach(processes::awaitServing);
+      processes.ids().forEach(processes::start);
+      processes.ids().forEach(processes::awaitServing);
 
       Stores.holdAll(processes, writers.acknowledged());
       Stores.areEqual(processes);
@@ -66,7 +66,7 @@ abstract class ElectionsOfFive {
   }
 
   private long killTheLeaderAndStartIt(Writers writers) {
-    int leader = processes.awaitLeader(Processes.ALL);
+    int leader = processes.awaitLeader(processes.ids());
     long killed = System.nanoTime();
     processes.process(leader).kill();
     awaitPuts(writers, killed);
@@ -84,24 +84,20 @@ abstract class ElectionsOfFive {
   @Test
   @Tag("full")
   void aLeaderThatWakesServesNothingStaleAndDeposesNobody() {
-    int old = processes.awaitLeader(Processes.ALL);
+    int old = processes.awaitLeader(processes.ids());
     processes.set(old, "key", "before");
 
     processes.process(old).pause();
-    int next = processes.awaitLeader(others(old));
+    int next = processes.awaitLeader(processes.others(old));
     processes.set(next, "key", "after");
     Ballot ballot = processes.status(next).ballot();
     processes.process(old).resume();
 
     assertEquals(Optional.of("after"), processes.get(old, "key"));
     assertEquals("OK", processes.set(old, "other", "through the woken one"));
-    assertEquals(next, processes.awaitLeader(Processes.ALL));
+    assertEquals(next, processes.awaitLeader(processes.ids()));
     assertEquals(ballot, processes.status(next).ballot());
     Stores.areEqual(processes);
-  }
-
-  static List<Integer> others(int id) {
-    return Processes.ALL.stream().filter(other -> other != id).toList();
   }
 
   @Test

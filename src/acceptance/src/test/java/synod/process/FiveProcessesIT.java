@@ -81,7 +81,7 @@ class FiveProcessesIT extends ElectionsOfFive {
   @Test
   @Tag("full")
   void aReplicaEndsAtATermSignalAndItsDataOpensAgain() {
-    int id = others(processes.awaitLeader(Processes.ALL)).get(0);
+    int id = processes.others(processes.awaitLeader(Processes.ALL)).get(0);
     processes.set(id, "kept", "over a stop");
 
     int exit = processes.process(id).terminate();
@@ -98,7 +98,7 @@ class FiveProcessesIT extends ElectionsOfFive {
   @Tag("full")
   void aPausedReplicaIsSilentUntilItGoesOn() {
     int leader = processes.awaitLeader(Processes.ALL);
-    int other = others(leader).get(0);
+    int other = processes.others(leader).get(0);
     String id = String.valueOf(other);
     try {
       ConsoleRun pause = ConsoleRun.script(processes, "pause", id);

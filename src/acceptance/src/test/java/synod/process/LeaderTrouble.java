@@ -14,20 +14,20 @@ final class LeaderTrouble {
    * @param lease the leader pauses three times as long
    */
   static void make(Processes processes, Duration lease) {
-    int killed = processes.awaitLeader(Processes.ALL);
+    int killed = processes.awaitLeader(processes.ids());
     processes.process(killed).kill();
     pause(3000);
     processes.start(killed);
-    processes.awaitServing(killed);
+    processes.awaitVoting(killed);
 
-    int paused = processes.awaitLeader(Processes.ALL);
+    int paused = processes.awaitLeader(processes.ids());
     processes.process(paused).pause();
     pause(3 * lease.toMillis());
     processes.process(paused).resume();
     pause(1000);
 
-    int cut = processes.awaitLeader(Processes.ALL);
-    for (int other : Processes.ALL) {
+    int cut = processes.awaitLeader(processes.ids());
+    for (int other : processes.ids()) {
       if (other != cut) {
         processes.synod(cut, "CUT", Integer.toString(other));
       }

@@ -28,13 +28,13 @@ import synod.server.admin.StatusParser;
 import synod.storage.DataDirectory;
 
 /**
- * Five replicas as five processes. None outlives this, nor the process that runs the tests. Replica
- * 4 runs as in Iran, where numbers have other digits, and its only charset is ASCII: all replicas
- * must hold the same state nevertheless.
+ * Up to five replicas as processes. None outlives this, nor the process that runs the tests. Replica
+ * 4, or replica 2 after {@link #startThree}, runs as in Iran, where numbers have other digits, and
+ * its only charset is ASCII: all replicas must hold the same state nevertheless.
  */
 final class Processes implements AutoCloseable {
   static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
-  private static final int ABROAD = 4;
+  static final List<Integer> THREE = List.of(1, 2, 3);
   private static final List<String> ENVIRONMENT_ABROAD =
       List.of("env", "LC_ALL=C", "TZ=Asia/Tehran");
   private static final List<String> OPTIONS_ABROAD =
@@ -54,6 +54,8 @@ final class Processes implements AutoCloseable {
   private Optional<String> password = Optional.empty();
   private List<Integer> first = ALL;
   private List<Integer> members = ALL;
+  private List<Integer> ids = ALL;
+  private int abroad = 4;
 
   /** With options for each JVM. */
   Processes(String... options) {
@@ -84,7 +86,29 @@ final class Processes implements AutoCloseable {
     startAllAnew();
   }
 
-  /** Starts a cluster that has no other members than these. */
+  /** Starts a cluster that never has more than three replicas, and waits until all of them vote. */
+  void startThree(Path home) {
+    startThree(home, "");
+  }
+
+  /** As above, with more lines of configuration. */
+  void startThree(Path home, String more) {
+    ids = THREE;
+    abroad = 2;
+    startOnly(home, ids, more);
+    ids.forEach(this::awaitVoting);
+  }
+
+  /** The replicas that this cluster has or may get. */
+  List<Integer> ids() {
+    return ids;
+  }
+
+  List<Integer> others(int id) {
+    return ids.stream().filter(other -> other != id).toList();
+  }
+
+  /** Starts a cluster that has no other members than these. Others may join it. */
   void startOnly(Path home, List<Integer> these) {
     startOnly(home, these, "");
   }
@@ -108,10 +132,10 @@ final class Processes implements AutoCloseable {
       if (allLive()) {
         return;
       }
-      System.out.println("five replicas do not start, once more:\n" + lastLines());
+      System.out.println("the replicas do not start, once more:\n" + lastLines());
       killAllAtOnce();
     }
-    throw new AssertionError("five replicas do not start\n" + lastLines());
+    throw new AssertionError("the replicas do not start\n" + lastLines());
   }
 
   private boolean allLive() {
@@ -175,7 +199,7 @@ final class Processes implements AutoCloseable {
 
   /** For clients: {@code host:port} of all, with commas between. */
   String addresses() {
-    return ALL.stream().map(id -> "127.0.0.1:" + clientPort(id)).collect(Collectors.joining(","));
+    return ids.stream().map(id -> "127.0.0.1:" + clientPort(id)).collect(Collectors.joining(","));
   }
 
   int clientPort(int id) {
@@ -203,7 +227,7 @@ final class Processes implements AutoCloseable {
   void start(int id, Path configuration) {
     List<String> program = new ArrayList<>(launcher);
     List<String> all = new ArrayList<>(List.of(options));
-    if (id == ABROAD) {
+    if (id == abroad) {
       program.addAll(ENVIRONMENT_ABROAD);
       all.addAll(OPTIONS_ABROAD);
     }

@@ -42,7 +42,7 @@ class ReadmitIT {
   @Test
   void aWipedReplicaLearnsAndDoesNotVoteUntilItIsReadmitted() {
     int leader = processes.awaitLeader(Processes.ALL);
-    List<Integer> others = Away.others(leader);
+    List<Integer> others = processes.others(leader);
     int wiped = others.get(0);
     List<Integer> two = others.subList(1, 3);
     wipeAndStart(wiped);
@@ -90,7 +90,7 @@ class ReadmitIT {
   void aReplicaIsReadmittedWhileAnotherIsAway() {
     try (Writers writers = new Writers(processes, "missing")) {
       int one = away.aFollower();
-      int other = Away.others(processes.awaitLeader(Processes.ALL)).get(1);
+      int other = processes.others(processes.awaitLeader(Processes.ALL)).get(1);
       writers.awaitMoreThan(ENOUGH);
       wipeAndStart(one);
       away.untilBack(one);
@@ -111,7 +111,7 @@ class ReadmitIT {
   @Test
   void twoAreReadmittedTogether() {
     try (Writers writers = new Writers(processes, "two")) {
-      List<Integer> two = Away.others(processes.awaitLeader(Processes.ALL)).subList(0, 2);
+      List<Integer> two = processes.others(processes.awaitLeader(Processes.ALL)).subList(0, 2);
       writers.awaitMoreThan(ENOUGH);
       for (int id : two) {
         wipeAndStart(id);

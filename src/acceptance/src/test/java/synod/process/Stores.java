@@ -9,7 +9,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisBusyException;
 import synod.diagnostics.Status;
 
-/** What all five stores must show once the trouble is over. */
+/** What all stores must show once the trouble is over. */
 final class Stores {
   private static final int AT_ONCE = 500;
 
@@ -18,7 +18,7 @@ final class Stores {
   /** Reads every key through every replica. */
   static void holdAll(Processes processes, Map<String, String> expected) {
     List<String> keys = new ArrayList<>(expected.keySet());
-    for (int id : Processes.ALL) {
+    for (int id : processes.ids()) {
       try (Jedis jedis = processes.connect(id)) {
         for (int from = 0; from < keys.size(); from += AT_ONCE) {
           List<String> some = keys.subList(from, Math.min(keys.size(), from + AT_ONCE));
@@ -48,14 +48,14 @@ final class Stores {
     return values;
   }
 
-  /** An idle leader goes on to fill slots, so the five are compared when they are at the same. */
+  /** An idle leader goes on to fill slots, so the stores are compared when they are at the same. */
   static void areEqual(Processes processes) {
     List<Status> seen = new ArrayList<>();
     Await.closely(
-        "all five stores at one slot",
+        "all stores at one slot",
         () -> {
           seen.clear();
-          Processes.ALL.forEach(id -> seen.add(processes.status(id)));
+          processes.ids().forEach(id -> seen.add(processes.status(id)));
           return seen.stream().map(Status::applied).distinct().count() == 1;
         },
         () -> seen + "\n" + processes.lastLines());

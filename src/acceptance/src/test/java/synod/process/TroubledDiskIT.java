@@ -92,7 +92,7 @@ class TroubledDiskIT {
   void aFullDiskEndsOneGracefullyAndItComesBackOnceThereIsRoom() {
     try (Bursts bursts = bursts("full")) {
       int one = away.aFollower();
-      int other = Away.others(one).get(0);
+      int other = processes.others(one).get(0);
 
       disk(one).fill();
       Await.closely(
@@ -158,7 +158,7 @@ class TroubledDiskIT {
         "replica " + one + " says that its disk hangs",
         () -> processes.status(one).resources().disk().startsWith("has not answered for "),
         processes::lastLines);
-    assertNotEquals(one, processes.awaitLeader(Away.others(one)));
+    assertNotEquals(one, processes.awaitLeader(processes.others(one)));
     processes.set(one, key, "at its own replica");
     assertEquals(Optional.of("at its own replica"), processes.get(one, key));
     bursts.awaitMore(ENOUGH);

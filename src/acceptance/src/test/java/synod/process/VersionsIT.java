@@ -22,7 +22,7 @@ class VersionsIT {
   /** The leader last. */
   private static List<Integer> inTurn(Processes processes) {
     int leader = processes.awaitLeader(Processes.ALL);
-    List<Integer> order = new ArrayList<>(Away.others(leader));
+    List<Integer> order = new ArrayList<>(processes.others(leader));
     order.add(leader);
     return order;
   }
@@ -62,7 +62,7 @@ class VersionsIT {
         String old =
             assertThrows(
                     JedisDataException.class,
-                    () -> processes.synod(Away.others(back.get(0)).get(0), "UPGRADE", "FINISH"))
+                    () -> processes.synod(processes.others(back.get(0)).get(0), "UPGRADE", "FINISH"))
                 .getMessage();
         assertTrue(String.valueOf(old).contains("runs an older version"), old);
         for (int id : back) {

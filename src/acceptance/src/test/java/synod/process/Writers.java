@@ -46,7 +46,7 @@ final class Writers implements AutoCloseable {
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
   Writers(Processes processes, String name) {
-    this(processes, name, Processes.ALL);
+    this(processes, name, processes.ids());
   }
 
   /** Through these replicas alone. */

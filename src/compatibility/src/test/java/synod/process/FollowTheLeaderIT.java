@@ -136,7 +136,7 @@ final class FollowTheLeaderIT {
     do {
       processes.lead(FIRST);
       processes.awaitLeader(Processes.ALL);
-      Away.others(FIRST).forEach(id -> processes.call(id, "CLIENT", "KILL", "TYPE", "normal"));
+      processes.others(FIRST).forEach(id -> processes.call(id, "CLIENT", "KILL", "TYPE", "normal"));
       awaitWrites(programs, () -> true);
     } while (processes.awaitLeader(Processes.ALL) != FIRST);
   }
@@ -145,7 +145,7 @@ final class FollowTheLeaderIT {
     int cuts = processes.told(FIRST, "is cut off").size();
     try (Jedis jedis = processes.connect(FIRST);
         Pipeline atOnce = jedis.pipelined()) {
-      Away.others(FIRST).forEach(peer -> atOnce.sendCommand(SYNOD, "CUT", peer.toString()));
+      processes.others(FIRST).forEach(peer -> atOnce.sendCommand(SYNOD, "CUT", peer.toString()));
     }
     assertShort(
         what, awaitWrites(programs, () -> processes.told(FIRST, "is cut off").size() > cuts));

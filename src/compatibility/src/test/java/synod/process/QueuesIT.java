@@ -123,7 +123,7 @@ final class QueuesIT {
   private void fail(int leader, boolean isCut, Runnable meanwhile) {
     lead(leader);
     if (isCut) {
-      Away.others(leader).forEach(peer -> processes.synod(leader, "CUT", peer.toString()));
+      processes.others(leader).forEach(peer -> processes.synod(leader, "CUT", peer.toString()));
       meanwhile.run();
       processes.synod(leader, "HEAL");
     } else {
