@@ -67,7 +67,7 @@ final class JavaClientIT {
 
   private static Processes started(Path directory) {
     Processes processes = new Processes();
-    processes.startIn(directory);
+    processes.startThree(directory);
     return processes;
   }
 

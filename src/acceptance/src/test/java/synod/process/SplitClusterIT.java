@@ -55,7 +55,7 @@ final class SplitClusterIT {
 
   @BeforeAll
   void startReplicas(@TempDir Path directory) {
-    replicas.startIn(directory);
+    replicas.startThree(directory);
   }
 
   @AfterAll

@@ -59,7 +59,7 @@ final class ApplicationsIT {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    processes.startIn(directory);
+    processes.startThree(directory);
   }
 
   @AfterAll
@@ -71,9 +71,9 @@ final class ApplicationsIT {
   void killTheLeader() {
     if (killed != 0) {
       processes.start(killed);
-      processes.awaitServing(killed);
+      processes.awaitVoting(killed);
     }
-    killed = processes.awaitLeader(Processes.ALL);
+    killed = processes.awaitLeader(processes.ids());
     if (killed == REPLICA) {
       processes.lead(REPLICA + 1);
       killed = processes.awaitLeader(List.of(REPLICA + 1));
@@ -91,7 +91,7 @@ final class ApplicationsIT {
         jedis.set("scan:" + i, "x");
       }
     }
-    List<Integer> replicas = Processes.ALL.stream().filter(id -> id != killed).toList();
+    List<Integer> replicas = processes.ids().stream().filter(id -> id != killed).toList();
     Set<String> found = new TreeSet<>();
     String cursor = "0";
     int calls = 0;

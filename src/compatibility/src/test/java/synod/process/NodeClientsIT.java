@@ -33,8 +33,8 @@ final class NodeClientsIT {
     assertEquals("", run(directory, "npm", "ci", "--silent", "--no-audit", "--no-fund"));
 
     try (Processes processes = new Processes()) {
-      processes.startIn(Files.createDirectory(directory.resolve("replicas")));
-      int leader = processes.awaitLeader(Processes.ALL);
+      processes.startThree(Files.createDirectory(directory.resolve("replicas")));
+      int leader = processes.awaitLeader(processes.ids());
       if (leader == REPLICA) {
         processes.lead(REPLICA + 1);
         leader = processes.awaitLeader(List.of(REPLICA + 1));

@@ -22,7 +22,7 @@ final class ScheduledJobIT {
     Map<String, Program> instances = new TreeMap<>();
     try (Processes replicas = new Processes();
         WatchedStorage storage = new WatchedStorage()) {
-      replicas.startIn(directory);
+      replicas.startThree(directory);
       for (String name : List.of("one", "two", "three")) {
         instances.put(
             name,
