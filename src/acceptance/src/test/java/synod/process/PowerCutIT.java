@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The power goes for all five at once: what was not synced is gone, on every disk. */
+/** The power goes for all replicas at once: what was not synced is gone, on every disk. */
 @Tag("full")
 class PowerCutIT {
   private static final int MEBIBYTES = 768;
@@ -23,8 +23,8 @@ class PowerCutIT {
   void nothingAcknowledgedIsLost(@TempDir Path directory) {
     try (Disk disk = Disk.ext4(directory.resolve("disk"), MEBIBYTES);
         processes) {
-      Processes.ALL.forEach(id -> processes.keep(id, disk.path().resolve("replica-" + id)));
-      processes.startIn(directory, Away.SHORT_LOG);
+      Processes.THREE.forEach(id -> processes.keep(id, disk.path().resolve("replica-" + id)));
+      processes.startThree(directory, Away.SHORT_LOG);
 
       cutUnderLoad(disk);
       cutWhileSnapshotsAreMade(disk);
@@ -32,7 +32,7 @@ class PowerCutIT {
   }
 
   private void cutUnderLoad(Disk disk) {
-    try (Bursts bursts = new Bursts(processes, "load", Processes.ALL)) {
+    try (Bursts bursts = new Bursts(processes, "load", Processes.THREE)) {
       bursts.awaitMore(ENOUGH);
 
       cutThePower(disk);
@@ -42,7 +42,7 @@ class PowerCutIT {
   }
 
   private void cutWhileSnapshotsAreMade(Disk disk) {
-    try (Bursts bursts = new Bursts(processes, "snapshots", Processes.ALL);
+    try (Bursts bursts = new Bursts(processes, "snapshots", Processes.THREE);
         Snapshots snapshots = new Snapshots()) {
       bursts.awaitMore(ENOUGH);
       snapshots.awaitSome();
@@ -57,8 +57,8 @@ class PowerCutIT {
     disk.cut();
     processes.killAllAtOnce();
     disk.again();
-    Processes.ALL.forEach(processes::start);
-    Processes.ALL.forEach(processes::awaitServing);
+    Processes.THREE.forEach(processes::start);
+    Processes.THREE.forEach(processes::awaitServing);
   }
 
   private void assertWhole(Bursts bursts) {
@@ -82,7 +82,7 @@ class PowerCutIT {
     private void make() {
       try {
         while (!ending.get()) {
-          Processes.ALL.forEach(id -> processes.synod(id, "SNAPSHOT"));
+          Processes.THREE.forEach(id -> processes.synod(id, "SNAPSHOT"));
           made.incrementAndGet();
         }
       } catch (JedisException powerless) {

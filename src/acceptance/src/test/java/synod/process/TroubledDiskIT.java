@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.diagnostics.RoleName;
 
 /**
- * The disk of one of five loses its power, fails, hangs, is full, or is read-only, each replica
- * having one of its own: the others go on, and it comes back with its vote. The five are started
+ * The disk of one of three loses its power, fails, hangs, is full, or is read-only, each replica
+ * having one of its own: the others go on, and it comes back with its vote. The three are started
  * once; each test leaves all of them running.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -38,11 +38,11 @@ class TroubledDiskIT {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    for (int id : Processes.ALL) {
+    for (int id : Processes.THREE) {
       disks.put(id, Disk.ext4(directory.resolve("disk-" + id), MEBIBYTES));
       processes.keep(id, disk(id).path().resolve("data"));
     }
-    processes.startIn(directory, Away.SHORT_LOG);
+    processes.startThree(directory, Away.SHORT_LOG);
   }
 
   @AfterAll
@@ -74,7 +74,7 @@ class TroubledDiskIT {
 
   @Test
   void aDiskThatFailsUnderTheLeaderEndsItAndNoOther() {
-    failUnder(processes.awaitLeader(Processes.ALL), "leader");
+    failUnder(processes.awaitLeader(Processes.THREE), "leader");
   }
 
   private void failUnder(int one, String name) {
@@ -139,7 +139,7 @@ class TroubledDiskIT {
 
   @Test
   void aDiskThatHangsUnderTheLeaderKeepsNobodyWaitingAndAnotherLeads() {
-    int one = processes.awaitLeader(Processes.ALL);
+    int one = processes.awaitLeader(Processes.THREE);
 
     hangUnder(one, "hanging-leader");
   }
@@ -170,7 +170,7 @@ class TroubledDiskIT {
 
   /** Returns when they are at work. */
   private Bursts bursts(String name) {
-    Bursts bursts = new Bursts(processes, name, Processes.ALL);
+    Bursts bursts = new Bursts(processes, name, Processes.THREE);
     bursts.awaitMore(ENOUGH);
     return bursts;
   }
