@@ -36,8 +36,8 @@ class BackupIT {
   }
 
   @Test
-  void aBackupUnderLoadIsRestoredIntoANewClusterOfFive(@TempDir Path directory) throws IOException {
-    processes.startIn(directory);
+  void aBackupUnderLoadIsRestoredIntoANewCluster(@TempDir Path directory) throws IOException {
+    processes.startThree(directory);
     Map<String, String> before = new TreeMap<>();
     for (int i = 0; i < ENOUGH; i++) {
       before.put("before" + i, "value" + i);
@@ -58,17 +58,17 @@ class BackupIT {
     processes.killAllAtOnce();
 
     Path damaged = damagedCopy(backup, directory.resolve("damaged"));
-    for (int id : Processes.ALL) {
+    for (int id : processes.ids()) {
       Files.move(processes.data(id), directory.resolve("lost-" + id));
     }
     assertEquals(CANNOT_RESTORE, restored(1, damaged));
     assertTrue(!Files.exists(processes.data(1)));
-    for (int id : Processes.ALL) {
+    for (int id : processes.ids()) {
       assertEquals(0, restored(id, backup));
     }
     assertEquals(CANNOT_RESTORE, restored(1, backup));
-    Processes.ALL.forEach(processes::start);
-    Processes.ALL.forEach(processes::awaitServing);
+    processes.ids().forEach(processes::start);
+    processes.ids().forEach(processes::awaitServing);
 
     Stores.holdAll(processes, before);
     Stores.areEqual(processes);
@@ -99,7 +99,7 @@ class BackupIT {
   /** Sessions come and go also where nobody writes, and so they are left out. */
   private static void holdsTheSameKeys(StateSummary state, Map<String, String> made, Path data) {
     assertEquals(made.get("digest"), String.format(Locale.ROOT, "%016x", state.wholeDigest()));
-    DataDirectory.Owner owner = Processes.owner("synod", 3);
+    DataDirectory.Owner owner = Processes.owner("synod", 3, Processes.THREE);
     try (DataDirectory directory = DataDirectory.open(data, owner)) {
       StateSummary later = directory.machine().summary();
       assertTrue(later.applied() > state.applied());

@@ -168,7 +168,11 @@ final class Processes implements AutoCloseable {
 
   /** Of a data directory of one of these replicas. */
   static DataDirectory.Owner owner(String cluster, int id) {
-    List<ReplicaId> members = ALL.stream().map(ReplicaId::new).toList();
+    return owner(cluster, id, ALL);
+  }
+
+  static DataDirectory.Owner owner(String cluster, int id, List<Integer> replicas) {
+    List<ReplicaId> members = replicas.stream().map(ReplicaId::new).toList();
     return new DataDirectory.Owner(cluster, new ReplicaId(id), Members.of(members));
   }
 
