@@ -21,7 +21,7 @@ class VersionsIT {
 
   /** The leader last. */
   private static List<Integer> inTurn(Processes processes) {
-    int leader = processes.awaitLeader(Processes.ALL);
+    int leader = processes.awaitLeader(processes.ids());
     List<Integer> order = new ArrayList<>(processes.others(leader));
     order.add(leader);
     return order;
@@ -31,6 +31,7 @@ class VersionsIT {
     processes.process(id).terminate();
     processes.start(id);
     away.untilBack(id);
+    processes.awaitVoting(id);
   }
 
   private static String levels(Processes processes, int id) {
@@ -41,7 +42,7 @@ class VersionsIT {
   void anUpgradeGoesForwardAndBackUntilItIsFinished(@TempDir Path directory) {
     Path next = NextVersion.compile(directory);
     try (Processes processes = new Processes()) {
-      processes.startIn(directory);
+      processes.startThree(directory);
       Away away = new Away(processes);
       try (Writers writers = new Writers(processes, "versions")) {
         writers.awaitMoreThan(ENOUGH);
@@ -53,7 +54,8 @@ class VersionsIT {
         }
         assertEquals("{log=" + Level.NEWEST + ", version=" + NEXT + "}", levels(processes, 1));
 
-        List<Integer> back = inTurn(processes).subList(3, 5);
+        List<Integer> order = inTurn(processes);
+        List<Integer> back = order.subList(1, 3);
         for (int id : back) {
           processes.downgrade(id);
           restart(processes, away, id);
@@ -62,7 +64,7 @@ class VersionsIT {
         String old =
             assertThrows(
                     JedisDataException.class,
-                    () -> processes.synod(processes.others(back.get(0)).get(0), "UPGRADE", "FINISH"))
+                    () -> processes.synod(order.get(0), "UPGRADE", "FINISH"))
                 .getMessage();
         assertTrue(String.valueOf(old).contains("runs an older version"), old);
         for (int id : back) {
