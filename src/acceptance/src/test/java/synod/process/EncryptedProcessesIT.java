@@ -1,22 +1,31 @@
 package synod.process;
 
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import synod.tools.certificates.Certificates;
 
 /** With TLS between the replicas, which elect leaders while handshakes run. */
 @Tag("full")
-class EncryptedProcessesIT extends ElectionsOfFive {
+class EncryptedProcessesIT extends ChangingLeaders {
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    Path certificates = Certificates.in(directory.resolve("certificates"), Processes.THREE.size());
+    processes.startThree(
+        directory, "tls { certificates = \"" + certificates + "\", clients = off }\n");
+  }
+
   @Override
-  String settings(Path directory) {
-    Path certificates = Certificates.in(directory.resolve("certificates"), Processes.ALL.size());
-    return "tls { certificates = \"" + certificates + "\", clients = off }\n";
+  List<Integer> successors() {
+    return List.of(1, 3, 2, 1, 2, 2);
   }
 
   /** Without TLS, FiveProcessesIT kills two in each build, and SoakIT any replica. */
   @Test
-  void everyAcknowledgedPutOutlivesTenLeadersAndThenAllFive() {
+  void everyAcknowledgedPutOutlivesTenLeadersAndThenAllThree() {
     killLeadersAndThenAll(10);
   }
 }

@@ -9,13 +9,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import synod.diagnostics.RoleName;
 
 /** The same elections without TLS, and what has nothing to do with the links between replicas. */
-class FiveProcessesIT extends ElectionsOfFive {
+class FiveProcessesIT extends ChangingLeaders {
   private static final int SIGTERM_EXIT = 143;
+
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    processes.startIn(directory);
+  }
+
+  @Override
+  List<Integer> successors() {
+    return List.of(3, 1, 5, 2, 4, 4);
+  }
 
   @Test
   void everyAcknowledgedPutOutlivesTwoLeadersAndThenAllFive() {

@@ -2,40 +2,30 @@ package synod.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import synod.paxos.Ballot;
 import synod.paxos.ReplicaId;
 
 /**
- * Five processes on one machine that change their leader while clients write. They are started
- * once, since that takes longest; each test leaves all five running.
+ * Processes on one machine that change their leader while clients write. They are started
+ * once, since that takes longest; each test leaves all of them running.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ElectionsOfFive {
+abstract class ChangingLeaders {
   private static final int ENOUGH = 50;
 
   final Processes processes = new Processes();
 
-  @BeforeAll
-  void start(@TempDir Path directory) {
-    processes.startIn(directory, settings(directory));
-  }
-
-  /** More lines of configuration. */
-  String settings(Path directory) {
-    return "";
-  }
+  /** Six replicas that are asked to lead in turn. The last one leads already. */
+  abstract List<Integer> successors();
 
   @AfterAll
   void leaveNone() {
@@ -58,7 +48,7 @@ abstract class ElectionsOfFive {
 
       processes.killAllAtOnce();
       processes.ids().forEach(processes::start);
-      processes.ids().forEach(processes::awaitServing);
+      processes.ids().forEach(processes::awaitVoting);
 
       Stores.holdAll(processes, writers.acknowledged());
       Stores.areEqual(processes);
@@ -73,7 +63,7 @@ abstract class ElectionsOfFive {
     long gap = writers.longestGapMsSince(killed);
 
     processes.start(leader);
-    processes.awaitServing(leader);
+    processes.awaitVoting(leader);
     return gap;
   }
 
@@ -106,7 +96,7 @@ abstract class ElectionsOfFive {
     long began = System.nanoTime();
     try (Writers writers = new Writers(processes, "handed-over")) {
       awaitPuts(writers, began);
-      for (int id : List.of(3, 1, 5, 2, 4, 4)) {
+      for (int id : successors()) {
         long asked = System.nanoTime();
 
         assertEquals("OK", processes.lead(id));
