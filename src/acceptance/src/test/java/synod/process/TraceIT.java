@@ -13,9 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -27,10 +32,17 @@ import synod.tools.diagram.Merge;
 
 /** A trace of five processes: every arrow has two ends, and they match. */
 @Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TraceIT {
   private final Processes processes = new Processes();
 
-  @AfterEach
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    processes.startIn(directory);
+  }
+
+  @AfterAll
   void leaveNone() {
     processes.close();
   }
@@ -71,9 +83,10 @@ class TraceIT {
     }
   }
 
+  /** Runs first, since the other test kills a replica. */
   @Test
-  void everyArrowOfACrashOfTheProposerHasTwoEndsThatMatch(@TempDir Path directory) {
-    processes.startIn(directory);
+  @Order(1)
+  void everyArrowOfACrashOfTheProposerHasTwoEndsThatMatch() {
     int leader = processes.awaitLeader(Processes.ALL);
     List<Feed> feeds = Processes.ALL.stream().map(Feed::new).toList();
     processes.set(1, "before", "the crash");
@@ -162,7 +175,6 @@ class TraceIT {
   @Test
   void theConsoleWritesDiagramLadderAndLogAndRefusesWhatItCannotWrite(@TempDir Path directory)
       throws Exception {
-    processes.startIn(directory);
     processes.awaitLeader(Processes.ALL);
     processes.process(5).kill();
 
