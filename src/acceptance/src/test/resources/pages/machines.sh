@@ -17,6 +17,7 @@ start() {
 # newcomer ADDRESS ID
 newcomer() {
   at=$1 with=4=$2 background {{members.md#add-a-machine: SYNOD_JOIN}}
+  await ssh "$1" ": </dev/tcp/$1/7001" 2>/dev/null
 }
 greeting() { redis-cli -h "$1" -p 7001 get greeting; }
 
@@ -27,7 +28,7 @@ redis-cli -h $own -p 7001 set greeting hello
 
 configure 10.0.0.4 "${three[@]}" 4=10.0.0.4
 newcomer 10.0.0.4 4
-repeated {{members.md#add-a-machine: member add}}
+typed {{members.md#add-a-machine: member add}}
 vote 10.0.0.4
 
 interrupt 10.0.0.3
@@ -35,21 +36,21 @@ ssh 10.0.0.3 rm -r /var/lib/synod
 configure 10.0.0.3 "${three[@]}" 4=10.0.0.4
 newcomer 10.0.0.3 3
 await answers 10.0.0.3 WHY OK
-repeated {{members.md#replace-a-disk-or-a-machine: member replace}}
+typed {{members.md#replace-a-disk-or-a-machine: member replace}}
 vote 10.0.0.3
 
 interrupt 10.0.0.3
-repeated {{members.md#replace-a-disk-or-a-machine: member move}}
+typed {{members.md#replace-a-disk-or-a-machine: member move}}
 moved=(1=10.0.0.1 2=10.0.0.2 3=10.0.1.3 4=10.0.0.4)
 configure 10.0.1.3 "${moved[@]}"
 newcomer 10.0.1.3 3
 await answers 10.0.1.3 WHY OK
-repeated {{members.md#replace-a-disk-or-a-machine: member replace #2}}
+typed {{members.md#replace-a-disk-or-a-machine: member replace #2}}
 vote 10.0.1.3
 
 configure 10.9.0.6 "${moved[@]}" 6=10.9.0.6
 newcomer 10.9.0.6 6
-repeated {{members.md#non-voting-members}}
+typed {{members.md#non-voting-members}}
 vote 10.9.0.6
 same hello "$(greeting 10.9.0.6)"
 

@@ -11,7 +11,7 @@ says 'synod 0.3.0'
 cp conf/synod.conf five.conf
 sed -i '/{ id = [45],/d' conf/synod.conf
 typed {{installing.md#the-archive: start .. redis-cli}}
-repeated {{operating.md#whether-the-store-serves: `status}}
+typed {{operating.md#whether-the-store-serves: `status}}
 typed {{operating.md#logs: `logs}}
 says 'leads at ballot'
 typed {{monitoring.md#collect-the-metrics: `metrics}}
@@ -30,7 +30,7 @@ typed {{members.md#from-three-to-five-and-back: join}}
 says 'replica 4 runs, and only learns'
 add=({{members.md#from-three-to-five-and-back: member add}})
 says "$add"
-repeated "$add"
+typed "$add"
 says 'voters 1 2 3 4 5 in place of 1 2 3'
 for n in 4 5; do port=700$n await answers 127.0.0.1 VOTER OK; done
 into './run-cluster.sh console' {{seeing.md#take-a-trace}}

@@ -79,7 +79,7 @@ before=$(cat /run/units/1)
 typed {{installing.md#upgrade}}
 test "$before" != "$(cat /run/units/1)"
 vote 10.0.0.{1,2}
-repeated {{installing.md#upgrade: `status}}
+typed {{installing.md#upgrade: `status}}
 
 synod exec 'put greeting mistake'
 scp /var/backups/synod/before-upgrade host2:/var/backups/synod

@@ -48,7 +48,7 @@ refused() {
   same "$1" $code
 }
 
-# For a command that is refused until a replica has caught up, or while an election runs.
+# For a search in a continuous backup, which gets a write a moment after its client has the reply.
 repeated() {
   forget
   await bash -c "$(fill "$1")" >>$said 2>&1
