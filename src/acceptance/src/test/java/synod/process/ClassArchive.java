@@ -33,11 +33,13 @@ final class ClassArchive {
       makeUnlessFresh();
     }
     tried = true;
-    return List.of(
-        "-XX:SharedArchiveFile=" + ARCHIVE,
-        "-Xshare:auto",
-        "-Xlog:disable",
-        "-Xlog:all=error:stderr");
+    Stream<String> archive =
+        Stream.of(
+            "-XX:SharedArchiveFile=" + ARCHIVE,
+            "-Xshare:auto",
+            "-Xlog:disable",
+            "-Xlog:all=error:stderr");
+    return Stream.concat(Program.QUICK_START.stream(), archive).toList();
   }
 
   /**
@@ -45,7 +47,7 @@ final class ClassArchive {
    * other tests do. It cannot name a file with a space.
    */
   static String forLauncher() {
-    return Stream.concat(Stream.of("-XX:TieredStopAtLevel=1"), options().stream())
+    return options().stream()
         .filter(option -> !option.contains(" "))
         .collect(Collectors.joining(" "));
   }

@@ -30,7 +30,6 @@ record ConsoleRun(int exitCode, String output) {
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             "-cp",
             HOME.resolve("target/synod.jar")
                 + File.pathSeparator
@@ -42,7 +41,9 @@ record ConsoleRun(int exitCode, String output) {
             "--run",
             directory(processes).toString(),
             mode);
-    return new ProcessBuilder(new ArrayList<>(line));
+    List<String> command = new ArrayList<>(line);
+    command.addAll(1, Program.QUICK_START);
+    return new ProcessBuilder(command);
   }
 
   /** {@code ./run-cluster.sh words...}, which knows the processes of this test for its own. */

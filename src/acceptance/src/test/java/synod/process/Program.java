@@ -13,6 +13,20 @@ import java.util.List;
  * @param output the file with all that it has said
  */
 record Program(Process process, Path output) implements AutoCloseable {
+  /**
+   * Options for a JVM that lives for seconds. It does not verify classes: the JVM of the tests, the
+   * one that makes the {@link ClassArchive}, and those of {@code LauncherIT} do.
+   */
+  static final List<String> QUICK_START =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:C1MaxInlineSize=8",
+          "-XX:MetaspaceSize=128m",
+          "-XX:-UsePerfData",
+          "-XX:-PrintWarnings",
+          "-Xverify:none",
+          "-Dakka.java-flight-recorder.enabled=false");
+
   private static final int LAST_LINES = 20;
 
   /** Runs a class with the class path of the tests. */
@@ -22,11 +36,11 @@ record Program(Process process, Path output) implements AutoCloseable {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Xmx128m",
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));
+    command.addAll(1, QUICK_START);
     command.addAll(List.of(arguments));
     try {
       Process process =
