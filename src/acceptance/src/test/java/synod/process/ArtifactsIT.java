@@ -36,6 +36,9 @@ class ArtifactsIT {
   private static final String DEPENDENCIES =
       "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
 
+  /** These JVMs end before the optimizing compiler pays off. */
+  private static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
+
   @TempDir private static Path directory = Path.of("");
   private static Path repository = Path.of("");
   private static Path deployed = Path.of("");
@@ -57,6 +60,7 @@ class ArtifactsIT {
         List.of(
             "deploy",
             "-Pquick",
+            "-DadditionalJOption=-J" + ONE_COMPILER,
             "--projects=src/pekko,src/testing,src/simulator",
             "--also-make",
             "-DaltDeploymentRepository=directory::" + deployed.toUri()));
@@ -89,8 +93,10 @@ class ArtifactsIT {
     List<String> command =
         new ArrayList<>(List.of("mvn", "-B", "-q", "-Dmaven.repo.local=" + repository));
     command.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().merge("MAVEN_OPTS", ONE_COMPILER, (given, own) -> given + " " + own);
     Process process =
-        new ProcessBuilder(command)
+        builder
             .directory(project.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
@@ -188,6 +194,7 @@ class ArtifactsIT {
         new ArrayList<>(
             List.of(
                 "test",
+                "-DargLine=" + ONE_COMPILER,
                 DEPENDENCIES,
                 "-DincludeScope=runtime",
                 "-DoutputDirectory=libraries",
