@@ -9,13 +9,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import synod.diagnostics.RoleName;
 
 /** The same elections without TLS, and what has nothing to do with the links between replicas. */
-class FiveProcessesIT extends ElectionsOfFive {
+class FiveProcessesIT extends ChangingLeaders {
   private static final int SIGTERM_EXIT = 143;
+
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    processes.startIn(directory);
+  }
+
+  @Override
+  List<Integer> successors() {
+    return List.of(3, 1, 5, 2, 4, 4);
+  }
 
   @Test
   void everyAcknowledgedPutOutlivesTwoLeadersAndThenAllFive() {
@@ -81,7 +93,7 @@ class FiveProcessesIT extends ElectionsOfFive {
   @Test
   @Tag("full")
   void aReplicaEndsAtATermSignalAndItsDataOpensAgain() {
-    int id = others(processes.awaitLeader(Processes.ALL)).get(0);
+    int id = processes.others(processes.awaitLeader(Processes.ALL)).get(0);
     processes.set(id, "kept", "over a stop");
 
     int exit = processes.process(id).terminate();
@@ -98,7 +110,7 @@ class FiveProcessesIT extends ElectionsOfFive {
   @Tag("full")
   void aPausedReplicaIsSilentUntilItGoesOn() {
     int leader = processes.awaitLeader(Processes.ALL);
-    int other = others(leader).get(0);
+    int other = processes.others(leader).get(0);
     String id = String.valueOf(other);
     try {
       ConsoleRun pause = ConsoleRun.script(processes, "pause", id);

@@ -42,7 +42,7 @@ class ReadmitIT {
   @Test
   void aWipedReplicaLearnsAndDoesNotVoteUntilItIsReadmitted() {
     int leader = processes.awaitLeader(Processes.ALL);
-    List<Integer> others = Away.others(leader);
+    List<Integer> others = processes.others(leader);
     int wiped = others.get(0);
     List<Integer> two = others.subList(1, 3);
     wipeAndStart(wiped);
@@ -74,7 +74,7 @@ class ReadmitIT {
   void aReplicaIsReadmittedBeforeItHasCaughtUp() {
     try (Writers writers = new Writers(processes, "early")) {
       int one = away.aFollower();
-      awaitPuts(writers);
+      writers.awaitMoreThan(ENOUGH);
       wipeAndStart(one);
 
       readmit(one);
@@ -90,8 +90,8 @@ class ReadmitIT {
   void aReplicaIsReadmittedWhileAnotherIsAway() {
     try (Writers writers = new Writers(processes, "missing")) {
       int one = away.aFollower();
-      int other = Away.others(processes.awaitLeader(Processes.ALL)).get(1);
-      awaitPuts(writers);
+      int other = processes.others(processes.awaitLeader(Processes.ALL)).get(1);
+      writers.awaitMoreThan(ENOUGH);
       wipeAndStart(one);
       away.untilBack(one);
       processes.process(other).kill();
@@ -99,7 +99,7 @@ class ReadmitIT {
       readmit(one);
 
       awaitState(one, "voting");
-      awaitPuts(writers);
+      writers.awaitMoreThan(ENOUGH);
       processes.start(other);
       away.untilBack(other);
       killTheLeader(writers);
@@ -111,8 +111,8 @@ class ReadmitIT {
   @Test
   void twoAreReadmittedTogether() {
     try (Writers writers = new Writers(processes, "two")) {
-      List<Integer> two = Away.others(processes.awaitLeader(Processes.ALL)).subList(0, 2);
-      awaitPuts(writers);
+      List<Integer> two = processes.others(processes.awaitLeader(Processes.ALL)).subList(0, 2);
+      writers.awaitMoreThan(ENOUGH);
       for (int id : two) {
         wipeAndStart(id);
         away.untilBack(id);
@@ -154,15 +154,10 @@ class ReadmitIT {
         processes::lastLines);
   }
 
-  private void awaitPuts(Writers writers) {
-    long now = System.nanoTime();
-    Await.until("puts go on", () -> writers.successesSince(now) > ENOUGH, processes::lastLines);
-  }
-
   private void killTheLeader(Writers writers) {
     int leader = processes.awaitLeader(Processes.ALL);
     processes.process(leader).kill();
-    awaitPuts(writers);
+    writers.awaitMoreThan(ENOUGH);
     processes.start(leader);
     away.untilBack(leader);
   }

@@ -19,15 +19,10 @@ class VersionsIT {
   private static final int ENOUGH = 20;
   private static final int NEXT = Level.NEWEST + 1;
 
-  private static void awaitPuts(Writers writers, Processes processes) {
-    long now = System.nanoTime();
-    Await.until("puts go on", () -> writers.successesSince(now) > ENOUGH, processes::lastLines);
-  }
-
   /** The leader last. */
   private static List<Integer> inTurn(Processes processes) {
-    int leader = processes.awaitLeader(Processes.ALL);
-    List<Integer> order = new ArrayList<>(Away.others(leader));
+    int leader = processes.awaitLeader(processes.ids());
+    List<Integer> order = new ArrayList<>(processes.others(leader));
     order.add(leader);
     return order;
   }
@@ -36,6 +31,7 @@ class VersionsIT {
     processes.process(id).terminate();
     processes.start(id);
     away.untilBack(id);
+    processes.awaitVoting(id);
   }
 
   private static String levels(Processes processes, int id) {
@@ -46,28 +42,29 @@ class VersionsIT {
   void anUpgradeGoesForwardAndBackUntilItIsFinished(@TempDir Path directory) {
     Path next = NextVersion.compile(directory);
     try (Processes processes = new Processes()) {
-      processes.startIn(directory);
+      processes.startThree(directory);
       Away away = new Away(processes);
       try (Writers writers = new Writers(processes, "versions")) {
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
 
         for (int id : inTurn(processes)) {
           processes.upgrade(id, next);
           restart(processes, away, id);
-          awaitPuts(writers, processes);
+          writers.awaitMoreThan(ENOUGH);
         }
         assertEquals("{log=" + Level.NEWEST + ", version=" + NEXT + "}", levels(processes, 1));
 
-        List<Integer> back = inTurn(processes).subList(3, 5);
+        List<Integer> order = inTurn(processes);
+        List<Integer> back = order.subList(1, 3);
         for (int id : back) {
           processes.downgrade(id);
           restart(processes, away, id);
-          awaitPuts(writers, processes);
+          writers.awaitMoreThan(ENOUGH);
         }
         String old =
             assertThrows(
                     JedisDataException.class,
-                    () -> processes.synod(Away.others(back.get(0)).get(0), "UPGRADE", "FINISH"))
+                    () -> processes.synod(order.get(0), "UPGRADE", "FINISH"))
                 .getMessage();
         assertTrue(String.valueOf(old).contains("runs an older version"), old);
         for (int id : back) {
@@ -76,7 +73,7 @@ class VersionsIT {
         }
         processes.synod(1, "UPGRADE", "FINISH");
         assertEquals("{log=" + NEXT + ", version=" + NEXT + "}", levels(processes, 1));
-        awaitPuts(writers, processes);
+        writers.awaitMoreThan(ENOUGH);
         away.endEqual(writers);
       }
       processes.downgrade(3);

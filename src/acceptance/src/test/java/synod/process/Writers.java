@@ -46,7 +46,7 @@ final class Writers implements AutoCloseable {
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
   Writers(Processes processes, String name) {
-    this(processes, name, Processes.ALL);
+    this(processes, name, processes.ids());
   }
 
   /** Through these replicas alone. */
@@ -100,6 +100,12 @@ final class Writers implements AutoCloseable {
         throw e;
       }
     }
+  }
+
+  /** Waits until more than so many further puts are acknowledged. */
+  void awaitMoreThan(int puts) {
+    long now = System.nanoTime();
+    Await.until("puts go on", () -> successesSince(now) > puts, processes::lastLines);
   }
 
   /** How many were acknowledged since {@code moment}. */
