@@ -1,5 +1,9 @@
 package synod.process;
 
+import synod.tools.console.ConsoleProcess;
+import java.net.URI;
+import java.net.URL;
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
@@ -26,24 +30,22 @@ record ConsoleRun(int exitCode, String output) {
   }
 
   private static ProcessBuilder console(Processes processes, String mode) {
-    List<String> line =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UseSerialGC",
-            "-cp",
-            HOME.resolve("target/synod.jar")
-                + File.pathSeparator
-                + HOME.resolve("target/lib")
-                + "/*",
-            "synod.tools.console.Main",
-            "--replicas",
-            addresses(processes),
-            "--run",
-            directory(processes).toString(),
-            mode);
-    List<String> command = new ArrayList<>(line);
-    command.addAll(1, Program.QUICK_START);
-    return new ProcessBuilder(command);
+    return new ProcessBuilder(command(processes, Path.of("run-cluster.sh"), mode));
+  }
+
+  /** Starts a console that kills and starts replicas through {@code launcher}. */
+  static List<String> command(Processes processes, Path launcher, String mode) {
+    URL fixtures = ConsoleProcess.class.getProtectionDomain().getCodeSource().getLocation();
+    String classPath =
+        Stream.of(HOME.resolve("target/synod.jar"), HOME.resolve("target/lib/*"), Path.of(URI.create(fixtures.toString())))
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(Program.QUICK_START);
+    command.addAll(List.of("-XX:+UseSerialGC", "-cp", classPath, ConsoleProcess.class.getName()));
+    command.addAll(List.of(addresses(processes), launcher.toString(), directory(processes).toString(), mode));
+    return command;
   }
 
   /** {@code ./run-cluster.sh words...}, which knows the processes of this test for its own. */
@@ -70,10 +72,9 @@ record ConsoleRun(int exitCode, String output) {
     }
   }
 
-  /** As the console's option takes them. */
-  static String addresses(Processes processes) {
+  private static String addresses(Processes processes) {
     return processes.ids().stream()
-        .map(id -> id + "@127.0.0.1:" + processes.clientPort(id))
+        .map(id -> id + "@" + processes.clientPort(id))
         .collect(Collectors.joining(","));
   }
 

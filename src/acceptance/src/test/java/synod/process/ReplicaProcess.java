@@ -1,5 +1,6 @@
 package synod.process;
 
+import synod.tools.launcher.Forked;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,7 +57,7 @@ final class ReplicaProcess implements AutoCloseable {
 
   /** Has a data directory made of a backup, by a process that ends by itself. */
   static ReplicaProcess restore(Path conf, int id, Path data, List<String> arguments) {
-    List<String> main = new ArrayList<>(List.of("synod.tools.restore.Main", conf.toString()));
+    List<String> main = new ArrayList<>(List.of(Forked.class.getName(), Forked.RESTORE.name(), conf.toString()));
     main.addAll(arguments);
     return start(conf, id, data, command(conf, id, List.of("-Xmx192m"), main));
   }

@@ -22,7 +22,6 @@ import synod.fixtures.Tools;
 /** The live view in a real terminal, which tmux is: keys go in, and what stands there is read. */
 @Tag("full")
 class TopIT {
-  private static final Path HOME = Path.of(System.getProperty("synod.home", "."));
   private static final Pattern SERVING =
       Pattern.compile("serving: leader (\\d), quorum (\\d) of 5");
 
@@ -90,22 +89,8 @@ class TopIT {
     Files.writeString(
         launcher, "#!/bin/sh\n[ $1 = kill ] || exit 1\ncase $2 in " + pids + " esac\n");
     assertTrue(launcher.toFile().setExecutable(true));
-    return String.join(
-        " ",
-        "env TERM=screen LC_ALL=C.UTF-8",
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp",
-        "'"
-            + HOME.resolve("target/synod.jar")
-            + File.pathSeparator
-            + HOME.resolve("target/lib")
-            + "/*'",
-        "synod.tools.console.Main --launcher",
-        launcher.toString(),
-        "--run",
-        ConsoleRun.directory(processes).toString(),
-        "--replicas",
-        ConsoleRun.addresses(processes));
+    return ConsoleRun.command(processes, launcher, "console").stream()
+        .collect(Collectors.joining("' '", "env TERM=screen LC_ALL=C.UTF-8 '", "'"));
   }
 
   private static void await(String socket, String what, String pattern) {

@@ -1,5 +1,6 @@
 package synod.server;
 
+import synod.tools.console.ConsoleProcess;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -168,8 +169,7 @@ final class MovingStreamsTest extends ServerFixture {
   }
 
   private int console(String command, String argument) throws IOException {
-    return Main.run(
-        Map.of(), new String[] {"--replicas", "1@127.0.0.1:" + server.port(), command, argument});
+    return ConsoleProcess.run(server.port(), command, argument);
   }
 
   /** Idle times are in hours. */

@@ -1,5 +1,6 @@
 package synod.server;
 
+import synod.tools.console.ConsoleProcess;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -177,10 +178,8 @@ final class MovingTest extends ServerFixture {
     return seconds;
   }
 
-  private int console(String... arguments) throws IOException {
-    List<String> line = new ArrayList<>(List.of("--replicas", "1@127.0.0.1:" + server.port()));
-    line.addAll(List.of(arguments));
-    return Main.run(Map.of(), line.toArray(String[]::new));
+  private int console(String command, String... arguments) throws IOException {
+ return ConsoleProcess.run(server.port(), command, arguments);
   }
 
   private static long version(Jedis store, String key) {

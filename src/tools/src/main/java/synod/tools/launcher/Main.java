@@ -1,5 +1,9 @@
 package synod.tools.launcher;
 
+import synod.client.Access;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -380,26 +384,22 @@ public final class Main {
         .filter(directory -> settings.security().clients() != Settings.ClientTls.OFF);
   }
 
-  private List<String> target() throws Refused {
+  private ClusterClient client() throws Refused {
     if (url.isPresent()) {
-      return List.of("--url", url.get());
+      List<Endpoint> urls = Endpoint.parseList(url.get());
+      return new ClusterClient(Address.of(urls, Access.of(installation.environment())))
+          .inDatabase(Endpoint.database(urls));
     }
     Settings settings = settings();
     if (installation.variable("SYNOD_TLS").isEmpty()) {
       certificates(settings)
           .ifPresent(dir -> installation.environment().put("SYNOD_TLS", dir.toString()));
     }
-    return Target.options(settings);
+    return Target.client(settings, Access.of(installation.environment()));
   }
 
   private int console(String mode, List<String> arguments) throws Refused, IOException {
-    List<String> options = new ArrayList<>(target());
-    options.addAll(List.of("--run", installation.run().toString()));
-    options.addAll(List.of("--launcher", installation.script().toString()));
-    return synod.tools.console.Main.run(
-        installation.environment(),
-        Stream.of(options, Terminal.options(), List.of(mode), arguments)
-            .flatMap(List::stream)
-            .toArray(String[]::new));
+    Path script = url.isEmpty() ? installation.script() : Launcher.NONE;
+    return new synod.tools.console.Main(client(), Terminal.screen(), script, installation.run()).run(mode, arguments);
   }
 }

@@ -1,5 +1,8 @@
 package synod.tools.launcher;
 
+import synod.client.Access;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,22 +78,17 @@ final class Target {
     return Optional.empty();
   }
 
-  /** The options of a console for the configured replicas. */
-  static List<String> options(Settings settings) {
-    List<String> options = new ArrayList<>(List.of("--replicas"));
-    options.add(list(settings, one -> one.host() + ":" + one.clientPort()));
-    options.add("--detours");
-    options.add(
-        list(settings, one -> one.listen().localClientHost() + ":" + one.listen().clientPort())
-            + ","
-            + list(settings, one -> one.announced().host() + ":" + one.announced().clientPort()));
-    return options;
-  }
-
-  private static String list(Settings settings, Function<Settings.Member, String> address) {
-    return settings.replicas().stream()
-        .map(one -> one.id() + "@" + address.apply(one))
-        .collect(Collectors.joining(","));
+  /** A client of the configured replicas. */
+  static ClusterClient client(Settings settings, Access access) {
+    List<Address> replicas = new ArrayList<>();
+    List<Address> detours = new ArrayList<>();
+    for (Settings.Member one : settings.replicas()) {
+      int id = one.id().number();
+      replicas.add(new Address(id, one.host(), one.clientPort(), access));
+      detours.add(new Address(id, one.listen().localClientHost(), one.listen().clientPort(), access));
+      detours.add(new Address(id, one.announced().host(), one.announced().clientPort(), access));
+    }
+    return new ClusterClient(replicas, detours);
   }
 
   /** The arguments of {@code member add} for a replica. */

@@ -1,5 +1,7 @@
 package synod.tools.launcher;
 
+import java.io.PrintStream;
+import synod.tools.console.shell.Screen;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
@@ -55,20 +57,16 @@ final class Terminal {
     }
   }
 
-  /** For the console. */
-  static List<String> options() {
+  /** The standard output, for the console. */
+  static Screen screen() {
     Optional<String> width = Optional.ofNullable(System.getProperty("synod.width"));
-    if (width.isEmpty() && !isComplete()) {
-      return List.of();
-    }
-    List<String> options = new ArrayList<>();
-    width
-        .filter(text -> text.matches("\\d+"))
-        .ifPresent(w -> options.addAll(List.of("--width", w)));
-    String type = System.getenv().getOrDefault("TERM", "dumb");
-    if (System.getenv().getOrDefault("NO_COLOR", "").isEmpty() && !type.equals("dumb")) {
-      options.add("--colour");
-    }
-    return options;
+    boolean hasColour =
+        (width.isPresent() || isComplete())
+            && System.getenv().getOrDefault("NO_COLOR", "").isEmpty()
+            && !System.getenv().getOrDefault("TERM", "dumb").equals("dumb");
+    return new Screen(
+        new PrintStream(System.out, false, UTF_8),
+        width.filter(text -> text.matches("\\d+")).map(Integer::parseInt).orElse(0),
+        hasColour ? Screen.Style.COLOUR : Screen.Style.PLAIN);
   }
 }

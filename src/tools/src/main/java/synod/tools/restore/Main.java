@@ -55,13 +55,6 @@ public final class Main {
     }
   }
 
-  /** See {@link Main}. */
-  public static void main(String[] arguments) {
-    System.exit(
-        OfflineCommand.run(
-            List.of(arguments),
-            (settings, rest) -> new Main(settings, rest, Surroundings.ofProcess()).run()));
-  }
 
   /**
    * Restores, or finishes the same restore after an interruption.

@@ -59,9 +59,9 @@ final class ScriptInputTest extends ConsoleFixture {
   @Test
   void runsNoCommandLineWithALetterThatJavaCouldNotDecode() throws IOException {
     try (FakeReplica replica = new FakeReplica(request -> "+OK\r\n")) {
-      String address = "1@127.0.0.1:" + replica.address(1).port();
+      int port = replica.address(1).port();
 
-      int code = Main.run(Map.of(), "--replicas", address, "exec", "put a 1", "put b Gr\ufffde");
+ int code = ConsoleProcess.run(port, "exec", "put a 1", "put b Gr\ufffde");
 
       assertEquals(1, code);
       assertEquals(List.of(), replica.requests());

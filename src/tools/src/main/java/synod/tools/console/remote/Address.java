@@ -22,24 +22,6 @@ public record Address(int id, String host, int port, Access access) {
     this(id, host, port, Access.OPEN);
   }
 
-  /** Parses {@code 1@127.0.0.1:7001,2@...}. */
-  public static List<Address> parseList(String text, Access access) {
-    List<Address> addresses = new ArrayList<>();
-    for (String one : text.split(",", -1)) {
-      int at = one.indexOf('@');
-      int colon = one.lastIndexOf(':');
-      if (at < 1 || colon < at) {
-        throw new IllegalArgumentException("not an address of a replica: '" + one + "'");
-      }
-      addresses.add(
-          new Address(
-              Integer.parseInt(one.substring(0, at)),
-              one.substring(at + 1, colon),
-              Integer.parseInt(one.substring(colon + 1)),
-              access));
-    }
-    return List.copyOf(addresses);
-  }
 
   /** Reads an address or a URL that the user has typed. */
   public static Endpoint endpoint(String text) throws Command.Failed {
