@@ -1,6 +1,7 @@
 package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static synod.fixtures.Waits.awaitUntil;
 
 import akka.actor.ActorRef;
 import java.util.List;
@@ -58,7 +59,7 @@ class AcceptorThreadsTest {
   void onlyConfirmsAndPassesOnAtTheEventLoop() {
     try (TestCluster cluster = TestCluster.of(3, replica -> hooks())) {
       int leader = cluster.awaitLeader();
-      TestCluster.awaitUntil(
+      awaitUntil(
           "a batch is passed on, and a ballot confirmed",
           () -> {
             mixReadsAndWrites(cluster, leader);

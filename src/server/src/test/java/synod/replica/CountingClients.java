@@ -1,6 +1,7 @@
 package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.Collection;
 import java.util.List;
@@ -50,7 +51,7 @@ final class CountingClients {
   /** Waits until each client has received this many more answers. */
   void awaitProgress(int answers) {
     List<Long> before = clients.stream().map(client -> client.count).toList();
-    TestCluster.awaitUntil(
+    awaitUntil(
         answers + " more answers for each of " + this,
         () ->
             IntStream.range(0, clients.size())

@@ -2,6 +2,8 @@ package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
+import static synod.fixtures.Waits.holdsWithin;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -176,7 +178,7 @@ class CrashAtEveryMessageTest {
     do {
       assertTrue(System.nanoTime() - began < TIMEOUT.toNanos(), "no such message: " + kind);
       provoke(provocation, other);
-    } while (!TestCluster.waitFor(REPEAT_AFTER, trap::hasCrashedBothWays));
+    } while (!holdsWithin(REPEAT_AFTER, trap::hasCrashedBothWays));
 
     clients.awaitProgress(10);
     faults.disarm();
@@ -237,7 +239,7 @@ class CrashAtEveryMessageTest {
   private void crashAndAwaitRestart(int id, RoleName role) {
     int before = cluster.restarts(id, role);
     cluster.replica(id).crash(role);
-    TestCluster.awaitUntil("a restart", () -> cluster.restarts(id, role) > before);
+    awaitUntil("a restart", () -> cluster.restarts(id, role) > before);
     cluster.awaitLeader();
   }
 
@@ -251,10 +253,10 @@ class CrashAtEveryMessageTest {
   private void cutOff(int id, int slots) {
     long before = applied(id);
     cluster.split(List.of(id), without(id));
-    TestCluster.awaitUntil("more slots", () -> applied(id % 5 + 1) > before + slots);
+    awaitUntil("more slots", () -> applied(id % 5 + 1) > before + slots);
     long chosen = applied(id % 5 + 1);
     cluster.heal();
-    TestCluster.awaitUntil(id + " has caught up", () -> applied(id) >= chosen);
+    awaitUntil(id + " has caught up", () -> applied(id) >= chosen);
   }
 
   private long applied(int id) {

@@ -1,6 +1,8 @@
 package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static synod.fixtures.Waits.awaitUntil;
+import static synod.fixtures.Waits.holdsWithin;
 
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +60,7 @@ class CrashInAnElectionTest {
   /** A leader that no earlier election is about to replace. */
   private int settledLeader() {
     int leader = cluster.awaitLeader();
-    boolean changed = TestCluster.waitFor(SETTLED, () -> cluster.awaitLeader() != leader);
+    boolean changed = holdsWithin(SETTLED, () -> cluster.awaitLeader() != leader);
     return changed ? settledLeader() : leader;
   }
 
@@ -160,13 +162,13 @@ class CrashInAnElectionTest {
   /** The test starts the election, so there is usually no other token. */
   @Test
   void theTokenSkipsAnElectorThatCrashesBeforeItsAcknowledgement() {
-    TestCluster.awaitUntil(
+    awaitUntil(
         "the same token names the winner",
         () -> {
           TokenLoss loss = new TokenLoss(false, id -> cluster.replica(id).crash(RoleName.ELECTOR));
           faults.lose(loss);
           cluster.replica(others.get(0)).elect();
-          return TestCluster.waitFor(Duration.ofSeconds(5), loss.announced::isDone)
+          return holdsWithin(Duration.ofSeconds(5), loss.announced::isDone)
               && loss.announced.join().equals(loss.token);
         });
   }

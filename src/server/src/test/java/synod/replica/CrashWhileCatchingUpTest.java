@@ -2,6 +2,7 @@ package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.Collection;
 import java.util.List;
@@ -83,7 +84,7 @@ class CrashWhileCatchingUpTest {
   void aSnapshotIsMadeThoughARoleCrashes(RoleName role) {
     others.forEach(id -> snapshots(id).holdMaking());
     CountingClients clients = returnForASnapshot();
-    TestCluster.awaitUntil("one makes a snapshot", () -> !making().isEmpty());
+    awaitUntil("one makes a snapshot", () -> !making().isEmpty());
 
     making().forEach(id -> crash(id, role));
     crash(away, role);
@@ -162,7 +163,7 @@ class CrashWhileCatchingUpTest {
         CountingClients.start(cluster, ALL, "state " + name.incrementAndGet());
     putLargeValues();
     long before = applied(away);
-    TestCluster.awaitUntil(
+    awaitUntil(
         "the log is truncated",
         () -> others.stream().allMatch(id -> cluster.journal(id).truncated() > before));
     cluster.heal();
@@ -178,7 +179,7 @@ class CrashWhileCatchingUpTest {
 
   private void awaitCaughtUp() {
     long chosen = applied(others.get(0));
-    TestCluster.awaitUntil("it has caught up", () -> applied(away) >= chosen);
+    awaitUntil("it has caught up", () -> applied(away) >= chosen);
   }
 
   private void check(CountingClients clients) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +122,7 @@ class EndOfAReplicaTest {
   }
 
   private String awaitFatal() {
-    TestCluster.awaitUntil("it ends", () -> cluster.fatal(leader).isPresent());
+    awaitUntil("it ends", () -> cluster.fatal(leader).isPresent());
     return cluster.fatal(leader).orElseThrow();
   }
 

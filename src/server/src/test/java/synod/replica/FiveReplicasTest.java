@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ class FiveReplicasTest {
 
       TestCluster.await(write(cluster, 3, Command.Call.of("pexpire", "counter", "10")));
 
-      TestCluster.awaitUntil(
+      awaitUntil(
           "the counter is gone everywhere",
           () -> ALL.stream().allMatch(id -> cluster.replica(id).status().keys() == 0));
       cluster.awaitEqualStores();
@@ -74,7 +75,7 @@ class FiveReplicasTest {
       Replica leader = cluster.replica(id);
       long before = leader.status().applied();
 
-      TestCluster.awaitUntil("the key is gone", () -> leader.status().keys() == 1);
+      awaitUntil("the key is gone", () -> leader.status().keys() == 1);
 
       long slots = leader.status().applied() - before;
       assertTrue(slots <= 3, slots + " slots, though one will do unless the leader has changed");
@@ -84,7 +85,7 @@ class FiveReplicasTest {
       TestCluster.await(write(cluster, id, Command.Call.of("eval", push, "0")));
       assertTrue(leader.status().resources().memory() > 100_000);
       TestCluster.await(write(cluster, id, Command.Call.of("del", "q")));
-      TestCluster.awaitUntil(
+      awaitUntil(
           "the items are gone", () -> leader.status().resources().memory() < 20_000);
     }
   }
@@ -109,7 +110,7 @@ class FiveReplicasTest {
       List<Integer> left = List.copyOf(cluster.alive());
       cluster.kill(left.get(0).equals(third) ? left.get(1) : left.get(0));
       CompletableFuture<Outcome> put = cluster.putAsync(third, "c", "3");
-      TestCluster.awaitUntil(
+      awaitUntil(
           "the leader stands down", () -> cluster.replica(third).leader().isEmpty());
       assertFalse(put.isDone(), "two of five must not agree on anything");
 
@@ -134,7 +135,7 @@ class FiveReplicasTest {
       CompletableFuture<Outcome> stuck = cluster.putAsync(leader, "stuck", "minority");
       int other = cluster.awaitLeader(majority);
       cluster.put(other, "during", "split");
-      TestCluster.awaitUntil(
+      awaitUntil(
           "the old leader stands down", () -> cluster.replica(leader).leader().isEmpty());
       assertFalse(stuck.isDone());
 
@@ -205,7 +206,7 @@ class FiveReplicasTest {
       ALL.forEach(id -> cluster.replica(id).follow(events::add));
 
       cluster.replica(leader).crash(RoleName.PROPOSER);
-      TestCluster.awaitUntil(
+      awaitUntil(
           "a higher ballot", () -> cluster.replica(leader).status().ballot().isAbove(before));
 
       cluster.put(leader, "b", "2");

@@ -3,6 +3,7 @@ package synod.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.List;
 import java.util.Optional;
@@ -65,9 +66,9 @@ class LeasesTest {
   void aSuccessorGetsALease() {
     int successor = others.get(0);
 
-    TestCluster.awaitUntil("the handover", () -> takesOver(successor));
+    awaitUntil("the handover", () -> takesOver(successor));
 
-    TestCluster.awaitUntil("the successor has a lease", () -> readsAtOnce(successor));
+    awaitUntil("the successor has a lease", () -> readsAtOnce(successor));
   }
 
   @Test
@@ -76,7 +77,7 @@ class LeasesTest {
 
     cluster.send(others.get(0), leader, new Message.HandOver(before));
 
-    TestCluster.awaitUntil(
+    awaitUntil(
         "a new ballot", () -> cluster.replica(leader).status().ballot().isAbove(before));
     awaitHolder();
   }
@@ -88,7 +89,7 @@ class LeasesTest {
     others.forEach(id -> cluster.replica(id).crash(RoleName.ACCEPTOR));
     cluster.replica(leader).crash(RoleName.PROPOSER);
 
-    TestCluster.awaitUntil(
+    awaitUntil(
         "a new ballot", () -> cluster.replica(leader).status().ballot().isAbove(before));
     assertEquals(Optional.of("old"), cluster.get(awaitHolder(), "k"));
   }
@@ -112,7 +113,7 @@ class LeasesTest {
   }
 
   private int awaitHolder() {
-    TestCluster.awaitUntil("a read under a lease", () -> readsAtOnce(cluster.awaitLeader()));
+    awaitUntil("a read under a lease", () -> readsAtOnce(cluster.awaitLeader()));
     return cluster.awaitLeader();
   }
 

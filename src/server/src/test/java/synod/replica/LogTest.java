@@ -3,6 +3,7 @@ package synod.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 import static synod.paxos.Event.ElectionAborted.Reason.FEW_SUSPECT;
 
 import ch.qos.logback.classic.Level;
@@ -86,7 +87,7 @@ final class LogTest {
       assertNotEquals(old, winner);
       ELECTION.forEach(part -> assertTrue(lines.stream().anyMatch(l -> l.matches(part)), part));
       String dead = "diagnostics.Outages replica " + old + " does not answer";
-      TestCluster.awaitUntil(
+      awaitUntil(
           "all others report it",
           () -> lines.stream().filter(dead::equals).count() == cluster.alive().size());
       lines.removeIf(dead::equals);
@@ -136,7 +137,7 @@ final class LogTest {
   private static void awaitSlots(TestCluster cluster, int count) {
     int any = cluster.awaitLeader();
     long until = cluster.replica(any).status().applied() + count;
-    TestCluster.awaitUntil(
+    awaitUntil(
         count + " slots",
         () ->
             cluster.alive().stream()

@@ -3,6 +3,7 @@ package synod.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ class MembersTest {
       cluster.kill(5);
       cluster.wipe(5);
       cluster.start(5);
-      TestCluster.awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
+      awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
 
       assertInstanceOf(ChangeOutcome.Done.class, change(cluster, 1, next(cluster, 1, ALL)));
       List.of(1, 2).forEach(cluster::kill);
@@ -85,7 +86,7 @@ class MembersTest {
           ChangeOutcome.Cause.SILENT,
           assertInstanceOf(ChangeOutcome.NotDone.class, TestCluster.await(early)).cause());
       cluster.join(5);
-      TestCluster.awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
+      awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
 
       CompletableFuture<ChangeOutcome> done = new CompletableFuture<>();
       cluster.replica(1).change(next(cluster, 1, ALL), five, done::complete);

@@ -3,6 +3,7 @@ package synod.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +103,7 @@ class SessionsOnFiveTest {
   /** Repeats the question until the replica knows the answer. */
   private static Outcome asked(TestCluster cluster, int through, Outcome.Unknown unknown) {
     List<Outcome> told = new ArrayList<>();
-    TestCluster.awaitUntil(
+    awaitUntil(
         "an outcome through replica " + through,
         () -> {
           told.add(TestCluster.await(fate(cluster, through, unknown.session(), unknown.number())));

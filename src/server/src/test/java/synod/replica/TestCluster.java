@@ -1,6 +1,7 @@
 package synod.replica;
 
-import java.time.Duration;
+import static synod.fixtures.Waits.awaitUntil;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import synod.base.Bytes;
@@ -22,6 +21,7 @@ import synod.commands.Reply;
 import synod.config.Settings;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
+import synod.fixtures.Waits;
 import synod.gateway.ChangeOutcome;
 import synod.memory.MemoryJournal;
 import synod.memory.MemoryState;
@@ -47,8 +47,6 @@ import synod.transport.EventLoopThread;
  * and heals, and with disks in memory that survive a kill.
  */
 final class TestCluster implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   private final Settings settings;
   private final Hooks hooks;
   private final Map<Integer, Disk> disks = new TreeMap<>();
@@ -302,28 +300,10 @@ final class TestCluster implements AutoCloseable {
   }
 
   static <T> T await(CompletableFuture<T> future) {
-    return future.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    return future.orTimeout(Waits.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   // ---------------------------------------------------------------- waiting
-
-  /** Waits until the condition holds, with a generous timeout. */
-  static void awaitUntil(String what, BooleanSupplier holds) {
-    if (!waitFor(PATIENCE, holds)) {
-      throw new AssertionError("not within " + PATIENCE + ": " + what);
-    }
-  }
-
-  /** Waits until the condition holds or the time is over, and returns whether it holds. */
-  static boolean waitFor(Duration most, BooleanSupplier holds) {
-    long end = System.nanoTime() + most.toNanos();
-    boolean held = holds.getAsBoolean();
-    while (!held && System.nanoTime() < end) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-      held = holds.getAsBoolean();
-    }
-    return held;
-  }
 
   /** Waits until these replicas agree on a leader among them. */
   int awaitLeader(Collection<Integer> among) {

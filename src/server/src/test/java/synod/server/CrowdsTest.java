@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
@@ -188,9 +189,9 @@ final class CrowdsTest extends ServerFixture {
           crowd.stream()
               .map(each -> threads.submit(() -> each.call("SET", "k", "x".repeat(MIB)).reply()))
               .toList();
-      while (loop.call(() -> replica.accounts().hasRoom(Account.REQUESTS, MIB))) {
-        Thread.onSpinWait();
-      }
+      awaitUntil(
+          "the requests fill their account",
+          () -> !loop.call(() -> replica.accounts().hasRoom(Account.REQUESTS, MIB)));
       replica.releaseAll();
 
       for (Future<String> reply : replies) {

@@ -1,5 +1,7 @@
 package synod.server;
 
+import static synod.fixtures.Waits.awaitUntil;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,7 +134,6 @@ public final class MemoryReplica implements Replica {
             Outcome done = nextWrite.get().apply(command);
             nextWrite = Optional.empty();
             held.add(() -> then.accept(done));
-            notifyAll();
           } else {
             settle(() -> then.accept(outcome.orElseGet(() -> carrying(riders, command))));
           }
@@ -224,7 +225,6 @@ public final class MemoryReplica implements Replica {
   private void settle(Runnable step) {
     if (holds) {
       held.add(step);
-      notifyAll();
     } else {
       run(step);
     }
@@ -360,14 +360,8 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Waits until so many requests are held. */
-  public synchronized void awaitHeld(int count) throws InterruptedException {
-    long end = System.nanoTime() + 10_000_000_000L;
-    while (held.size() < count) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("only " + held.size() + " of " + count + " requests came");
-      }
-      wait(100);
-    }
+  public void awaitHeld(int count) {
+    awaitUntil(() -> count + " requests, not " + held(), () -> held() >= count);
   }
 
   public synchronized int held() {

@@ -3,9 +3,11 @@ package synod.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,6 @@ import synod.paxos.Snapshot;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DurableStateTest {
   private static final int SEGMENT_BYTES = 4096;
-  private static final int MOST_COPIES = 200;
 
   private Path path;
   private DataDirectory data;
@@ -47,9 +48,7 @@ class DurableStateTest {
     state.await();
     synchronized (state.tables()) {
       state.snapshots().make();
-      while (!isIn(maker.join(), "SnapshotWriter")) {
-        Thread.onSpinWait();
-      }
+      awaitUntil("the snapshot has begun", () -> isIn(maker.join(), "SnapshotWriter"));
       state.onLogGrowth(bytes);
     }
     state.await();
@@ -108,9 +107,10 @@ class DurableStateTest {
   }
 
   private void awaitOnDisk(long slot, Path copies) {
-    for (int copy = 0; appliedAfterAKill(copies.resolve("copy" + copy)) < slot; copy++) {
-      assertTrue(copy < MOST_COPIES, "slot " + slot + " does not reach the disk");
-    }
+    AtomicInteger made = new AtomicInteger();
+    awaitUntil(
+        "slot " + slot + " reaches the disk",
+        () -> appliedAfterAKill(copies.resolve("copy" + made.incrementAndGet())) >= slot);
   }
 
   @Test

@@ -1,6 +1,6 @@
 package synod.transport;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -182,11 +181,9 @@ abstract class NetworkFixture {
   }
 
   static void awaitRefusal(TcpNetwork at, ReplicaId of, String why) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-    while (!at.refusals().getOrDefault(of, "").startsWith(why)) {
-      assertTrue(System.nanoTime() - end < 0, () -> "refusals: " + at.refusals());
-      LockSupport.parkNanos(1_000_000);
-    }
+    awaitUntil(
+        () -> "'" + why + "' among " + at.refusals(),
+        () -> at.refusals().getOrDefault(of, "").startsWith(why));
   }
 
   Greeting.Sender sender(ReplicaId id, String cluster, int epoch, Members members) {

@@ -3,6 +3,7 @@ package synod.server.call;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -27,7 +28,6 @@ import synod.store.log.Outcome.NotDone;
 /** The memory that all connections share. */
 final class ClientMemoryTest extends ServerFixture {
   private static final int LARGE = MIB / 2;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Override
   public ServerSettings.Limits limits() {
@@ -40,10 +40,7 @@ final class ClientMemoryTest extends ServerFixture {
   }
 
   private static void awaitMemory(RawClient client, LongPredicate wanted) throws IOException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (!wanted.test(memory(client))) {
-      assertTrue(System.nanoTime() < end, "waited " + PATIENCE);
-    }
+    awaitUntil("the memory of clients is as wanted", () -> wanted.test(memory(client)));
   }
 
   private static long memory(RawClient client) throws IOException {

@@ -2,6 +2,7 @@ package synod.server.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
 import java.util.Collections;
@@ -81,7 +82,7 @@ final class ReadingTransactionsTest extends WaitingFixture {
     ask("SET", "k", value);
     try (RawClient client = connect()) {
       queue(client, "GET k\n", 200).call("EXEC");
-      await("the reply begins", () -> client.socket.getInputStream().available() > 0);
+      awaitUntil("the reply begins", () -> client.socket.getInputStream().available() > 0);
       ask("DEL", "k");
 
       assertTrue(Collections.nCopies(200, value).toString().equals(client.reply()));

@@ -2,6 +2,7 @@ package synod.server.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +142,7 @@ final class WaitingTest extends WaitingFixture {
     waiting("BLPOP", "jobs", "0").close();
     try (RawClient half = waiting("BRPOP", "jobs", "0")) {
       half.socket.shutdownOutput();
-      await("nobody waits", () -> ask("INFO", "clients").contains("blocked_clients:0"));
+      awaitUntil("nobody waits", () -> ask("INFO", "clients").contains("blocked_clients:0"));
       ask("RPUSH", "jobs", "a", "b");
 
       assertEquals("[a, b]", ask("LRANGE", "jobs", "0", "-1"));
@@ -161,10 +162,10 @@ final class WaitingTest extends WaitingFixture {
       replica.awaitHeld(1);
       client.socket.setSoLinger(true, 0);
       client.close();
-      await("the client is gone", () -> !ask("CLIENT", "LIST").contains(" flags=b "));
+      awaitUntil("the client is gone", () -> !ask("CLIENT", "LIST").contains(" flags=b "));
       replica.releaseAll();
     }
-    await("the item is back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a, b]"));
+    awaitUntil("the item is back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a, b]"));
   }
 
   /** The second answer that is lost is the one to the command that puts the items back. */

@@ -3,6 +3,7 @@ package synod.server.discovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ final class CutOffTest extends WaitingFixture {
       subscriber.call("SUBSCRIBE", "news").reply();
       replica.hold();
       writer.call("SET", "a", "1");
-      await("the write has begun", () -> ask("CLIENT", "LIST").contains("cmd=set"));
+      awaitUntil("the write has begun", () -> ask("CLIENT", "LIST").contains("cmd=set"));
 
       replica.setContact(Contact.CUT_OFF);
 
@@ -69,7 +70,7 @@ final class CutOffTest extends WaitingFixture {
     try (RawClient client = connect()) {
       client.call("CLIENT", "SETNAME", "asking").reply();
       client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "synod");
-      await(
+      awaitUntil(
           "it has asked", () -> ask("CLIENT", "LIST").matches("(?s).*asking[^\n]*cmd=sentinel.*"));
 
       replica.setContact(then);

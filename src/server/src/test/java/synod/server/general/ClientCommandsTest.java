@@ -3,6 +3,7 @@ package synod.server.general;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ final class ClientCommandsTest extends WaitingFixture {
       say(operator, "CLIENT PAUSE 600000 WRITE");
       AtomicLong asked = new AtomicLong(field(operator, "total_commands_processed"));
       client.call(write.split(" ", -1));
-      await(
+      awaitUntil(
           "it arrives",
           () -> field(operator, "total_commands_processed") > asked.incrementAndGet());
       assertEquals(":1", say(operator, "LLEN a"));

@@ -3,6 +3,7 @@ package synod.server.monitoring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -183,11 +183,12 @@ final class MetricsTest extends ServerFixture {
     restartWith(directory);
     Path file = directory.resolve("synod-shop-2.prom");
     List<String> seen = new ArrayList<>();
-    for (long end = System.nanoTime() + 20_000_000_000L;
-        !Files.exists(file) && System.nanoTime() < end; ) {
-      seen.addAll(files(directory));
-      LockSupport.parkNanos(1_000_000);
-    }
+    awaitUntil(
+        "the file exists",
+        () -> {
+          seen.addAll(files(directory));
+          return Files.exists(file);
+        });
 
     String text = Files.readString(file);
     assertTrue(text.contains("\nsynod_keys{cluster_name=\"shop\",replica_id=\"2\"} 0\n"), text);

@@ -2,6 +2,7 @@ package synod.server.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
 import java.util.List;
@@ -57,9 +58,12 @@ final class LargeRepliesTest extends ServerFixture {
   }
 
   private static void awaitFirstPiece(RawClient slow, RawClient other) throws IOException {
-    while (slow.socket.getInputStream().available() == 0) {
-      assertEquals("+PONG", other.call("PING").reply());
-    }
+    awaitUntil(
+        "the first piece of the reply",
+        () -> {
+          assertEquals("+PONG", other.call("PING").reply());
+          return slow.socket.getInputStream().available() > 0;
+        });
   }
 
   @Test

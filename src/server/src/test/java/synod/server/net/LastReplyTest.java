@@ -2,9 +2,9 @@ package synod.server.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,10 +85,9 @@ final class LastReplyTest extends ServerFixture {
       assertEquals("+OK", silent.call("QUIT").reply());
       assertTrue(silent.isClosedByServer());
 
-      long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-      while (!other.call("INFO", "clients").reply().contains("connected_clients:1\r")) {
-        assertTrue(System.nanoTime() < end, "two connections are open");
-      }
+      awaitUntil(
+          "only one connection is open",
+          () -> other.call("INFO", "clients").reply().contains("connected_clients:1\r"));
     }
   }
 }

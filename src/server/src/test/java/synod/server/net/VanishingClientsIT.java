@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static synod.server.WaitingFixture.await;
+import static synod.fixtures.Waits.awaitUntil;
 
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
@@ -89,13 +89,13 @@ final class VanishingClientsIT {
           Server strict = open(loop, Duration.ofSeconds(1));
           RawClient near = new RawClient(patient)) {
         Process worker = far(patient, "BRPOP", "jobs", "0");
-        await("the far worker waits", () -> count(patient, " flags=b ") == 1);
+        awaitUntil("the far worker waits", () -> count(patient, " flags=b ") == 1);
         near.call("BRPOP", "jobs", "0");
         far(strict, "BRPOP", "jobs", "0");
         far(strict, "SUBSCRIBE", "quiet");
         far(strict, "SUBSCRIBE", "busy");
         far(strict, "SYNOD", "WATCH", "key");
-        await("all listen", () -> count(strict, " flags=P ") + count(strict, " flags=b ") == 4);
+        awaitUntil("all listen", () -> count(strict, " flags=P ") + count(strict, " flags=b ") == 4);
 
         setLink("down");
         assertEquals(":1", ask(strict, "PUBLISH", "busy", "never acknowledged"));
@@ -104,12 +104,12 @@ final class VanishingClientsIT {
         ask(patient, "LPUSH", "jobs", "first");
         assertEquals("[jobs, first]", near.reply());
         ask(patient, "LPUSH", "jobs", "second");
-        await("the strict server closes all", () -> count(strict, " addr=10.0.0.2:") == 0);
+        awaitUntil("the strict server closes all", () -> count(strict, " addr=10.0.0.2:") == 0);
         assertEquals(":1", ask(patient, "LLEN", "jobs"));
 
         setLink("up");
         String job = RawClient.frame("jobs", "second");
-        await("the worker is served again", () -> worker.getInputStream().available() > 0);
+        awaitUntil("the worker is served again", () -> worker.getInputStream().available() > 0);
         assertEquals(job, new String(worker.getInputStream().readNBytes(job.length()), UTF_8));
       }
     }

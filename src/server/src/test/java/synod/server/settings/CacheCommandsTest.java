@@ -2,12 +2,12 @@ package synod.server.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,7 +144,6 @@ class CacheCommandsTest extends ServerFixture {
   }
 
   @Test
-  @Timeout(30)
   void readsReachTheCacheUnlessTheClientTouchesNothing() throws IOException {
     say("SYNOD CACHE ADD 0");
     say("MSET read 1 untouched 1 seen 1");
@@ -154,12 +153,9 @@ class CacheCommandsTest extends ServerFixture {
     say("CLIENT NO-TOUCH OFF");
     say("EXISTS seen");
     say("GET read");
-    String frequency;
-    do {
-      frequency = say("OBJECT FREQ read");
-    } while (frequency.equals(":5"));
+    awaitUntil("the read is counted", () -> !say("OBJECT FREQ read").equals(":5"));
 
-    assertEquals(":6", frequency);
+    assertEquals(":6", say("OBJECT FREQ read"));
     assertEquals(":5", say("OBJECT FREQ untouched"));
     assertEquals(":5", say("OBJECT FREQ seen"));
   }

@@ -3,11 +3,11 @@ package synod.tools.console.top;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.tools.console.remote.Address;
@@ -23,11 +23,8 @@ class TopKeysTest {
     return view.lines(new View.Moment(80, 24, "", 0)).get(21).toString();
   }
 
-  private void await(String message) throws InterruptedException {
-    for (int i = 0; i < 1000 && !message().equals(message); i++) {
-      TimeUnit.MILLISECONDS.sleep(10);
-    }
-    assertEquals(message, message());
+  private void await(String message) {
+    awaitUntil(() -> message + ", not " + message(), () -> message().equals(message));
   }
 
   /** Who knows vi presses k to move up, and k again. */
