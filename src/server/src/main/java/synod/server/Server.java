@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import synod.replica.api.Replica;
-import synod.server.call.Connection;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Encryption;
 import synod.server.monitoring.MetricsFile;
@@ -70,7 +69,9 @@ public final class Server implements AutoCloseable {
     this.metrics = parts.writeMetrics();
     sentinel.ifPresent(open -> parts.running().follow(open.port().shared().connections()::apply));
     this.sweeps =
-        loop.group().scheduleWithFixedDelay(this::sweep, SWEEP_MS, SWEEP_MS, MILLISECONDS);
+        loop.group()
+            .scheduleWithFixedDelay(
+                () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, MILLISECONDS);
   }
 
   /** The server cannot listen. The message says where, why, and what to do. */
@@ -199,14 +200,15 @@ public final class Server implements AutoCloseable {
         .addListener(ChannelFutureListener.CLOSE);
   }
 
-  private void sweep() {
-    parts.sweep(System.nanoTime());
-    sweep(parts.shared());
-    sentinel.ifPresent(open -> sweep(open.port().shared()));
+  /** Does all that depends on time. {@code now}: by {@link System#nanoTime}. */
+  void sweep(long now) {
+    parts.sweep(now);
+    sweep(parts.shared(), now);
+    sentinel.ifPresent(open -> sweep(open.port().shared(), now));
   }
 
-  private static void sweep(ConnectionHandler.Shared shared) {
-    shared.connections().all().forEach(Connection::sweep);
+  private static void sweep(ConnectionHandler.Shared shared, long now) {
+    shared.connections().all().forEach(connection -> connection.sweep(now));
     shared.accounts().sweep();
   }
 

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -235,9 +235,16 @@ final class UsersTest extends ServerFixture {
   void aStrangerLosesItsConnectionAfterAWhile() throws IOException {
     try (RawClient admin = new RawClient(server)) {
       ask(admin, "ACL SETUSER default >secret");
-      try (Socket stranger = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-        stranger.setSoTimeout(60_000);
-        assertEquals(-1, stranger.getInputStream().read());
+      long allowed = Duration.ofSeconds(30).toNanos();
+      long before = System.nanoTime();
+      try (RawClient stranger = new RawClient(server)) {
+        awaitUntil("it is accepted", () -> ask(admin, "CLIENT LIST").lines().count() == 2);
+
+        loop.await(() -> server.sweep(before + allowed));
+        assertEquals(2, ask(admin, "CLIENT LIST").lines().count());
+
+        loop.await(() -> server.sweep(System.nanoTime() + allowed));
+        assertEquals(-1, stranger.socket.getInputStream().read());
       }
       assertEquals("+PONG", admin.call("PING").reply());
     }

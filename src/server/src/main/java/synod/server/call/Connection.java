@@ -68,8 +68,8 @@ public interface Connection {
    */
   void rightsChanged();
 
-  /** Closes the connection if it has been idle for too long. */
-  void sweep();
+  /** Closes the connection if it has been idle for too long, by {@link System#nanoTime}. */
+  void sweep(long now);
 
   /**
    * Ignores all further requests, and closes the connection once the others are answered. The

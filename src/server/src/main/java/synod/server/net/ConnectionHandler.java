@@ -446,10 +446,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public void sweep() {
+  public void sweep(long now) {
     boolean waitsForMessages = isListening() || client.invalidations().isPresent();
     long idleLimit = shared.connections().idleLimit().toNanos();
-    Optional<Timeout> timeout = timeouts.expired(System.nanoTime(), idleLimit, waitsForMessages);
+    Optional<Timeout> timeout = timeouts.expired(now, idleLimit, waitsForMessages);
     if (timeout.isPresent()) {
       shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
       LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());
