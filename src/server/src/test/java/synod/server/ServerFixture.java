@@ -3,6 +3,7 @@ package synod.server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import synod.server.call.ServerSettings;
+import synod.store.log.Outcome;
 import synod.transport.EventLoopThread;
 
 /** A server with small limits on a free port, in front of an in-memory store. */
@@ -20,6 +21,11 @@ public abstract class ServerFixture {
 
   @AfterEach
   void closeServer() {
+    if (replica.held() > 0) {
+      // The server would wait a second for the answers.
+      replica.endWith(Outcome.NotDone.of(Outcome.Cause.NO_LEADER));
+      replica.releaseAll();
+    }
     server.close();
     loop.close();
   }

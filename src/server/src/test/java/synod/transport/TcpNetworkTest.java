@@ -14,7 +14,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -190,7 +192,7 @@ class TcpNetworkTest extends NetworkFixture {
     Recorder recorder = new Recorder();
     open(1, "c", recorder);
 
-    for (Greeting wrong :
+    List<Greeting> greetings =
         List.of(
             new Greeting(sender(TWO, "other", 0, MEMBERS), ONE, 7),
             new Greeting(sender(TWO, "c", 0, members(MAJORITY, 1, 2, 3)), ONE, 7),
@@ -198,8 +200,15 @@ class TcpNetworkTest extends NetworkFixture {
             new Greeting(sender(TWO, "c", 0, MEMBERS), THREE, 7),
             new Greeting(sender(THREE, "c", 0, MEMBERS), ONE, 7),
             new Greeting(sender(ONE, "c", 0, MEMBERS), ONE, 7),
-            new Greeting(sender(ONE, "c", 1, MEMBERS), ONE, 7))) {
-      try (Socket socket = greeting(wrong)) {
+            new Greeting(sender(ONE, "c", 1, MEMBERS), ONE, 7));
+    // All at once, since the replica closes refused connections only once a second.
+    Deque<Socket> sockets = new ArrayDeque<>();
+    for (Greeting wrong : greetings) {
+      sockets.add(greeting(wrong));
+    }
+
+    for (Greeting wrong : greetings) {
+      try (Socket socket = sockets.remove()) {
         ByteBuf answer = Unpooled.wrappedBuffer(socket.getInputStream().readAllBytes());
         assertEquals(answer.readInt(), answer.readableBytes());
         assertEquals(
