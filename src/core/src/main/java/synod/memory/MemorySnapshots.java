@@ -16,8 +16,8 @@ import synod.paxos.Snapshots;
  */
 public final class MemorySnapshots implements Snapshots {
   private final Supplier<Made> maker;
-  private Optional<Made> newest = Optional.empty();
-  private Optional<Made> unfinished = Optional.empty();
+  private Optional<Named> newest = Optional.empty();
+  private Optional<Named> unfinished = Optional.empty();
   private boolean held;
   private Runnable whenHeld = () -> {};
   private Optional<Snapshot> incoming = Optional.empty();
@@ -29,9 +29,14 @@ public final class MemorySnapshots implements Snapshots {
   private int installed;
 
   /** The state at one slot, in bytes. */
-  public record Made(long slot, Bytes bytes) {
-    Snapshot name() {
-      return new Snapshot(slot, Arrays.hashCode(bytes.array()), bytes.size());
+  public record Made(long slot, Bytes bytes) {}
+
+  /** The checksum in the name reads all bytes, so it is computed once and not for each piece. */
+  private record Named(Snapshot name, Bytes bytes) {
+    static Named of(Made made) {
+      Bytes bytes = made.bytes();
+      return new Named(
+          new Snapshot(made.slot(), Arrays.hashCode(bytes.array()), bytes.size()), bytes);
     }
   }
 
@@ -79,14 +84,14 @@ public final class MemorySnapshots implements Snapshots {
 
   @Override
   public synchronized Optional<Snapshot> newest() {
-    return newest.map(Made::name);
+    return newest.map(Named::name);
   }
 
   @Override
   public synchronized void make() {
     begun++;
     if (unfinished.isEmpty()) {
-      unfinished = Optional.of(maker.get());
+      unfinished = Optional.of(Named.of(maker.get()));
       whenHeld.run();
     }
     if (!held) {
