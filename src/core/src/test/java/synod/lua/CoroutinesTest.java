@@ -18,7 +18,7 @@ import synod.lua.library.Library;
 final class CoroutinesTest {
   private static final Limits LIMITS = new Limits(100_000, 4 << 20, 1000);
 
-  private static final String PLAIN = "y = note return main()";
+  private static final String PLAIN = "if isPlain then y = note return main() end ";
 
   private static final String WITHOUT_PAUSES = "y = note return coroutine.wrap(main)()";
 
@@ -36,7 +36,7 @@ final class CoroutinesTest {
       """;
 
   /** The literals that the program has evaluated, and how it has ended. Empty if it has not. */
-  private static Optional<List<String>> trace(String program, String driver) {
+  private static Optional<List<String>> trace(LuaScript script, boolean isPlain) {
     List<String> trace = new ArrayList<>();
     LuaRun run = LuaFixture.newRun(LIMITS, 0);
     LuaFunction note =
@@ -45,9 +45,9 @@ final class CoroutinesTest {
           return values;
         };
     run.global("note", note);
+    run.global("isPlain", isPlain);
     try {
-      String script = "local y local function main() " + program + " end " + driver;
-      trace.add(shown(run.call(LuaFixture.compile(script))));
+      trace.add(shown(run.call(script)));
     } catch (LuaException error) {
       trace.add("error " + shown(error.value()).replaceFirst("^(user_script:1: )+", ""));
     } catch (BudgetExceeded endless) {
@@ -64,12 +64,18 @@ final class CoroutinesTest {
   @Test
   void randomProgramsMayYieldAtEachLiteral() {
     int compared = 0;
-    for (int seed = 0; seed < 10_000; seed++) {
+    for (int seed = 0; seed < 13_000; seed++) {
       String program = new RandomLua(seed, literal -> "y(" + literal + ")").program();
       boolean mayYield = !program.contains("pcall") && !program.contains("setmetatable({}");
-      Optional<List<String>> plain = trace(program, PLAIN);
-      Optional<List<String>> paused = trace(program, mayYield ? WITH_PAUSES : WITHOUT_PAUSES);
-
+      String driver = PLAIN + (mayYield ? WITH_PAUSES : WITHOUT_PAUSES);
+      LuaScript script;
+      try {
+        script = LuaFixture.compile("local y local function main() " + program + " end " + driver);
+      } catch (LuaException wrongSyntax) {
+        continue;
+      }
+      Optional<List<String>> plain = trace(script, true);
+      Optional<List<String>> paused = trace(script, false);
       // The text of a table shows its number, and a coroutine takes one too.
       if (plain.isPresent() && paused.isPresent() && !program.contains("tostring(")) {
         assertEquals(plain, paused, program);

@@ -40,7 +40,7 @@ class PemFilesTest {
 
   @BeforeAll
   void make(@TempDir Path directory) {
-    made = Certificates.in(directory, 2);
+    made = Certificates.in(directory, 1);
   }
 
   private static void assertRefused(Path file, String problem, PemFiles files) {
@@ -96,7 +96,7 @@ class PemFilesTest {
     PemFiles files = PemFiles.ofReplica(directory, 1);
     files.load();
 
-    Files.copy(made.resolve("replica-2.key"), key, StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(made.resolve("client.key"), key, StandardCopyOption.REPLACE_EXISTING);
     assertRefused(key, "is not the key of the certificate in", files);
 
     Files.writeString(key, "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n");

@@ -24,7 +24,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.tls.PemFiles;
-import synod.tools.certificates.Certificates;
+import synod.tools.certificates.Authority;
 
 /** Replicas join and leave while the others exchange messages. */
 class ChangingMembersTest extends NetworkFixture {
@@ -240,10 +240,12 @@ class ChangingMembersTest extends NetworkFixture {
 
   @Test
   void theCertificateOfAGuestNamesTheHostOfItsGreeting(@TempDir Path directory) throws Exception {
-    Path certificates = Certificates.in(directory, 3);
-    Tls tls = Tls.forReplicas(PemFiles.ofReplica(certificates, 1), "127.0.0.1", () -> true);
+    Authority authority = Authority.in(directory);
+    authority.issue("replica-1", List.of("127.0.0.1"));
+    authority.issue("replica-3", List.of("127.0.0.1"));
+    Tls tls = Tls.forReplicas(PemFiles.ofReplica(directory, 1), "127.0.0.1", () -> true);
     Replica one = new Replica(1, epoch(0, MAJORITY, 1, 2), Optional.of(tls));
-    PemFiles own = PemFiles.ofReplica(certificates, 3);
+    PemFiles own = PemFiles.ofReplica(directory, 3);
 
     assertEquals(-1, answerTo(fromGuest(3, "localhost"), own));
     assertEquals(Map.of(), one.network.guests());

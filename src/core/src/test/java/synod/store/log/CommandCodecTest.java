@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
@@ -168,7 +169,9 @@ class CommandCodecTest {
    * Damaged bytes cause a {@link MalformedException} at most: no other exception, and no large
    * allocation.
    */
+  /** A thread of its own has a short stack, which each of the many exceptions records. */
   @Test
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void damagedBytesCauseNoOtherException() {
     for (int i = 0; i < 100_000; i++) {
       Bytes bytes = damaged(payload(List.of(anyCommand(), anyCommand())));

@@ -10,14 +10,19 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 
 /** Two-phase commit is atomic, and blocks while its coordinator is away. Paxos does not block. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TwoPhaseTest {
   private static final Comparison.Scenario SCENARIO =
       new Comparison.Scenario(1, 1_000_000, Optional.of(2_000_000L), 4_500_000);
   private static final List<String> OUTCOMES = List.of("Committed", "Aborted");
+
+  private final Comparison withReturn = Comparison.of(SCENARIO);
+  private final Comparison withoutReturn = Comparison.of(SCENARIO.withoutReturn());
 
   @Test
   @Tag("full")
@@ -73,9 +78,8 @@ class TwoPhaseTest {
 
   @Test
   void participantsAreBlockedUntilTheCoordinatorIsBack() {
-    Comparison runs = Comparison.of(SCENARIO);
-    ComparisonMetrics metrics = runs.twoPhaseMetrics();
-    long back = runs.crash() + SCENARIO.away().orElseThrow();
+    ComparisonMetrics metrics = withReturn.twoPhaseMetrics();
+    long back = withReturn.crash() + SCENARIO.away().orElseThrow();
 
     List<ComparisonMetrics.Lock> blocked =
         metrics.lockedAtCrash().stream().filter(lock -> lock.to() >= back).toList();
@@ -90,16 +94,13 @@ class TwoPhaseTest {
 
   @Test
   void participantsAreBlockedForeverIfTheCoordinatorNeverComesBack() {
-    Comparison runs = Comparison.of(SCENARIO.withoutReturn());
-
-    assertTrue(runs.twoPhaseMetrics().isLockedAtTheEnd());
+    assertTrue(withoutReturn.twoPhaseMetrics().isLockedAtTheEnd());
   }
 
   @Test
   void paxosAnswersWhileTheLeaderIsAway() {
-    Comparison runs = Comparison.of(SCENARIO.withoutReturn());
-    ComparisonMetrics paxos = runs.paxosMetrics();
-    ComparisonMetrics twoPhase = runs.twoPhaseMetrics();
+    ComparisonMetrics paxos = withoutReturn.paxosMetrics();
+    ComparisonMetrics twoPhase = withoutReturn.twoPhaseMetrics();
 
     assertTrue(paxos.during() > 2 * twoPhase.during());
     assertTrue(paxos.silence() < 1_500_000, "silent for " + paxos.silence());
@@ -107,10 +108,8 @@ class TwoPhaseTest {
 
   @Test
   void bothProtocolsCrashAtTheSameMoment() {
-    Comparison runs = Comparison.of(SCENARIO);
-
-    assertEquals(List.of(runs.crash()), deaths(runs.twoPhase()));
-    assertEquals(List.of(runs.crash()), deaths(runs.paxos()));
+    assertEquals(List.of(withReturn.crash()), deaths(withReturn.twoPhase()));
+    assertEquals(List.of(withReturn.crash()), deaths(withReturn.paxos()));
   }
 
   /** Of the run that docs/internals/learn.md shows. */
@@ -120,8 +119,9 @@ class TwoPhaseTest {
         Comparison.of(new Comparison.Scenario(1, 2_000_000, Optional.of(3_000_000L), 7_000_000));
 
     assertEquals(4, count(ComparisonPictures.twoPhaseDiagram(runs), ">blocked<"));
-    assertTrue(ComparisonPictures.paxosDiagram(runs).contains(">1 adopted, 0 gaps<"));
-    assertTrue(ComparisonPictures.paxosDiagram(runs).contains(" chosen<"));
+    String paxos = ComparisonPictures.paxosDiagram(runs);
+    assertTrue(paxos.contains(">1 adopted, 0 gaps<"));
+    assertTrue(paxos.contains(" chosen<"));
   }
 
   private static int count(String text, String part) {
@@ -130,11 +130,10 @@ class TwoPhaseTest {
 
   @Test
   void theTableCountsWhatTheEntriesTell() {
-    Comparison runs = Comparison.of(SCENARIO);
-    ComparisonMetrics metrics = runs.twoPhaseMetrics();
+    ComparisonMetrics metrics = withReturn.twoPhaseMetrics();
 
     long answers =
-        runs.twoPhase().stream()
+        withReturn.twoPhase().stream()
             .filter(e -> e.fact() instanceof Fact.Happened one && one.kind().equals("Answered"))
             .count();
     assertTrue(answers > 0);
