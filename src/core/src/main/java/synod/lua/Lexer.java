@@ -1,7 +1,6 @@
 package synod.lua;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import synod.base.Bytes;
 import synod.base.Prices;
 import synod.lua.Node.Position;
@@ -12,36 +11,6 @@ final class Lexer {
   static final String NUMBER = "<number>";
   static final String STRING = "<string>";
   static final String END = "<eof>";
-
-  private static final List<String> KEYWORDS =
-      List.of(
-          "and",
-          "break",
-          "do",
-          "else",
-          "elseif",
-          "end",
-          "false",
-          "for",
-          "function",
-          "if",
-          "in",
-          "local",
-          "nil",
-          "not",
-          "or",
-          "repeat",
-          "return",
-          "then",
-          "true",
-          "until",
-          "while");
-
-  /** The longest come first. */
-  private static final List<String> SYMBOLS =
-      List.of(
-          "...", "..", "==", "~=", "<=", ">=", "+", "-", "*", "/", "%", "^", "#", "<", ">", "=",
-          "(", ")", "{", "}", "[", "]", ";", ":", ",", ".");
 
   private static final int END_OF_TEXT = -1;
 
@@ -258,20 +227,31 @@ final class Lexer {
       at++;
     }
     String text = text(start);
-    return KEYWORDS.contains(text)
+    return isKeyword(text)
         ? new Token(text, Lua.NIL, text, line)
         : new Token(NAME, Bytes.utf8(text), text, line);
   }
 
+  private static boolean isKeyword(String word) {
+    return switch (word) {
+      case "and", "or", "not", "nil", "true", "false", "function", "local", "return" -> true;
+      case "if", "then", "elseif", "else", "end" -> true;
+      case "for", "in", "while", "do", "repeat", "until", "break" -> true;
+      default -> false;
+    };
+  }
+
+  /** An unknown character is a token too, which the parser refuses. */
   private Token symbol() {
-    for (String symbol : SYMBOLS) {
-      if (startsWith(symbol)) {
-        at += symbol.length();
-        return new Token(symbol, Lua.NIL, symbol, line);
-      }
-    }
-    int unknown = source[at++] & 0xff;
-    String text = unknown < ' ' ? "char(" + unknown + ")" : text(at - 1);
+    int start = at;
+    int first = peek(0);
+    at +=
+        switch (first) {
+          case '.' -> startsWith("...") ? 3 : startsWith("..") ? 2 : 1;
+          case '=', '~', '<', '>' -> peek(1) == '=' ? 2 : 1;
+          default -> 1;
+        };
+    String text = first < ' ' ? "char(" + first + ")" : text(start);
     return new Token(text, Lua.NIL, text, line);
   }
 
