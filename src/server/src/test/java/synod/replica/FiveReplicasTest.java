@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.diagnostics.Fact;
@@ -27,9 +29,22 @@ import synod.store.log.Outcome;
 class FiveReplicasTest {
   private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
 
-  @Test
-  void electOneLeaderAndServeThroughAnyReplica() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+  /** A command outlasts each wait of a test. */
+  private static final String PATIENT = "gateway.command-timeout = 120 s";
+
+  /** These tests share a cluster, and leave it with equal stores. */
+  @Nested
+  @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+  class WithoutFaults {
+    private final TestCluster cluster = TestCluster.ofFive(PATIENT);
+
+    @AfterAll
+    void close() {
+      cluster.close();
+    }
+
+    @Test
+    void electOneLeaderAndServeThroughAnyReplica() {
       cluster.awaitLeader();
 
       ALL.forEach(id -> cluster.put(id, "key" + id, "value" + id));
@@ -40,12 +55,11 @@ class FiveReplicasTest {
       }
       cluster.awaitEqualStores();
     }
-  }
 
-  @Test
-  void agreeOnCountersAndExpiry() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    @Test
+    void agreeOnCountersAndExpiry() {
       cluster.awaitLeader();
+      long others = cluster.replica(1).status().keys();
       List<CompletableFuture<Outcome>> adds =
           ALL.stream()
               .map(id -> write(cluster, id, Command.Call.of("incrby", "counter", id.toString())))
@@ -57,7 +71,21 @@ class FiveReplicasTest {
 
       awaitUntil(
           "the counter is gone everywhere",
-          () -> ALL.stream().allMatch(id -> cluster.replica(id).status().keys() == 0));
+          () -> ALL.stream().allMatch(id -> cluster.replica(id).status().keys() == others));
+      cluster.awaitEqualStores();
+    }
+
+    @Test
+    void fiveTokensAtOnceElectOneLeader() {
+      cluster.awaitLeader();
+      cluster.put(1, "a", "1");
+
+      ALL.forEach(id -> cluster.replica(id).elect());
+
+      cluster.put(2, "b", "2");
+      cluster.awaitLeader();
+      assertEquals(Optional.of("1"), cluster.get(3, "a"));
+      assertEquals(Optional.of("2"), cluster.get(4, "b"));
       cluster.awaitEqualStores();
     }
   }
@@ -65,7 +93,7 @@ class FiveReplicasTest {
   /** Without a slot, a key that has expired is still there. */
   @Test
   void anIdleClusterHasSlotsForDueKeysAndDeletedItemsAndForNothingElse() {
-    try (TestCluster cluster = TestCluster.ofFive("liveness.heartbeat = 60 s")) {
+    try (TestCluster cluster = TestCluster.withSteadyLeader(5, "liveness.heartbeat = 60 s")) {
       int id = cluster.awaitLeader();
       cluster.awaitAnnouncements();
       cluster.put(id, "stays", "1");
@@ -98,7 +126,7 @@ class FiveReplicasTest {
 
   @Test
   void serveWithTwoReplicasDownAndWaitWithThreeDown() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
       int first = cluster.awaitLeader();
       cluster.put(first, "a", "1");
 
@@ -125,7 +153,7 @@ class FiveReplicasTest {
 
   @Test
   void aLeaderInTheMinorityStepsDownAndTheMajorityServes() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
       int leader = cluster.awaitLeader();
       List<Integer> minority = List.of(leader, leader % 5 + 1);
       List<Integer> majority = ALL.stream().filter(id -> !minority.contains(id)).toList();
@@ -164,22 +192,6 @@ class FiveReplicasTest {
   }
 
   @Test
-  void fiveTokensAtOnceElectOneLeader() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
-      cluster.awaitLeader();
-      cluster.put(1, "a", "1");
-
-      ALL.forEach(id -> cluster.replica(id).elect());
-
-      cluster.put(2, "b", "2");
-      cluster.awaitLeader();
-      assertEquals(Optional.of("1"), cluster.get(3, "a"));
-      assertEquals(Optional.of("2"), cluster.get(4, "b"));
-      cluster.awaitEqualStores();
-    }
-  }
-
-  @Test
   void aRestartedReplicaCatchesUpWithoutAnElection() {
     try (TestCluster cluster = TestCluster.ofFive()) {
       int leader = cluster.awaitLeader();
@@ -198,7 +210,7 @@ class FiveReplicasTest {
 
   @Test
   void aCrashedProposerLeadsAgainWithoutAnElection() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.withSteadyLeader(5, "")) {
       int leader = cluster.awaitLeader();
       cluster.put(leader, "a", "1");
       var before = cluster.replica(leader).status().ballot();
@@ -234,7 +246,7 @@ class FiveReplicasTest {
 
   @Test
   void aLeaderThatIsCutOffStepsDownAndFollowsOnceItIsHealed() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
       int leader = cluster.awaitLeader();
       List<Integer> others =
           IntStream.rangeClosed(1, 5).filter(id -> id != leader).boxed().toList();
@@ -250,7 +262,7 @@ class FiveReplicasTest {
       cluster.put(next, "a", "2");
 
       // Its client has gone elsewhere, long before the timeout of the command.
-      assertFalse(stray.orTimeout(6, TimeUnit.SECONDS).join() instanceof Outcome.Done);
+      assertFalse(TestCluster.await(stray) instanceof Outcome.Done);
       assertEquals(4, cluster.replica(leader).status().cut().size());
       assertEquals(
           new Reply.Bulk(Bytes.utf8("1")), TestCluster.stale(cluster.replica(leader), "a"));

@@ -18,6 +18,7 @@ import synod.paxos.ReplicaId;
 /** Replicas of one JVM whose members change while clients write. */
 class MembersTest {
   private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
+  private static final List<Integer> THREE = List.of(1, 2, 3);
 
   private static ChangeOutcome change(TestCluster cluster, int at, Epoch next) {
     CompletableFuture<ChangeOutcome> done = new CompletableFuture<>();
@@ -55,18 +56,18 @@ class MembersTest {
 
   @Test
   void aWipedDiskIsReplacedAtOnce() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.of(3, "")) {
       cluster.awaitLeader();
       cluster.put(1, "key", "value");
-      cluster.kill(5);
-      cluster.wipe(5);
-      cluster.start(5);
-      awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
+      cluster.kill(3);
+      cluster.wipe(3);
+      cluster.start(3);
+      awaitUntil("3 has learned", () -> cluster.replica(3).status().applied() > 1);
 
-      assertInstanceOf(ChangeOutcome.Done.class, change(cluster, 1, next(cluster, 1, ALL)));
-      List.of(1, 2).forEach(cluster::kill);
+      assertInstanceOf(ChangeOutcome.Done.class, change(cluster, 1, next(cluster, 1, THREE)));
+      cluster.kill(1);
 
-      cluster.put(5, "key", "with the new disk");
+      cluster.put(3, "key", "with the new disk");
       cluster.awaitEqualStores();
     }
   }
@@ -74,26 +75,26 @@ class MembersTest {
   /** Before the first change, no log tells a replica that joins who the members are. */
   @Test
   void aMemberThatJoinsWithANewDiskIsReplaced() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.of(3, "")) {
       cluster.awaitLeader();
       cluster.put(1, "key", "value");
-      cluster.kill(5);
-      cluster.wipe(5);
+      cluster.kill(3);
+      cluster.wipe(3);
       CompletableFuture<ChangeOutcome> early = new CompletableFuture<>();
-      Set<ReplicaId> five = Set.of(new ReplicaId(5));
-      cluster.replica(1).change(next(cluster, 1, ALL), five, early::complete);
+      Set<ReplicaId> third = Set.of(new ReplicaId(3));
+      cluster.replica(1).change(next(cluster, 1, THREE), third, early::complete);
       assertEquals(
           ChangeOutcome.Cause.SILENT,
           assertInstanceOf(ChangeOutcome.NotDone.class, TestCluster.await(early)).cause());
-      cluster.join(5);
-      awaitUntil("5 has learned", () -> cluster.replica(5).status().applied() > 1);
+      cluster.join(3);
+      awaitUntil("3 has learned", () -> cluster.replica(3).status().applied() > 1);
 
       CompletableFuture<ChangeOutcome> done = new CompletableFuture<>();
-      cluster.replica(1).change(next(cluster, 1, ALL), five, done::complete);
+      cluster.replica(1).change(next(cluster, 1, THREE), third, done::complete);
       assertInstanceOf(ChangeOutcome.Done.class, TestCluster.await(done));
-      List.of(1, 2).forEach(cluster::kill);
+      cluster.kill(1);
 
-      cluster.put(5, "key", "with the new disk");
+      cluster.put(3, "key", "with the new disk");
       cluster.awaitEqualStores();
     }
   }

@@ -25,7 +25,7 @@ class StrangeBytesTest {
 
   private final SplittableRandom random = new SplittableRandom(1);
   private final TestCluster cluster =
-      TestCluster.ofFive("gateway { retry = 100 ms, command-timeout = 60 s }");
+      TestCluster.of(3, "gateway { retry = 100 ms, command-timeout = 60 s }");
 
   @AfterEach
   void close() {

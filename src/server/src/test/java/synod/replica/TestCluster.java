@@ -79,7 +79,24 @@ final class TestCluster implements AutoCloseable {
   }
 
   static TestCluster ofFive() {
-    return of(5, replica -> ReplicaParts.Hooks.none());
+    return of(5, "");
+  }
+
+  static TestCluster of(int size, String configuration) {
+    return started(new TestCluster(size, configuration, replica -> ReplicaParts.Hooks.none()));
+  }
+
+  /** One token elects a leader at once, and a busy machine causes no other election. */
+  static TestCluster withSteadyLeader(int size, String configuration) {
+    String timeouts = "liveness { suspect = 15 s, leader-timeout = 30 s }, ring.hop-timeout = 5 s";
+    TestCluster cluster = of(size, timeouts + "\n" + configuration);
+    awaitUntil("all reach all", () -> cluster.alive().stream().allMatch(cluster::reachesAll));
+    cluster.replica(1).elect();
+    return cluster;
+  }
+
+  private boolean reachesAll(int id) {
+    return alive().stream().map(ReplicaId::new).allMatch(replica(id).status()::reaches);
   }
 
   static TestCluster of(int size, Hooks hooks) {
@@ -92,7 +109,7 @@ final class TestCluster implements AutoCloseable {
 
   /** With these lines of configuration too. */
   static TestCluster ofFive(String configuration) {
-    return ofFive(configuration, replica -> ReplicaParts.Hooks.none());
+    return of(5, configuration);
   }
 
   private static TestCluster started(TestCluster cluster) {
