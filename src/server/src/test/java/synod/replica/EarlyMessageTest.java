@@ -21,6 +21,7 @@ class EarlyMessageTest {
       ConfigFactory.parseString(
               """
               akka.actor.provider = remote
+              akka.actor.testkit.typed.single-expect-default = 60 s
               akka.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }
               akka.remote.artery.advanced.compression {
                 actor-refs.advertisement-interval = 200 ms

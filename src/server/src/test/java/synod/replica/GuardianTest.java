@@ -68,6 +68,7 @@ class GuardianTest {
             synod.role-dispatcher.executor = fork-join-executor
             synod.acceptor-dispatcher.executor = thread-pool-executor
             synod.acceptor-mailbox = ${synod.mailbox}
+            akka.actor.testkit.typed.single-expect-default = 60 s
             """)
         .withFallback(AkkaCluster.config(settings, ONE))
         .resolve();

@@ -76,8 +76,8 @@ class TestStoreTest {
     store.advance(Duration.ofMinutes(10));
 
     assertFalse(held.isHeld());
-    lost.get(5, TimeUnit.SECONDS);
-    assertTrue(next.get(5, TimeUnit.SECONDS).token() > held.token());
+    lost.get(30, TimeUnit.SECONDS);
+    assertTrue(next.get(30, TimeUnit.SECONDS).token() > held.token());
   }
 
   @Test

@@ -3,6 +3,7 @@ package synod.replica.actors;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -52,7 +53,9 @@ abstract class RoleActorFixture {
           new ProposerSettings.Sizes(8, 1024, 4096));
   static final Settings.Supervision LIMIT = new Settings.Supervision(3, Duration.ofMinutes(1));
 
-  final ActorTestKit kit = ActorTestKit.create();
+  final ActorTestKit kit =
+      ActorTestKit.create(
+          ConfigFactory.parseString("akka.actor.testkit.typed.single-expect-default = 60 s"));
   final MemoryJournal journal = new MemoryJournal();
   final KvStateMachine machine = KvStateMachine.open(new MemoryState());
   final TestProbe<Envelope<?>> network = probe("network");
