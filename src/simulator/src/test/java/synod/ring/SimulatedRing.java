@@ -37,7 +37,7 @@ final class SimulatedRing {
   private final Map<ReplicaId, Outbox> outboxes = new TreeMap<>();
   private final Map<ReplicaId, Ballot> gateways = new TreeMap<>();
   private final PriorityQueue<Flight> flights = new PriorityQueue<>();
-  private final Set<String> cuts = new LinkedHashSet<>();
+  private final Set<List<ReplicaId>> cuts = new LinkedHashSet<>();
   private final List<Trap> traps = new ArrayList<>();
   private final List<Ballot> leaders = new ArrayList<>();
   private long now;
@@ -138,7 +138,7 @@ final class SimulatedRing {
   }
 
   void cut(ReplicaId from, ReplicaId to) {
-    cuts.add(from + ">" + to);
+    cuts.add(List.of(from, to));
   }
 
   void heal() {
@@ -244,7 +244,7 @@ final class SimulatedRing {
     }
     if (envelope.from().equals(envelope.to())) {
       flights.add(new Flight(now, sent++, envelope));
-    } else if (!cuts.contains(envelope.from() + ">" + envelope.to())) {
+    } else if (!cuts.contains(List.of(envelope.from(), envelope.to()))) {
       long arrives = now + 1 + random.nextLong(3);
       flights.add(new Flight(arrives, sent++, envelope));
       if (doubledBy > 0 && isTokenOrNews(envelope.message())) {
@@ -274,20 +274,18 @@ final class SimulatedRing {
 
   /** A trap springs once. The message is lost with its sender or receiver. */
   private boolean trapped(ReplicaId replica, boolean sending, Envelope<?> envelope) {
-    Optional<Trap> sprung =
-        traps.stream()
-            .filter(trap -> trap.matches(replica, sending, envelope.message()))
-            .findFirst();
-    sprung.ifPresent(
-        trap -> {
-          traps.remove(trap);
-          if (trap.process()) {
-            kill(replica);
-          } else {
-            crashElector(replica);
-          }
-        });
-    return sprung.isPresent();
+    for (Trap trap : traps) {
+      if (trap.matches(replica, sending, envelope.message())) {
+        traps.remove(trap);
+        if (trap.process()) {
+          kill(replica);
+        } else {
+          crashElector(replica);
+        }
+        return true;
+      }
+    }
+    return false;
   }
 
   private void note(ReplicaId replica, Event event) {

@@ -2,6 +2,7 @@ package synod.tools.sim;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class SimulatedProcess {
   private final Accounts accounts = new Accounts(() -> RIDING_BYTES * 8 / 7);
   private final Map<RoleName, Host> hosts = new LinkedHashMap<>();
   private final TreeSet<RoleName> flushing = new TreeSet<>();
-  private final TreeSet<CrashPoint> crashPoints = new TreeSet<>();
+  private final Set<CrashPoint> crashPoints = new LinkedHashSet<>();
   private int changing;
   private boolean ended;
   private long pausedUntil;
@@ -60,8 +61,7 @@ final class SimulatedProcess {
   private boolean diskIsReady;
 
   /** A message at which a role crashes. */
-  record CrashPoint(RoleName role, String message, Moment moment)
-      implements Comparable<CrashPoint> {
+  record CrashPoint(RoleName role, String message, Moment moment) {
     enum Moment {
       /** The role never gets the message. */
       BEFORE,
@@ -69,11 +69,6 @@ final class SimulatedProcess {
       MIDWAY,
       /** The role has sent what does not wait for the disk. */
       AFTER
-    }
-
-    @Override
-    public int compareTo(CrashPoint that) {
-      return toString().compareTo(that.toString());
     }
   }
 
@@ -135,7 +130,8 @@ final class SimulatedProcess {
 
   /** Whether a role is to crash at this message. A crash point is used once. */
   boolean reaches(RoleName role, Message message, CrashPoint.Moment moment) {
-    return crashPoints.remove(new CrashPoint(role, message.getClass().getSimpleName(), moment));
+    return !crashPoints.isEmpty()
+        && crashPoints.remove(new CrashPoint(role, message.getClass().getSimpleName(), moment));
   }
 
   /** Ends faults that are under way or planned. */
