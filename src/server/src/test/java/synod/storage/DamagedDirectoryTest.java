@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.fixtures.QuickSyncs;
 
 /**
  * Flips bits in each file of a data directory, truncates it and deletes it. The process must either
@@ -95,7 +96,7 @@ class DamagedDirectoryTest {
   }
 
   @BeforeEach
-  void place(@TempDir Path fresh) {
+  void place(@TempDir(factory = QuickSyncs.class) Path fresh) {
     temporary = fresh;
   }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.Bytes;
 import synod.base.StoreException;
+import synod.fixtures.QuickSyncs;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
@@ -35,7 +36,7 @@ class LostJournalTest {
   private Path killed;
 
   @BeforeEach
-  void voteAndBeKilled(@TempDir Path fresh) {
+  void voteAndBeKilled(@TempDir(factory = QuickSyncs.class) Path fresh) {
     temporary = fresh;
     Path path = temporary.resolve("voter");
     try (DataDirectory data = DataDirectory.open(path, Directories.OWNER)) {

@@ -25,6 +25,7 @@ import synod.backup.replay.Times;
 import synod.backup.replay.WrittenHistory;
 import synod.base.Bytes;
 import synod.base.StoreException;
+import synod.fixtures.QuickSyncs;
 import synod.memory.MemoryState;
 import synod.storage.BackupRestore.Known;
 import synod.store.KvStateMachine;
@@ -47,7 +48,8 @@ class RisingTokensTest {
   private static final DataDirectory.Owner SELF = Directories.owner("synod", 1);
   private static final long DAY = 24L * 3600 * 1000;
 
-  @TempDir Path root = Path.of("");
+  @TempDir(factory = QuickSyncs.class)
+  Path root = Path.of("");
 
   private final List<Saved> backups = new ArrayList<>();
   private final List<String> story = new ArrayList<>();

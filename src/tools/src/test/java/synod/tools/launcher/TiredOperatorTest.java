@@ -10,7 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.config.BadSettings;
-import synod.tools.offline.QuickSyncs;
+import synod.fixtures.QuickSyncs;
 import synod.tools.offline.Site;
 
 /**

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
+import synod.fixtures.QuickSyncs;
 
 /** A command that was killed is typed again. The stopped cluster has the key k1. */
 class InterruptedCommandTest {

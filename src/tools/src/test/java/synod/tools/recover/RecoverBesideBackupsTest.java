@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.backup.BackupDirectory;
 import synod.backup.StoredSnapshot;
 import synod.backup.replay.WrittenHistory;
+import synod.fixtures.QuickSyncs;
 import synod.tools.offline.HandReplicas;
-import synod.tools.offline.QuickSyncs;
 import synod.tools.offline.Site;
 
 /** Replica 3 was stopped after the key k1 in slot 2. The others have gone on to k3 in slot 4. */

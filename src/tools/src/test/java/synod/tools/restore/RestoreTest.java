@@ -16,8 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.fixtures.QuickSyncs;
 import synod.tools.offline.HandReplicas;
-import synod.tools.offline.QuickSyncs;
 import synod.tools.offline.Site;
 
 /** A cluster serves the keys k1 and k2. Last night's backup has only k1. */
