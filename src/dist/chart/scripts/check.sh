@@ -21,7 +21,8 @@ initial=$(initial_members "$SYNOD_CONF")
 if ! members=$(synod exec members); then
   # An upgrade may be what repairs the cluster, so only the loss of pods is refused.
   pods=$(cat "${SYNOD_CONF%/*}/pods" 2>/dev/null) || pods=$initial
-  [ "$REPLICAS" -ge "$pods" ] || refuse "The members are unknown, so all $pods pods have to stay."
+  [ "$REPLICAS" -ge "$pods" ] ||
+    refuse "The members are unknown, so all $pods pods have to stay: set replicas to $pods."
   exit 0
 fi
 surplus=$(echo "$members" | awk -v last="$REPLICAS" '/^ *[0-9]+ / && $1 > last { printf " %s", $1 }')

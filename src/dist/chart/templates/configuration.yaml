@@ -3,6 +3,12 @@ kind: ConfigMap
 metadata:
   name: {{ include "synod.name" . }}
   labels: {{ include "synod.labels" . }}
+  {{- if .Values.jobs.enabled }}
+  annotations:
+    # It stays with the volumes, and tells the next installation their members. With a longer list,
+    # the new pods could begin an empty cluster.
+    helm.sh/resource-policy: keep
+  {{- end }}
 data:
   # conf/synod.conf explains all settings.
   synod.conf: |

@@ -10,3 +10,9 @@
 {{- if and .Values.tls.perReplica (not .Values.tls.existingSecret) }}
 {{- fail "tls.perReplica needs tls.existingSecret" }}
 {{- end }}
+{{- if and .Release.IsInstall (lookup "v1" "ConfigMap" .Release.Namespace $name) }}
+{{- $claims := lookup "v1" "PersistentVolumeClaim" .Release.Namespace "" | toJson }}
+{{- if not (regexMatch (printf `"data-%s-[0-9]+"` $name) $claims) }}
+{{- fail (printf "an earlier installation has left its list of members, but no volumes. For a new cluster, type: kubectl -n %s delete configmap %s" .Release.Namespace $name) }}
+{{- end }}
+{{- end }}

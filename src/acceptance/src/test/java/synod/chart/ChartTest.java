@@ -75,6 +75,13 @@ class ChartTest {
   }
 
   @Test
+  void theListOfMembersOutlastsAnUninstallation() throws Exception {
+    String configuration = rendered("-s templates/configuration.yaml");
+
+    assertTrue(configuration.contains("helm.sh/resource-policy: keep"), configuration);
+  }
+
+  @Test
   void aSoleReplicaBeginsNoClusterOnceItHasPeers() throws Exception {
     assertFalse(pod("replicas=1").contains("name: SYNOD_JOIN"));
     assertTrue(pod("replicas=3,initialReplicas=1").contains("name: SYNOD_JOIN"));
