@@ -13,9 +13,16 @@ new=$(mktemp)
 printf '%s\n' "$SETTINGS" >"$new"
 SYNOD_CONF=$new synod exec help >/dev/null || refuse 'Synod cannot start with these settings.'
 
-[ -e "$SYNOD_CONF" ] || exit 0
+listed=$(initial_members "$new")
+if [ ! -e "$SYNOD_CONF" ]; then
+  # A new cluster waits for its initial members, and a sole one with peers only joins.
+  if [ "$listed" -gt "$REPLICAS" ] || { [ "$listed" = 1 ] && [ "$REPLICAS" != 1 ]; }; then
+    refuse "A new cluster cannot start like this: set initialReplicas to $REPLICAS."
+  fi
+  exit 0
+fi
 initial=$(initial_members "$SYNOD_CONF")
-[ "$(initial_members "$new")" = "$initial" ] ||
+[ "$listed" = "$initial" ] ||
   refuse "This cluster began with $initial replicas: set initialReplicas to $initial."
 
 if ! members=$(synod exec members); then

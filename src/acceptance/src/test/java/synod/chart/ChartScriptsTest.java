@@ -66,9 +66,19 @@ class ChartScriptsTest {
 
   @Test
   void theCheckPassesAnInstallationMorePodsAndARepair() throws Exception {
-    assertEquals(SILENT, run("check", "rm \"$SYNOD_CONF\""));
+    assertEquals(SILENT, run("check", "rm \"$SYNOD_CONF\"; REPLICAS=1"));
     assertEquals(SILENT, run("check", "REPLICAS=5"));
     assertEquals(SILENT, run("check", "SERVES=false"));
+  }
+
+  @Test
+  void theCheckRefusesANewClusterThatWouldNeverStart() throws Exception {
+    String one = "rm \"$SYNOD_CONF\"; ";
+    String two = one + "SETTINGS='{ id = 1, }\n{ id = 2, }' ";
+
+    assertRefused(one + "REPLICAS=3", "set initialReplicas to 3");
+    assertRefused(two + "REPLICAS=1", "set initialReplicas to 1");
+    assertEquals(SILENT, run("check", two + "REPLICAS=3"));
   }
 
   @Test
