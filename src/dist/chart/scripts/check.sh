@@ -26,6 +26,12 @@ initial=$(initial_members "$SYNOD_CONF")
   refuse "This cluster began with $initial replicas: set initialReplicas to $initial."
 
 if ! members=$(synod exec members); then
+  # This job has the new secrets. The Service takes a connection only if a pod is ready.
+  present=$(cat "${SYNOD_CONF%/*}/secrets" 2>/dev/null) || present=$SECRETS
+  if [ "$present" != "$SECRETS" ] && nc -w 3 "$NAME-client" 7001 -e true; then
+    refuse "The store serves with the secrets $present, and $SECRETS give no access to it." \
+      'Check their names. For another authority, uninstall and install again: the data stay.'
+  fi
   # An upgrade may be what repairs the cluster, so only the loss of pods is refused.
   pods=$(cat "${SYNOD_CONF%/*}/pods" 2>/dev/null) || pods=$initial
   [ "$REPLICAS" -ge "$pods" ] ||

@@ -19,8 +19,14 @@ would keep the chart from taking over a cluster that kubernetes.yaml has made.
 {{ .Values.password.existingSecret | default (include "synod.name" .) }}
 {{- end }}
 
+{{/* cert-manager gets a secret of its own, or it would overwrite that of a running cluster. */}}
 {{- define "synod.tlsSecret" -}}
-{{ .Values.tls.existingSecret | default (printf "%s-tls" (include "synod.name" .)) }}
+{{- $suffix := empty .Values.tls.issuerRef | ternary "tls" "issued" -}}
+{{ .Values.tls.existingSecret | default (printf "%s-%s" (include "synod.name" .) $suffix) }}
+{{- end }}
+
+{{- define "synod.secrets" -}}
+{{ include "synod.passwordSecret" . }} and {{ include "synod.tlsSecret" . }}
 {{- end }}
 
 {{/* The names in the certificate. The first one also covers pods that are added later. */}}

@@ -30,6 +30,7 @@ template:
           - { name: NAME, value: {{ include "synod.name" . }} }
           - { name: REPLICAS, value: {{ quote .Values.replicas }} }
           {{- if eq $script "check" }}
+          - { name: SECRETS, value: {{ include "synod.secrets" . }} }
           - name: SETTINGS
             value: {{ include "synod.configuration" . | replace "$" "$$" | quote }}
           {{- end }}

@@ -24,4 +24,5 @@ data:
 
   # For the check before the next upgrade.
   pods: {{ quote .Values.replicas }}
+  secrets: {{ include "synod.secrets" . }}
   {{- end }}

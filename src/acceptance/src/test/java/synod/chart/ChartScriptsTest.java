@@ -18,6 +18,9 @@ class ChartScriptsTest {
       SETTINGS='{ id = 1, }'
       echo "$SETTINGS" >"$SYNOD_CONF"
       echo 3 >"$TMPDIR/pods"
+      SECRETS='p and t' LISTENS=true
+      echo "$SECRETS" >"$TMPDIR/secrets"
+      nc() { $LISTENS; }
       VALID=true SERVES=true SEEN=2 READY=3 UPDATED=3 OUTDATED= EVICTABLE=none
       sleep() { exit 9; }
       timeout() { shift; "$@"; }
@@ -91,6 +94,15 @@ class ChartScriptsTest {
   void theCheckRefusesSettingsWithWhichNoReplicaStarts() throws Exception {
     assertRefused("VALID=false", "cannot start");
     assertRefused("SETTINGS='{ id = 1, }\n{ id = 2, }'", "set initialReplicas to 1");
+  }
+
+  @Test
+  void theCheckRefusesOtherSecretsThatAServingStoreDoesNotTake() throws Exception {
+    String other = "SECRETS='p and u' ";
+
+    assertRefused(other + "SERVES=false", "p and u give no access");
+    assertEquals(SILENT, run("check", other));
+    assertEquals(SILENT, run("check", other + "SERVES=false LISTENS=false"));
   }
 
   @Test

@@ -67,6 +67,14 @@ class ChartTest {
   }
 
   @Test
+  void certManagerDoesNotWriteIntoTheSecretThatTheChartMakes() throws Exception {
+    String all = rendered("--set tls.existingSecret=,tls.issuerRef.name=company");
+
+    assertTrue(all.contains("secretName: shop-synod-issued"), all);
+    assertFalse(all.contains("shop-synod-tls"), all);
+  }
+
+  @Test
   void aPodHasItsSettingsAndDoesNotChangeWithTheNumberOfReplicas() throws Exception {
     String three = pod("replicas=3");
 
