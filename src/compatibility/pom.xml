@@ -94,7 +94,7 @@
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-redis</artifactId>
-      <version>7.2.0</version>
+      <version>7.2.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
