@@ -53,7 +53,7 @@
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <version>1.30.1</version>
+            <version>1.30.2</version>
             <dependencies>
               <!-- It runs JUnit 6 too: pitest-maven takes the launcher of the tests' own version. -->
               <dependency>
