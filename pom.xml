@@ -232,7 +232,8 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <!-- Surefire 3.7 needs Maven 3.9. Failsafe has the same version. -->
+        <version>3.6.1</version>
         <configuration>
           <workingDirectory>${top}</workingDirectory>
           <runOrder>alphabetical</runOrder>
@@ -250,7 +251,7 @@
       <plugin>
         <!-- Tests named *IT start real processes. -->
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.6.1</version>
         <executions>
           <execution>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
@@ -258,6 +259,8 @@
         </executions>
         <configuration>
           <workingDirectory>${top}</workingDirectory>
+          <!-- Failsafe no longer reads -DskipTests by itself. -->
+          <skipTests>${skipTests}</skipTests>
           <!-- The last ones are short, so neither process waits long for the other. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
