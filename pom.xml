@@ -286,6 +286,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
+        <!-- In legacy mode, 3.12 does not find the sources that sourceFileIncludes leaves out. -->
         <version>3.11.2</version>
         <executions>
           <execution>
