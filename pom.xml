@@ -45,7 +45,7 @@
     <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <jedis.version>7.5.3</jedis.version>
+    <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.5.2.RELEASE</lettuce.version>
     <redisson.version>4.8.0</redisson.version>
     <!-- Error Prone, NullAway and google-java-format: the last ones that run on a JDK 17. -->
