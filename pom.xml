@@ -45,7 +45,7 @@
     <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <jedis.version>7.5.3</jedis.version>
+    <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.5.2.RELEASE</lettuce.version>
     <redisson.version>4.8.0</redisson.version>
     <!-- Error Prone, NullAway and google-java-format: the last ones that run on a JDK 17. -->
@@ -122,7 +122,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -232,7 +232,8 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <!-- Surefire 3.7 needs Maven 3.9. Failsafe has the same version. -->
+        <version>3.6.1</version>
         <configuration>
           <workingDirectory>${top}</workingDirectory>
           <runOrder>alphabetical</runOrder>
@@ -250,7 +251,7 @@
       <plugin>
         <!-- Tests named *IT start real processes. -->
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.6.1</version>
         <executions>
           <execution>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
@@ -258,6 +259,8 @@
         </executions>
         <configuration>
           <workingDirectory>${top}</workingDirectory>
+          <!-- Failsafe no longer reads -DskipTests by itself. -->
+          <skipTests>${skipTests}</skipTests>
           <!-- The last ones are short, so neither process waits long for the other. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
@@ -283,6 +286,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
+        <!-- In legacy mode, 3.12 does not find the sources that sourceFileIncludes leaves out. -->
         <version>3.11.2</version>
         <executions>
           <execution>
@@ -302,7 +306,7 @@
       <plugin>
         <!-- The default execution would run before the sources and the Javadoc are packed. -->
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>default-install</id>

@@ -47,7 +47,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>lib</id>
@@ -176,6 +176,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
+            <!-- Later versions do not run on Maven 3.8. -->
             <version>3.6.4</version>
             <executions>
               <execution>

@@ -13,15 +13,29 @@ new=$(mktemp)
 printf '%s\n' "$SETTINGS" >"$new"
 SYNOD_CONF=$new synod exec help >/dev/null || refuse 'Synod cannot start with these settings.'
 
-[ -e "$SYNOD_CONF" ] || exit 0
+listed=$(initial_members "$new")
+if [ ! -e "$SYNOD_CONF" ]; then
+  # A new cluster waits for its initial members, and a sole one with peers only joins.
+  if [ "$listed" -gt "$REPLICAS" ] || { [ "$listed" = 1 ] && [ "$REPLICAS" != 1 ]; }; then
+    refuse "A new cluster cannot start like this: set initialReplicas to $REPLICAS."
+  fi
+  exit 0
+fi
 initial=$(initial_members "$SYNOD_CONF")
-[ "$(initial_members "$new")" = "$initial" ] ||
+[ "$listed" = "$initial" ] ||
   refuse "This cluster began with $initial replicas: set initialReplicas to $initial."
 
 if ! members=$(synod exec members); then
+  # This job has the new secrets. The Service takes a connection only if a pod is ready.
+  present=$(cat "${SYNOD_CONF%/*}/secrets" 2>/dev/null) || present=$SECRETS
+  if [ "$present" != "$SECRETS" ] && nc -w 3 "$NAME-client" 7001 -e true; then
+    refuse "The store serves with the secrets $present, and $SECRETS give no access to it." \
+      'Check their names. For another authority, uninstall and install again: the data stay.'
+  fi
   # An upgrade may be what repairs the cluster, so only the loss of pods is refused.
   pods=$(cat "${SYNOD_CONF%/*}/pods" 2>/dev/null) || pods=$initial
-  [ "$REPLICAS" -ge "$pods" ] || refuse "The members are unknown, so all $pods pods have to stay."
+  [ "$REPLICAS" -ge "$pods" ] ||
+    refuse "The members are unknown, so all $pods pods have to stay: set replicas to $pods."
   exit 0
 fi
 surplus=$(echo "$members" | awk -v last="$REPLICAS" '/^ *[0-9]+ / && $1 > last { printf " %s", $1 }')

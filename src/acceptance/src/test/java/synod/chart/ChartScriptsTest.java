@@ -18,6 +18,9 @@ class ChartScriptsTest {
       SETTINGS='{ id = 1, }'
       echo "$SETTINGS" >"$SYNOD_CONF"
       echo 3 >"$TMPDIR/pods"
+      SECRETS='p and t' LISTENS=true
+      echo "$SECRETS" >"$TMPDIR/secrets"
+      nc() { $LISTENS; }
       VALID=true SERVES=true SEEN=2 READY=3 UPDATED=3 OUTDATED= EVICTABLE=none
       sleep() { exit 9; }
       timeout() { shift; "$@"; }
@@ -66,9 +69,19 @@ class ChartScriptsTest {
 
   @Test
   void theCheckPassesAnInstallationMorePodsAndARepair() throws Exception {
-    assertEquals(SILENT, run("check", "rm \"$SYNOD_CONF\""));
+    assertEquals(SILENT, run("check", "rm \"$SYNOD_CONF\"; REPLICAS=1"));
     assertEquals(SILENT, run("check", "REPLICAS=5"));
     assertEquals(SILENT, run("check", "SERVES=false"));
+  }
+
+  @Test
+  void theCheckRefusesANewClusterThatWouldNeverStart() throws Exception {
+    String one = "rm \"$SYNOD_CONF\"; ";
+    String two = one + "SETTINGS='{ id = 1, }\n{ id = 2, }' ";
+
+    assertRefused(one + "REPLICAS=3", "set initialReplicas to 3");
+    assertRefused(two + "REPLICAS=1", "set initialReplicas to 1");
+    assertEquals(SILENT, run("check", two + "REPLICAS=3"));
   }
 
   @Test
@@ -81,6 +94,15 @@ class ChartScriptsTest {
   void theCheckRefusesSettingsWithWhichNoReplicaStarts() throws Exception {
     assertRefused("VALID=false", "cannot start");
     assertRefused("SETTINGS='{ id = 1, }\n{ id = 2, }'", "set initialReplicas to 1");
+  }
+
+  @Test
+  void theCheckRefusesOtherSecretsThatAServingStoreDoesNotTake() throws Exception {
+    String other = "SECRETS='p and u' ";
+
+    assertRefused(other + "SERVES=false", "p and u give no access");
+    assertEquals(SILENT, run("check", other));
+    assertEquals(SILENT, run("check", other + "SERVES=false LISTENS=false"));
   }
 
   @Test

@@ -67,11 +67,26 @@ class ChartTest {
   }
 
   @Test
+  void certManagerDoesNotWriteIntoTheSecretThatTheChartMakes() throws Exception {
+    String all = rendered("--set tls.existingSecret=,tls.issuerRef.name=company");
+
+    assertTrue(all.contains("secretName: shop-synod-issued"), all);
+    assertFalse(all.contains("shop-synod-tls"), all);
+  }
+
+  @Test
   void aPodHasItsSettingsAndDoesNotChangeWithTheNumberOfReplicas() throws Exception {
     String three = pod("replicas=3");
 
     assertTrue(pod("settings=clients.monitor=true").contains("clients.monitor=true"));
     assertEquals(three, pod("replicas=5,initialReplicas=3"));
+  }
+
+  @Test
+  void theListOfMembersOutlastsAnUninstallation() throws Exception {
+    String configuration = rendered("-s templates/configuration.yaml");
+
+    assertTrue(configuration.contains("helm.sh/resource-policy: keep"), configuration);
   }
 
   @Test
