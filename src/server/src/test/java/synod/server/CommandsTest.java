@@ -1,5 +1,6 @@
 package synod.server;
 
+import org.junit.jupiter.params.provider.EnumSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -134,12 +135,13 @@ final class CommandsTest extends ServerFixture {
   }
 
   /** Other clients and the connection's later requests are served while a change is under way. */
-  @Test
-  void answersAChangeWhenItIsInForce() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"SILENT", "BEHIND"})
+  void answersAChangeWhenItIsInForce(ChangeOutcome.Cause cause) throws Exception {
     replica.hold();
     replica.refuseChanges(
         new ChangeOutcome.NotDone(
-            ChangeOutcome.Cause.SILENT, "replica 4 does not answer: start it, and try again"));
+            cause, "replica 4 is not ready"));
     try (RawClient operator = new RawClient(server);
         RawClient other = new RawClient(server)) {
       operator.call("SYNOD", "MEMBER", "ADD", "4", "10.0.0.4", "2551", "2561", "7001");
@@ -149,7 +151,7 @@ final class CommandsTest extends ServerFixture {
       replica.releaseAll();
 
       assertEquals(
-          "-TRYAGAIN replica 4 does not answer: start it, and try again", operator.reply());
+          "-TRYAGAIN replica 4 is not ready", operator.reply());
     }
   }
 

@@ -107,7 +107,7 @@ public final class Outcomes {
     }
     if (outcome instanceof ChangeOutcome.NotDone not) {
       return switch (not.cause()) {
-        case SILENT, NOT_COMPARED -> new Reply.Failure("TRYAGAIN " + not.reason());
+        case SILENT, BEHIND, NOT_COMPARED -> new Reply.Failure("TRYAGAIN " + not.reason());
         case ELSEWHERE -> new Reply.Failure(ELSEWHERE + " " + not.reason());
         default -> Reply.error(not.reason());
       };
