@@ -19,7 +19,7 @@ says NOPERM
 typed '$shop SYNOD CRASH elector'
 says NOPERM
 same yes "$(SYNOD_USER=admin ./run-cluster.sh exec 'get shop:open')"
-typed "SYNOD_USER=admin ./run-cluster.sh exec 'load mix 4 1'"
+typed "SYNOD_USER=admin ./run-cluster.sh exec 'load mix 4 5'"
 
 admin="$redis --user admin"
 with=PASSWORD=second into "$admin" {{SECURITY.md#the-first-password: GENPASS .. SETUSER}} \

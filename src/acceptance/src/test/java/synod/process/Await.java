@@ -1,23 +1,24 @@
 package synod.process;
 
+import synod.fixtures.Waits;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for a condition: as short as can be, and so long that only a fault gets there. */
+/** {@link Waits} for processes: with more patience, and with their logs in the failure. */
 public final class Await {
   private static final Duration LONGEST = Duration.ofSeconds(90);
-  private static final long LEAST_PAUSE_NANOS = 5_000_000;
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(5);
 
   /** Each look at a replica takes the processors from the one that the test waits for. */
-  private static final long MOST_PAUSE_NANOS = 100_000_000;
+  private static final Duration LONG_PAUSE = Duration.ofMillis(100);
 
   private Await() {}
 
   /** Fails with {@code evidence} if the condition does not come true. */
   public static void until(String what, BooleanSupplier condition, Supplier<String> evidence) {
-    until(what, condition, evidence, MOST_PAUSE_NANOS);
+    until(what, condition, evidence, LONG_PAUSE);
   }
 
   /**
@@ -25,19 +26,14 @@ public final class Await {
    * which makes it true.
    */
   public static void closely(String what, BooleanSupplier condition, Supplier<String> evidence) {
-    until(what, condition, evidence, LEAST_PAUSE_NANOS);
+    until(what, condition, evidence, SHORT_PAUSE);
   }
 
   private static void until(
-      String what, BooleanSupplier condition, Supplier<String> evidence, long mostPause) {
-    long began = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      long waited = System.nanoTime() - began;
-      if (waited > LONGEST.toNanos()) {
+      String what, BooleanSupplier condition, Supplier<String> evidence, Duration mostPause) {
+ if (!Waits.holdsWithin(LONGEST, mostPause, condition::getAsBoolean)) {
         throw new AssertionError(
             "waited " + LONGEST.toSeconds() + " s for: " + what + "\n" + evidence.get());
       }
-      LockSupport.parkNanos(Math.min(LEAST_PAUSE_NANOS + waited / 10, mostPause));
-    }
   }
 }
