@@ -262,7 +262,7 @@
           <!-- Failsafe no longer reads -DskipTests by itself. -->
           <skipTests>${skipTests}</skipTests>
           <!-- The last ones are short, so neither process waits long for the other. -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <tests.fork>0x${surefire.forkNumber}</tests.fork>
             <tests.seed>${tests.seed}</tests.seed>
