@@ -1,10 +1,9 @@
 package synod.process;
 
-import synod.fixtures.Waits;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import synod.fixtures.Waits;
 
 /** {@link Waits} for processes: with more patience, and with their logs in the failure. */
 public final class Await {
@@ -31,9 +30,9 @@ public final class Await {
 
   private static void until(
       String what, BooleanSupplier condition, Supplier<String> evidence, Duration mostPause) {
- if (!Waits.holdsWithin(LONGEST, mostPause, condition::getAsBoolean)) {
-        throw new AssertionError(
-            "waited " + LONGEST.toSeconds() + " s for: " + what + "\n" + evidence.get());
-      }
+    if (!Waits.holdsWithin(LONGEST, mostPause, condition::getAsBoolean)) {
+      throw new AssertionError(
+          "waited " + LONGEST.toSeconds() + " s for: " + what + "\n" + evidence.get());
+    }
   }
 }

@@ -15,8 +15,8 @@ import synod.paxos.Ballot;
 import synod.paxos.ReplicaId;
 
 /**
- * Processes on one machine that change their leader while clients write. They are started
- * once, since that takes longest; each test leaves all of them running.
+ * Processes on one machine that change their leader while clients write. They are started once,
+ * since that takes longest; each test leaves all of them running.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ChangingLeaders {

@@ -1,18 +1,18 @@
 package synod.process;
 
-import synod.tools.console.ConsoleProcess;
-import java.net.URI;
-import java.net.URL;
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import synod.tools.console.ConsoleProcess;
 
 /** The console as run-cluster.sh starts it, for one command; or that script itself. */
 record ConsoleRun(int exitCode, String output) {
@@ -37,14 +37,18 @@ record ConsoleRun(int exitCode, String output) {
   static List<String> command(Processes processes, Path launcher, String mode) {
     URL fixtures = ConsoleProcess.class.getProtectionDomain().getCodeSource().getLocation();
     String classPath =
-        Stream.of(HOME.resolve("target/synod.jar"), HOME.resolve("target/lib/*"), Path.of(URI.create(fixtures.toString())))
+        Stream.of(
+                HOME.resolve("target/synod.jar"),
+                HOME.resolve("target/lib/*"),
+                Path.of(URI.create(fixtures.toString())))
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(Program.QUICK_START);
     command.addAll(List.of("-XX:+UseSerialGC", "-cp", classPath, ConsoleProcess.class.getName()));
-    command.addAll(List.of(addresses(processes), launcher.toString(), directory(processes).toString(), mode));
+    command.addAll(
+        List.of(addresses(processes), launcher.toString(), directory(processes).toString(), mode));
     return command;
   }
 

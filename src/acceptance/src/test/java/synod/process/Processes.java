@@ -28,9 +28,9 @@ import synod.server.admin.StatusParser;
 import synod.storage.DataDirectory;
 
 /**
- * Up to five replicas as processes. None outlives this, nor the process that runs the tests. Replica
- * 4, or replica 2 after {@link #startThree}, runs as in Iran, where numbers have other digits, and
- * its only charset is ASCII: all replicas must hold the same state nevertheless.
+ * Up to five replicas as processes. None outlives this, nor the process that runs the tests.
+ * Replica 4, or replica 2 after {@link #startThree}, runs as in Iran, where numbers have other
+ * digits, and its only charset is ASCII: all replicas must hold the same state nevertheless.
  */
 final class Processes implements AutoCloseable {
   static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);

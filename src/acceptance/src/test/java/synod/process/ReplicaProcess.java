@@ -1,6 +1,5 @@
 package synod.process;
 
-import synod.tools.launcher.Forked;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import synod.tools.launcher.Forked;
 
 /**
  * One replica as a process of its own. Its output goes to a file, so that a test that fails can
@@ -57,7 +57,8 @@ final class ReplicaProcess implements AutoCloseable {
 
   /** Has a data directory made of a backup, by a process that ends by itself. */
   static ReplicaProcess restore(Path conf, int id, Path data, List<String> arguments) {
-    List<String> main = new ArrayList<>(List.of(Forked.class.getName(), Forked.RESTORE.name(), conf.toString()));
+    List<String> main =
+        new ArrayList<>(List.of(Forked.class.getName(), Forked.RESTORE.name(), conf.toString()));
     main.addAll(arguments);
     return start(conf, id, data, command(conf, id, List.of("-Xmx192m"), main));
   }

@@ -113,8 +113,7 @@ class FiveReplicasTest {
       TestCluster.await(write(cluster, id, Command.Call.of("eval", push, "0")));
       assertTrue(leader.status().resources().memory() > 100_000);
       TestCluster.await(write(cluster, id, Command.Call.of("del", "q")));
-      awaitUntil(
-          "the items are gone", () -> leader.status().resources().memory() < 20_000);
+      awaitUntil("the items are gone", () -> leader.status().resources().memory() < 20_000);
     }
   }
 
@@ -138,8 +137,7 @@ class FiveReplicasTest {
       List<Integer> left = List.copyOf(cluster.alive());
       cluster.kill(left.get(0).equals(third) ? left.get(1) : left.get(0));
       CompletableFuture<Outcome> put = cluster.putAsync(third, "c", "3");
-      awaitUntil(
-          "the leader stands down", () -> cluster.replica(third).leader().isEmpty());
+      awaitUntil("the leader stands down", () -> cluster.replica(third).leader().isEmpty());
       assertFalse(put.isDone(), "two of five must not agree on anything");
 
       cluster.start(first);
@@ -163,8 +161,7 @@ class FiveReplicasTest {
       CompletableFuture<Outcome> stuck = cluster.putAsync(leader, "stuck", "minority");
       int other = cluster.awaitLeader(majority);
       cluster.put(other, "during", "split");
-      awaitUntil(
-          "the old leader stands down", () -> cluster.replica(leader).leader().isEmpty());
+      awaitUntil("the old leader stands down", () -> cluster.replica(leader).leader().isEmpty());
       assertFalse(stuck.isDone());
 
       cluster.heal();

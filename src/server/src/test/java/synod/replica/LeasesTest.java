@@ -77,8 +77,7 @@ class LeasesTest {
 
     cluster.send(others.get(0), leader, new Message.HandOver(before));
 
-    awaitUntil(
-        "a new ballot", () -> cluster.replica(leader).status().ballot().isAbove(before));
+    awaitUntil("a new ballot", () -> cluster.replica(leader).status().ballot().isAbove(before));
     awaitHolder();
   }
 
@@ -89,8 +88,7 @@ class LeasesTest {
     others.forEach(id -> cluster.replica(id).crash(RoleName.ACCEPTOR));
     cluster.replica(leader).crash(RoleName.PROPOSER);
 
-    awaitUntil(
-        "a new ballot", () -> cluster.replica(leader).status().ballot().isAbove(before));
+    awaitUntil("a new ballot", () -> cluster.replica(leader).status().ballot().isAbove(before));
     assertEquals(Optional.of("old"), cluster.get(awaitHolder(), "k"));
   }
 

@@ -1,6 +1,5 @@
 package synod.server;
 
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.diagnostics.Entry;
 import synod.diagnostics.EventText;
@@ -139,9 +139,7 @@ final class CommandsTest extends ServerFixture {
   @EnumSource(names = {"SILENT", "BEHIND"})
   void answersAChangeWhenItIsInForce(ChangeOutcome.Cause cause) throws Exception {
     replica.hold();
-    replica.refuseChanges(
-        new ChangeOutcome.NotDone(
-            cause, "replica 4 is not ready"));
+    replica.refuseChanges(new ChangeOutcome.NotDone(cause, "replica 4 is not ready"));
     try (RawClient operator = new RawClient(server);
         RawClient other = new RawClient(server)) {
       operator.call("SYNOD", "MEMBER", "ADD", "4", "10.0.0.4", "2551", "2561", "7001");
@@ -150,8 +148,7 @@ final class CommandsTest extends ServerFixture {
 
       replica.releaseAll();
 
-      assertEquals(
-          "-TRYAGAIN replica 4 is not ready", operator.reply());
+      assertEquals("-TRYAGAIN replica 4 is not ready", operator.reply());
     }
   }
 

@@ -1,6 +1,5 @@
 package synod.server;
 
-import synod.tools.console.ConsoleProcess;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import synod.fixtures.RedisServer;
 import synod.server.call.ServerSettings;
-import synod.tools.console.Main;
+import synod.tools.console.ConsoleProcess;
 
 /** Streams move between a real Redis 7 and the store, with their groups and pending entries. */
 final class MovingStreamsTest extends ServerFixture {

@@ -1,6 +1,5 @@
 package synod.server;
 
-import synod.tools.console.ConsoleProcess;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,7 +24,7 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.params.SetParams;
 import synod.fixtures.RedisServer;
 import synod.server.call.ServerSettings;
-import synod.tools.console.Main;
+import synod.tools.console.ConsoleProcess;
 
 /** Keys move from a Redis into the store with {@code import}, and back with {@code export}. */
 @Tag("full")
@@ -179,7 +178,7 @@ final class MovingTest extends ServerFixture {
   }
 
   private int console(String command, String... arguments) throws IOException {
- return ConsoleProcess.run(server.port(), command, arguments);
+    return ConsoleProcess.run(server.port(), command, arguments);
   }
 
   private static long version(Jedis store, String key) {

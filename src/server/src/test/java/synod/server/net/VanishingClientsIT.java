@@ -95,7 +95,8 @@ final class VanishingClientsIT {
         far(strict, "SUBSCRIBE", "quiet");
         far(strict, "SUBSCRIBE", "busy");
         far(strict, "SYNOD", "WATCH", "key");
-        awaitUntil("all listen", () -> count(strict, " flags=P ") + count(strict, " flags=b ") == 4);
+        awaitUntil(
+            "all listen", () -> count(strict, " flags=P ") + count(strict, " flags=b ") == 4);
 
         setLink("down");
         assertEquals(":1", ask(strict, "PUBLISH", "busy", "never acknowledged"));

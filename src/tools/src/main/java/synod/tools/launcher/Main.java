@@ -1,9 +1,5 @@
 package synod.tools.launcher;
 
-import synod.client.Access;
-import synod.tools.console.remote.Address;
-import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.Launcher;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -13,14 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import synod.backup.replay.Options;
 import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.base.UserText;
+import synod.client.Access;
 import synod.client.Endpoint;
 import synod.config.BadSettings;
 import synod.config.Settings;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.CommandTable;
 import synod.tools.offline.Surroundings;
 
@@ -400,6 +399,7 @@ public final class Main {
 
   private int console(String mode, List<String> arguments) throws Refused, IOException {
     Path script = url.isEmpty() ? installation.script() : Launcher.NONE;
-    return new synod.tools.console.Main(client(), Terminal.screen(), script, installation.run()).run(mode, arguments);
+    return new synod.tools.console.Main(client(), Terminal.screen(), script, installation.run())
+        .run(mode, arguments);
   }
 }

@@ -1,16 +1,14 @@
 package synod.tools.launcher;
 
-import synod.client.Access;
-import synod.tools.console.remote.Address;
-import synod.tools.console.remote.ClusterClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import synod.client.Access;
 import synod.client.Endpoint;
 import synod.config.Settings;
 import synod.paxos.Epoch;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.CommandTable;
 
 /** The replicas that a console talks to: those at a URL, or those of the configuration file. */
@@ -85,7 +83,8 @@ final class Target {
     for (Settings.Member one : settings.replicas()) {
       int id = one.id().number();
       replicas.add(new Address(id, one.host(), one.clientPort(), access));
-      detours.add(new Address(id, one.listen().localClientHost(), one.listen().clientPort(), access));
+      detours.add(
+          new Address(id, one.listen().localClientHost(), one.listen().clientPort(), access));
       detours.add(new Address(id, one.announced().host(), one.announced().clientPort(), access));
     }
     return new ClusterClient(replicas, detours);

@@ -1,18 +1,16 @@
 package synod.tools.launcher;
 
-import java.io.PrintStream;
-import synod.tools.console.shell.Screen;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.PrintStream;
 import java.util.Optional;
 import java.util.function.Predicate;
 import synod.base.UserText;
+import synod.tools.console.shell.Screen;
 
 /**
  * Whether a person reads and types. {@code run-cluster.sh} knows, and says so by two properties:

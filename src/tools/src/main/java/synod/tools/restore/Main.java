@@ -24,7 +24,6 @@ import synod.storage.DirectoryContent;
 import synod.storage.DirectorySwap;
 import synod.store.tables.StateSummary;
 import synod.tools.offline.KnownBackups;
-import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.RunningReplicas;
 import synod.tools.offline.SharedId;
 import synod.tools.offline.Surroundings;
@@ -54,7 +53,6 @@ public final class Main {
       owners.put(settings.dataOf(id), new Owner(settings.cluster(), id, settings.members()));
     }
   }
-
 
   /**
    * Restores, or finishes the same restore after an interruption.

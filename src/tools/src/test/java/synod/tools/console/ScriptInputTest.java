@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import synod.fixtures.Awkward;
@@ -61,7 +60,7 @@ final class ScriptInputTest extends ConsoleFixture {
     try (FakeReplica replica = new FakeReplica(request -> "+OK\r\n")) {
       int port = replica.address(1).port();
 
- int code = ConsoleProcess.run(port, "exec", "put a 1", "put b Gr\ufffde");
+      int code = ConsoleProcess.run(port, "exec", "put a 1", "put b Gr\ufffde");
 
       assertEquals(1, code);
       assertEquals(List.of(), replica.requests());

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.util.ArrayList;
 import java.util.List;
 import synod.client.Access;
 import synod.client.Endpoint;
@@ -21,7 +20,6 @@ public record Address(int id, String host, int port, Access access) {
   public Address(int id, String host, int port) {
     this(id, host, port, Access.OPEN);
   }
-
 
   /** Reads an address or a URL that the user has typed. */
   public static Endpoint endpoint(String text) throws Command.Failed {
