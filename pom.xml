@@ -48,7 +48,7 @@
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.5.2.RELEASE</lettuce.version>
     <redisson.version>4.8.0</redisson.version>
-    <!-- Error Prone, NullAway and google-java-format: the last ones that run on a JDK 17. -->
+    <!-- Error Prone and google-java-format: the last ones that run on a JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone.options/>
 
@@ -223,7 +223,7 @@
                 <path>
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
-                  <version>0.12.12</version>
+                  <version>0.14.4</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>

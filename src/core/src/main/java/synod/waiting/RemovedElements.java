@@ -3,6 +3,7 @@ package synod.waiting;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
@@ -53,7 +54,7 @@ final class RemovedElements {
   void sweep() {
     for (WaitingClient client : List.copyOf(unwritten.keySet())) {
       if (client.presence() == Presence.GONE) {
-        Removal removal = unwritten.remove(client);
+        Removal removal = Objects.requireNonNull(unwritten.remove(client));
         putBack(removal.request(), removal.reply());
       }
     }
