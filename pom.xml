@@ -46,7 +46,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <jedis.version>8.0.2</jedis.version>
-    <lettuce.version>7.5.2.RELEASE</lettuce.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <redisson.version>4.8.0</redisson.version>
     <!-- Error Prone and google-java-format: the last ones that run on a JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>

@@ -99,6 +99,7 @@ final class RealClientsTest extends ServerFixture {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // applications still make these calls
   void lettuceUsesTheDataCommands() {
     RedisClient client = RedisClient.create("redis://127.0.0.1:" + server.port() + "/0");
     try {

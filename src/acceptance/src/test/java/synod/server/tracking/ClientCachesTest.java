@@ -70,6 +70,7 @@ final class ClientCachesTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // applications still make these calls
   void lettuceReadsFromItsCacheUntilTheKeyChanges() {
     Map<String, String> cache = new ConcurrentHashMap<>();
     try (var lettuce =
