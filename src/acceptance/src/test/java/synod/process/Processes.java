@@ -285,7 +285,8 @@ final class Processes implements AutoCloseable {
   }
 
   Jedis connect(int id) {
-    var config = DefaultJedisClientConfig.builder().timeoutMillis(PATIENCE_MS);
+    var config =
+        DefaultJedisClientConfig.builder().serverDefaultProtocol().timeoutMillis(PATIENCE_MS);
     password.ifPresent(config::password);
     return new Jedis("127.0.0.1", clientPort(id), config.build());
   }
