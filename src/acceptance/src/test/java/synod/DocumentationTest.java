@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class DocumentationTest {
   private static final Pattern CODE = Pattern.compile("`([^`\n]+)`");
 
-  /** {@code paxos.Leader.nextBatch}: perhaps a package, a class, perhaps members. */
+  /** {@code paxos.proposer.Leader.nextBatch}: perhaps a package, a class, perhaps members. */
   private static final Pattern NAME =
       Pattern.compile(
           "(?<package>(?:[a-z]+\\.)*)(?<class>[A-Z][a-z]\\w*)(?<members>(?:[.#][A-Za-z]\\w*)*)");

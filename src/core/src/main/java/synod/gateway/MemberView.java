@@ -6,7 +6,7 @@ import java.util.Optional;
 import synod.paxos.Epoch;
 import synod.paxos.Incarnation;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Verdict;
+import synod.paxos.acceptor.admission.StateComparison.Verdict;
 
 /** What a replica knows of the members when an operator wants to change them. */
 public interface MemberView {

@@ -19,7 +19,7 @@ import synod.paxos.Message;
 import synod.paxos.Message.DiskIs;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Verdict;
+import synod.paxos.acceptor.admission.StateComparison.Verdict;
 
 /**
  * Asks all future members for their disks before a change, and refuses a change after which the

@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import synod.base.Invariant;
 import synod.base.StoreException;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
@@ -16,7 +17,6 @@ import synod.paxos.Batch;
 import synod.paxos.DiskStatus;
 import synod.paxos.Incarnation;
 import synod.paxos.IncarnationHistory;
-import synod.paxos.Invariant;
 import synod.paxos.Journal;
 import synod.paxos.ReplicaId;
 

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 import synod.base.Bytes;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 import synod.paxos.Snapshot;
-import synod.paxos.Snapshots;
+import synod.paxos.learner.Snapshots;
 
 /**
  * Snapshots in memory. They are made and checked at once, unless a test holds that up. The id of a

@@ -1,5 +1,7 @@
 package synod.paxos;
 
+import synod.base.Invariant;
+
 /** An acceptor has accepted this batch, at this ballot, in this slot. */
 public record Acceptance(long slot, Ballot ballot, Batch batch) {
   /** Bytes that it takes beside its batch, roughly. */

@@ -1,5 +1,7 @@
 package synod.paxos;
 
+import synod.base.Invariant;
+
 /**
  * A ballot number: the round, and the replica that alone may use it. Ordered by round, then by
  * replica, so that no two replicas ever compare equal (Paxos Made Simple, 2.2).

@@ -1,6 +1,7 @@
 package synod.paxos;
 
 import synod.base.Bytes;
+import synod.base.Invariant;
 import synod.base.Level;
 
 /**
@@ -10,8 +11,9 @@ import synod.base.Level;
  *
  * @param level the rules by which the batch is applied, unless the log has reached a higher level:
  *     see {@link Level}
- * @param time the time of the log in ms, if it counts: see {@link LogTime}
- * @param timeOfDay ms since 1970 by a majority of the wall clocks, or {@link TimeOfDay#UNKNOWN}
+ * @param time the time of the log in ms, if it counts: see {@link synod.paxos.time.LogTime}
+ * @param timeOfDay ms since 1970 by a majority of the wall clocks, or {@link
+ *     synod.paxos.time.TimeOfDay#UNKNOWN}
  */
 public record Batch(int level, long time, long timeOfDay, Run run, Bytes commands) {
   private static final int LARGE = 2 << 20;

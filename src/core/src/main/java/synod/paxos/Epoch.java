@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import synod.base.Bytes;
+import synod.base.Invariant;
 import synod.base.Level;
 
 /**
@@ -260,7 +261,7 @@ public record Epoch(
   }
 
   /** The same; empty if it is damaged. Anyone who can connect can send anything. */
-  static Optional<Epoch> read(Bytes change) {
+  public static Optional<Epoch> read(Bytes change) {
     try {
       return Optional.of(decode(change));
     } catch (IllegalArgumentException e) {

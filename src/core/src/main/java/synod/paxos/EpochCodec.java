@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Invariant;
 
 /**
  * Encodes an {@link Epoch}, as the log and the state hold it.

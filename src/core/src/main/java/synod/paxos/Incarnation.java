@@ -1,6 +1,7 @@
 package synod.paxos;
 
 import java.util.Locale;
+import synod.base.Invariant;
 
 /**
  * One process of a replica on one data directory. A directory that was wiped and made again has

@@ -2,6 +2,7 @@ package synod.paxos;
 
 import java.util.ArrayList;
 import java.util.List;
+import synod.base.Invariant;
 
 /**
  * An incarnation, and the earlier ones of its directory. Each begins with everything that the one

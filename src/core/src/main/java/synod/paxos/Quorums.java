@@ -1,6 +1,7 @@
 package synod.paxos;
 
 import java.util.Set;
+import synod.base.Invariant;
 
 /**
  * How many of the configured replicas make a quorum in each phase. Every phase-1 quorum meets every

@@ -2,6 +2,7 @@ package synod.paxos;
 
 import java.util.Collection;
 import java.util.stream.Collectors;
+import synod.base.Invariant;
 
 /**
  * The configured number of a replica, 1 or more. 0 stands for none, in {@link Ballot#NONE} only.

@@ -6,7 +6,8 @@ import synod.base.Level;
 
 /**
  * The place of a batch in a run: the consecutive slots that one ballot has stamped, from its own
- * no-op on. {@link LogTime} counts the time of a batch only within an unbroken run.
+ * no-op on. {@link synod.paxos.time.LogTime} counts the time of a batch only within an unbroken
+ * run.
  *
  * @param stamper the ballot that has stamped the batch. A leader that adopts it leaves that alone
  * @param opens whether the batch is the first of the run

@@ -1,5 +1,7 @@
 package synod.paxos;
 
+import synod.base.Invariant;
+
 /**
  * Identifies a snapshot: the whole state at one slot, as bytes. Two snapshots with the same
  * identity are equal byte for byte.

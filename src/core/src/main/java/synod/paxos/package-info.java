@@ -2,13 +2,14 @@
  * Multi-Paxos: the protocol, without network, disk, threads or clocks.
  *
  * <p>Three roles agree on one batch of commands for each slot of a log. The {@link
- * synod.paxos.Proposer} makes ballots and proposes, the {@link synod.paxos.Acceptor} promises and
- * accepts, and the {@link synod.paxos.Learner} applies what a quorum has accepted. {@link
- * synod.paxos.Message} shows the message flow. The surroundings are interfaces: {@link
- * synod.paxos.Journal}, {@link synod.paxos.StateMachine} and {@link synod.paxos.Network}.
+ * synod.paxos.proposer.Proposer} makes ballots and proposes, the {@link
+ * synod.paxos.acceptor.Acceptor} promises and accepts, and the {@link synod.paxos.learner.Learner}
+ * applies what a quorum has accepted. {@link synod.paxos.Message} shows the message flow. The
+ * surroundings are interfaces: {@link synod.paxos.Journal}, {@link
+ * synod.paxos.learner.StateMachine} and {@link synod.paxos.Network}.
  *
- * <p>The log also carries a time, by which keys end. {@link synod.paxos.LogTime} has the proof that
- * it never runs ahead.
+ * <p>The log also carries a time, by which keys end. {@link synod.paxos.time.LogTime} has the proof
+ * that it never runs ahead.
  *
  * <p>Three sub-packages extend the roles; this package does not know them. {@code admission} keeps
  * an acceptor from voting on a disk that may have forgotten its past. {@code catchup} brings a

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import synod.paxos.Ballot;
-import synod.paxos.BusyReplicas;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
-import synod.paxos.LogClock;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.paxos.proposer.BusyReplicas;
+import synod.paxos.time.LogClock;
 
 /**
  * Knows the leader, and holds an {@link Election} when there is none.

@@ -1,6 +1,6 @@
 package synod.ring;
 
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 
 /** All durations of the election, in ms. */
 public record ElectorSettings(Detection detection, Lap lap, Backoff backoff) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import synod.paxos.Event;
 import synod.paxos.Event.ClockState;
-import synod.paxos.LogClock;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.LogClock;
+import synod.paxos.time.TimeOfDay;
 
 /**
  * Compares the wall clocks of the voters that answer pings. If those of a majority agree, this

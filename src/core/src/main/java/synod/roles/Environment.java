@@ -3,13 +3,13 @@ package synod.roles;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import synod.base.Levels;
-import synod.paxos.BusyReplicas;
 import synod.paxos.Epoch;
 import synod.paxos.JournalView;
-import synod.paxos.LogClock;
 import synod.paxos.ReplicaId;
-import synod.paxos.StateMachine;
+import synod.paxos.learner.StateMachine;
 import synod.paxos.lease.ReadLease;
+import synod.paxos.proposer.BusyReplicas;
+import synod.paxos.time.LogClock;
 
 /** The parts of a replica that outlive its roles. Each new incarnation of a role asks again. */
 public interface Environment {

@@ -1,8 +1,8 @@
 package synod.roles;
 
 import synod.gateway.Gateway;
-import synod.paxos.Learner;
-import synod.paxos.ProposerSettings;
+import synod.paxos.learner.Learner;
+import synod.paxos.proposer.ProposerSettings;
 import synod.ring.ElectorSettings;
 import synod.store.log.Command.SessionRequest;
 

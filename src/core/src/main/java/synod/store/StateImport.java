@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import synod.base.Bytes;
 import synod.commands.Lifetime;
 import synod.paxos.Batch;
-import synod.paxos.Snapshots;
+import synod.paxos.learner.Snapshots;
 import synod.store.sessions.ClientSession;
 import synod.store.tables.ByteReader;
 import synod.store.tables.ByteWriter;

@@ -1,7 +1,7 @@
 package synod.store;
 
 import java.util.Optional;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 import synod.store.members.StoredEpoch;
 import synod.store.members.StoredSubscribers;
 import synod.store.sessions.ExactlyOnce;

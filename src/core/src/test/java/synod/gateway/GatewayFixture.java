@@ -16,7 +16,7 @@ import synod.paxos.Incarnation;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Verdict;
+import synod.paxos.acceptor.admission.StateComparison.Verdict;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;

@@ -25,7 +25,7 @@ import synod.paxos.Incarnation;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Verdict;
+import synod.paxos.acceptor.admission.StateComparison.Verdict;
 
 /** An operator asks replica 4 for a change. The members are 1, 2 and 4, and 5 is a newcomer. */
 class MemberChangeTest extends GatewayFixture {

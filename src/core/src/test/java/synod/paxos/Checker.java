@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import synod.base.Invariant;
 
 /**
  * Watches a cluster and fails at the first step that breaks an invariant: agreement (I1), one batch

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import synod.paxos.ProposerSettings.Sizes;
-import synod.paxos.ProposerSettings.Timing;
+import synod.paxos.proposer.ProposerSettings;
+import synod.paxos.proposer.ProposerSettings.Sizes;
+import synod.paxos.proposer.ProposerSettings.Timing;
 
 /**
  * Processes, a clock, and a network that is driven message by message: a message stays in {@link

@@ -7,9 +7,11 @@ import static synod.paxos.Probe.batch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.fixtures.Samples;
-import synod.paxos.ProposerSettings.Sizes;
-import synod.paxos.ProposerSettings.Timing;
-import synod.paxos.admission.AdmittedAcceptor;
+import synod.paxos.acceptor.admission.AdmittedAcceptor;
+import synod.paxos.proposer.Proposer;
+import synod.paxos.proposer.ProposerSettings;
+import synod.paxos.proposer.ProposerSettings.Sizes;
+import synod.paxos.proposer.ProposerSettings.Timing;
 
 /** Logs, metrics and the live view read one stream of events. */
 class EventsTest {

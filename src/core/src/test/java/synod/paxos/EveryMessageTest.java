@@ -15,10 +15,13 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.fixtures.Clocks;
 import synod.fixtures.Samples;
-import synod.paxos.ProposerSettings.Sizes;
-import synod.paxos.admission.AdmittedAcceptor;
-import synod.paxos.catchup.CatchUpLearner;
+import synod.paxos.acceptor.admission.AdmittedAcceptor;
+import synod.paxos.learner.Learner;
+import synod.paxos.learner.catchup.CatchUpLearner;
 import synod.paxos.lease.LeaseGrants;
+import synod.paxos.proposer.Proposer;
+import synod.paxos.proposer.ProposerSettings;
+import synod.paxos.proposer.ProposerSettings.Sizes;
 
 /** Every message to a role has an effect on that role. */
 class EveryMessageTest {
@@ -154,7 +157,7 @@ class EveryMessageTest {
 
   /**
    * Mean something only to an acceptor that may not answer yet ({@code AcceptorAdmissionTest}), to
-   * a leader with a distant quorum ({@link DistantQuorumTest}), or once time has passed ({@code
+   * a leader with a distant quorum ({@code DistantQuorumTest}), or once time has passed ({@code
    * LeaseGrantsTest}).
    */
   private static final List<Class<?>> ELSEWHERE =

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import synod.base.Invariant;
 
 class IncarnationHistoryTest {
   private static Incarnation incarnation(long incarnation) {

@@ -6,8 +6,12 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import synod.fixtures.Clocks;
 import synod.fixtures.Samples;
-import synod.paxos.admission.AdmittedAcceptor;
-import synod.paxos.catchup.CatchUpLearner;
+import synod.paxos.acceptor.admission.AdmittedAcceptor;
+import synod.paxos.learner.Learner;
+import synod.paxos.learner.catchup.CatchUpLearner;
+import synod.paxos.proposer.Proposer;
+import synod.paxos.proposer.ProposerSettings;
+import synod.paxos.time.LogClock;
 
 /**
  * One replica's process: a disk, which outlives crashes, and the roles of the present incarnation

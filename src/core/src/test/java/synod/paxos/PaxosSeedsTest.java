@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.paxos.Node.RoleKind;
-import synod.paxos.ProposerSettings.Sizes;
+import synod.paxos.proposer.ProposerSettings.Sizes;
 
 /**
  * Random runs: first everything breaks, then a quorum is healed, and it must make progress (I14)

@@ -7,6 +7,8 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.fixtures.Clocks;
 import synod.memory.MemoryJournal;
+import synod.paxos.time.LogClock;
+import synod.paxos.time.LogTime;
 
 /** A replica's outbox and journal, and everything that a role has sent through them. */
 public final class Probe {

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Invariant;
 
 class QuorumsTest {
   /** Every set of replicas against every other: sizes tell exactly whether all quorums meet. */

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import synod.base.Invariant;
 import synod.base.Level;
 import synod.fixtures.Batches;
 import synod.memory.MemorySnapshots;
+import synod.paxos.learner.StateMachine;
+import synod.paxos.time.LogTime;
 
 /** A state machine that remembers the applied batches. */
 public final class RecordingMachine implements StateMachine {

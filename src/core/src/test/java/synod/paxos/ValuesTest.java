@@ -14,8 +14,10 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.base.Bytes;
-import synod.paxos.ProposerSettings.Sizes;
-import synod.paxos.ProposerSettings.Timing;
+import synod.base.Invariant;
+import synod.paxos.proposer.ProposerSettings;
+import synod.paxos.proposer.ProposerSettings.Sizes;
+import synod.paxos.proposer.ProposerSettings.Timing;
 
 /** The limits of the protocol's values, and their text. */
 class ValuesTest {

@@ -11,7 +11,7 @@ import synod.paxos.Message;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.TimeOfDay;
 
 /** Base of the tests of one elector, that of replica 2 of three. */
 abstract class ElectorFixture {

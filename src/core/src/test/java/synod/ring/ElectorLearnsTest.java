@@ -14,7 +14,7 @@ import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.ReplicaId;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.TimeOfDay;
 
 /** An elector learns rounds, reachability and the leader from messages. */
 class ElectorLearnsTest extends ElectorFixture {

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.paxos.Ballot;
-import synod.paxos.BusyReplicas;
 import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.paxos.TimeOfDay;
+import synod.paxos.proposer.BusyReplicas;
+import synod.paxos.time.TimeOfDay;
 
 /** The elector of replica 2 of three. */
 class ElectorTest extends ElectorFixture {

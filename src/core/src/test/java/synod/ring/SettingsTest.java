@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.ring.ElectorSettings.Backoff;

@@ -11,11 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.fixtures.Clocks;
 import synod.paxos.Event;
-import synod.paxos.LogClock;
 import synod.paxos.Outbox;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.LogClock;
+import synod.paxos.time.TimeOfDay;
 
 class WallClocksTest {
   private static final long DAY = 1_800_000_000_000L;

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import synod.base.Level;
 import synod.paxos.Batch;
-import synod.paxos.Snapshots;
+import synod.paxos.learner.Snapshots;
 import synod.store.log.Command;
 import synod.store.tables.Tables;
 

@@ -1,7 +1,7 @@
 package synod.store;
 
 import synod.memory.MemoryState;
-import synod.paxos.Snapshots;
+import synod.paxos.learner.Snapshots;
 
 class MemorySnapshotsTest extends SnapshotsContractTest {
   private final MemoryState maker = new MemoryState();

@@ -17,9 +17,9 @@ import synod.base.TextInput;
 import synod.base.UserText;
 import synod.paxos.Epoch;
 import synod.paxos.Members;
-import synod.paxos.ProposerSettings;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.ProposerSettings;
 import synod.store.log.Command.SessionRequest;
 
 /**

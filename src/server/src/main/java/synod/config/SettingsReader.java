@@ -34,9 +34,9 @@ import synod.config.Settings.Sessions;
 import synod.config.Settings.Store;
 import synod.config.Settings.Supervision;
 import synod.paxos.Epoch;
-import synod.paxos.ProposerSettings;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.ProposerSettings;
 
 /** Reads {@link Settings} from one file. It reads on after a problem, to report all at once. */
 final class SettingsReader {

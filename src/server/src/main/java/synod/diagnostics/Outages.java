@@ -8,9 +8,9 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import synod.paxos.BusyReplicas;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.BusyReplicas;
 
 /**
  * Reports to the log when another replica, the disk, or this process itself does not respond. It

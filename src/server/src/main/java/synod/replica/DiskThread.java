@@ -17,7 +17,7 @@ import synod.base.StoreException;
 import synod.config.Settings;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Divergence;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.storage.Backups;
 import synod.storage.DataDirectory;
 import synod.storage.OtherFiles;

@@ -3,9 +3,9 @@ package synod.replica;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import synod.paxos.BusyReplicas;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.BusyReplicas;
 
 /**
  * Knows which replicas apply a long slot. Each sends a {@link #NOTICE} from within that slot, and

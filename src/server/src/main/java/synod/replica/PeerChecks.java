@@ -18,10 +18,10 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.ClusterId;
-import synod.paxos.admission.StartingState;
-import synod.paxos.admission.StateComparison;
-import synod.paxos.admission.StateComparison.Divergence;
+import synod.paxos.acceptor.admission.ClusterId;
+import synod.paxos.acceptor.admission.StartingState;
+import synod.paxos.acceptor.admission.StateComparison;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.ring.ClockRates;
 import synod.store.KvStateMachine;
 

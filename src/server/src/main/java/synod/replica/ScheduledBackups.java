@@ -7,7 +7,7 @@ import synod.backup.writer.Schedule;
 import synod.backup.writer.Source;
 import synod.config.Settings;
 import synod.paxos.JournalView;
-import synod.paxos.LogClock;
+import synod.paxos.time.LogClock;
 import synod.storage.Backups;
 import synod.store.KvStateMachine;
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.base.UserText;
-import synod.paxos.Snapshots;
+import synod.paxos.learner.Snapshots;
 import synod.storage.DurableFiles.From;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;

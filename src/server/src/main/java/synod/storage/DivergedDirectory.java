@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Divergence;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
 
 /**
  * Marks a data directory whose state differs from those of the other replicas, and makes room for a

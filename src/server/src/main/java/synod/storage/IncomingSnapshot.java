@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import synod.base.Bytes;
 import synod.paxos.Snapshot;
-import synod.paxos.Snapshots.Stage;
+import synod.paxos.learner.Snapshots.Stage;
 import synod.store.tables.MalformedException;
 
 /**

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import synod.base.StoreException;
 import synod.paxos.Batch;
-import synod.paxos.StateMachine;
+import synod.paxos.learner.StateMachine;
 import synod.storage.DurableFiles.CloseStack;
 import synod.storage.RecordGroup.BatchLocation;
 import synod.storage.RecordGroup.Header;

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import synod.base.Invariant;
 import synod.paxos.Ballot;
 import synod.paxos.Incarnation;
-import synod.paxos.Invariant;
 import synod.paxos.ReplicaId;
 
 /**

@@ -13,7 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 
 /**
  * The thread that runs the sockets of a replica, and all roles that never wait for a disk. A

@@ -38,8 +38,8 @@ record Greeting(Sender sender, ReplicaId to, long connection) {
 
   /**
    * Increase it with a change of the protocol, or of constants that all replicas must share, such
-   * as {@link synod.paxos.ProposerSettings#MOST_OPEN}, if no {@link synod.base.Level} covers it.
-   * Replicas with different numbers cannot work together.
+   * as {@link synod.paxos.proposer.ProposerSettings#MOST_OPEN}, if no {@link synod.base.Level}
+   * covers it. Replicas with different numbers cannot work together.
    */
   private static final int VERSION = 10;
 

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import synod.paxos.BusyReplicas;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.BusyReplicas;
 
 /** An outage has two lines in the log: after one second, and at its end. */
 class OutagesTest {

@@ -12,7 +12,7 @@ import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Acceptance;
 import synod.paxos.DiskStatus;
-import synod.paxos.Snapshots;
+import synod.paxos.learner.Snapshots;
 import synod.storage.DamagedDirectoryTest.Damage;
 import synod.storage.FullDirectory.Contents;
 import synod.store.KvStateMachine;

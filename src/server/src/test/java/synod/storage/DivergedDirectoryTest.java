@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Divergence;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
 
 /** A directory whose state is wrong or gone never continues alone. */
 class DivergedDirectoryTest {

@@ -16,7 +16,7 @@ import synod.paxos.Incarnation;
 import synod.paxos.Journal;
 import synod.paxos.ReplicaId;
 import synod.paxos.Snapshot;
-import synod.paxos.Snapshots;
+import synod.paxos.learner.Snapshots;
 import synod.store.KvStateMachine;
 import synod.store.Transfers;
 import synod.store.tables.StateSummary;

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
+import synod.base.Invariant;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.DiskStatus;
 import synod.paxos.Incarnation;
-import synod.paxos.Invariant;
 import synod.paxos.Journal;
 import synod.paxos.ReplicaId;
 

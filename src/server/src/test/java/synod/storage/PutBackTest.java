@@ -26,7 +26,7 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.AdmittedAcceptor;
+import synod.paxos.acceptor.admission.AdmittedAcceptor;
 
 /**
  * Puts back old copies of a data directory. Replica 3 of five has a real directory. The four others

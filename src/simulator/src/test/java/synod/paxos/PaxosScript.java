@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.base.Invariant;
 import synod.paxos.Node.RoleKind;
-import synod.paxos.ProposerSettings.Sizes;
+import synod.paxos.proposer.ProposerSettings.Sizes;
 
 /**
  * Runs the scripts of the protocol. Replicas are numbers, and a message has the name of its class.

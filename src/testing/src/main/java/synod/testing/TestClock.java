@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
-import synod.paxos.LogClock;
+import synod.paxos.time.LogClock;
 
 /**
  * The time of day in a store, which a test moves forward, and the time that passes for its

@@ -5,11 +5,11 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import synod.paxos.Ballot;
 import synod.paxos.Lease;
-import synod.paxos.LogClock;
 import synod.paxos.Members;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.time.LogClock;
 
 /**
  * The lease of one incarnation of a proposer.

@@ -2,7 +2,7 @@ package synod.paxos.lease;
 
 import synod.paxos.Ballot;
 import synod.paxos.Lease;
-import synod.paxos.LogClock;
+import synod.paxos.time.LogClock;
 
 /**
  * The leases that one incarnation of an acceptor has granted. Nothing of it is on disk.

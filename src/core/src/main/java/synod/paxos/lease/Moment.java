@@ -1,6 +1,6 @@
 package synod.paxos.lease;
 
-import synod.paxos.LogClock;
+import synod.paxos.time.LogClock;
 
 /**
  * A moment by both clocks of a machine, in ms. The monotonic clock decides about a lease. But it

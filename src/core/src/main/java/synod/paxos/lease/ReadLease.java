@@ -3,7 +3,7 @@ package synod.paxos.lease;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import synod.paxos.LogClock;
+import synod.paxos.time.LogClock;
 
 /**
  * The lease of this replica, for the readers of its state. It belongs to the process: each

@@ -17,7 +17,7 @@ import synod.commands.legacy.ByLevel;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.paxos.Batch;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.TimeOfDay;
 import synod.store.legacy.StagingCharges;
 import synod.store.tables.LastTime;
 import synod.store.tables.LimitExceeded;

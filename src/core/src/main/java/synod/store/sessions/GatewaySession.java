@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.Command;
 import synod.store.log.SessionId;

@@ -1,7 +1,7 @@
 package synod.store.tables;
 
 import synod.base.Bytes;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 
 /** Fills an array of a known size. {@link ByteSink.Counter} finds the size without a copy. */
 public final class ByteWriter implements ByteSink {

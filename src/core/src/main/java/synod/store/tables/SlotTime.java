@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.paxos.Batch;
-import synod.paxos.LogTime;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.LogTime;
+import synod.paxos.time.TimeOfDay;
 
 /**
  * The time as the commands of a slot see it, or a read after that slot.

@@ -7,8 +7,8 @@ import synod.base.Level;
 import synod.base.Rules;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
-import synod.paxos.LogTime;
 import synod.paxos.ReplicaId;
+import synod.paxos.time.LogTime;
 
 /**
  * A summary of the state at one slot. Two replicas have equal summaries at equal slots (invariants

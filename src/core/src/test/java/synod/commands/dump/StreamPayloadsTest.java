@@ -28,7 +28,7 @@ import synod.commands.stream.EntryId;
 import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamValue.Past;
 import synod.paxos.Batch;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.TimeOfDay;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
 

@@ -18,15 +18,15 @@ import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
-import synod.paxos.LogClock;
 import synod.paxos.Members;
 import synod.paxos.Message;
 import synod.paxos.Probe;
-import synod.paxos.Proposer;
-import synod.paxos.ProposerSettings;
-import synod.paxos.ProposerSettings.Sizes;
-import synod.paxos.ProposerSettings.Timing;
 import synod.paxos.Quorums;
+import synod.paxos.proposer.Proposer;
+import synod.paxos.proposer.ProposerSettings;
+import synod.paxos.proposer.ProposerSettings.Sizes;
+import synod.paxos.proposer.ProposerSettings.Timing;
+import synod.paxos.time.LogClock;
 
 /** A proposer in an epoch with leases. It gets no ticks unless a test says so. */
 class LeaderLeaseTest {

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import synod.paxos.Acceptor;
 import synod.paxos.Ballot;
 import synod.paxos.Message;
 import synod.paxos.Probe;
+import synod.paxos.acceptor.Acceptor;
 
 /** An acceptor in an epoch with leases. Its ticks all carry the time 0: only its clock counts. */
 class LeaseGrantsTest {

@@ -1,6 +1,6 @@
 package synod.paxos.lease;
 
-import synod.paxos.LogClock;
+import synod.paxos.time.LogClock;
 
 /** The two clocks of a machine, which move only when a test says so. */
 final class SetClock implements LogClock.Source {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 
 /** The writer checks the announced size, and the reader checks every length. */
 class ByteWriterTest {

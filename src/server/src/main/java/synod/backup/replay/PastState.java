@@ -17,7 +17,7 @@ import synod.backup.replay.NotRestorable.Reason;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Batch;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.TimeOfDay;
 import synod.storage.BackupReader;
 import synod.store.HeapTooSmall;
 import synod.store.KvStateMachine;

@@ -13,8 +13,8 @@ import synod.backup.ChosenSlot;
 import synod.backup.LogBlock;
 import synod.backup.LogWriter;
 import synod.paxos.Batch;
-import synod.paxos.LogTime;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.LogTime;
+import synod.paxos.time.TimeOfDay;
 import synod.storage.DurableFiles;
 import synod.store.tables.StateSummary;
 

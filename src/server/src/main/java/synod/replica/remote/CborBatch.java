@@ -6,9 +6,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.base.Invariant;
 import synod.base.Level;
 import synod.paxos.Batch;
-import synod.paxos.Invariant;
 import synod.paxos.Run;
 
 /**

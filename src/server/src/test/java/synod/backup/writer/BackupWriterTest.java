@@ -47,7 +47,7 @@ import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.paxos.Run;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.TimeOfDay;
 import synod.storage.BackupReader;
 import synod.storage.FileKind;
 import synod.store.KvStateMachine;

@@ -16,13 +16,13 @@ import synod.fixtures.Clocks;
 import synod.fixtures.Samples;
 import synod.paxos.Envelope;
 import synod.paxos.Input;
-import synod.paxos.Learner;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
-import synod.paxos.Proposer;
 import synod.paxos.Role;
-import synod.paxos.admission.AdmittedAcceptor;
-import synod.paxos.catchup.CatchUpLearner;
+import synod.paxos.acceptor.admission.AdmittedAcceptor;
+import synod.paxos.learner.Learner;
+import synod.paxos.learner.catchup.CatchUpLearner;
+import synod.paxos.proposer.Proposer;
 
 /** An actor reference survives a crash of its role at every type of message. */
 class RoleActorCrashTest extends RoleActorFixture {

@@ -22,13 +22,13 @@ import synod.paxos.Batch;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
 import synod.paxos.Input;
-import synod.paxos.Learner;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
-import synod.paxos.Proposer;
 import synod.paxos.Role;
-import synod.paxos.admission.AdmittedAcceptor;
-import synod.paxos.catchup.CatchUpLearner;
+import synod.paxos.acceptor.admission.AdmittedAcceptor;
+import synod.paxos.learner.Learner;
+import synod.paxos.learner.catchup.CatchUpLearner;
+import synod.paxos.proposer.Proposer;
 
 /** The actor of a role: syncs, restarts, and the failures after which it does not restart. */
 class RoleActorTest extends RoleActorFixture {

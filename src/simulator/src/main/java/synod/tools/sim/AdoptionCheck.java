@@ -7,10 +7,10 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import synod.base.Invariant;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
-import synod.paxos.Invariant;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import synod.base.Bytes;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 import synod.paxos.ReplicaId;
 import synod.store.StoreReader;
 import synod.store.caches.ReadReporter;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import synod.base.Invariant;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
-import synod.paxos.Invariant;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 

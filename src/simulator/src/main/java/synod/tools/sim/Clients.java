@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 import synod.store.log.Command.SessionRequest;
 import synod.tools.check.Checker;
 import synod.tools.check.KeyValues;

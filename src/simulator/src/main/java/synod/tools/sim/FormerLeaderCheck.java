@@ -2,10 +2,10 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.TreeMap;
+import synod.base.Invariant;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
-import synod.paxos.Invariant;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.store.log.Outcome;

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import synod.base.Invariant;
 import synod.base.Level;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
-import synod.paxos.Invariant;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 

@@ -7,10 +7,10 @@ import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.ClusterId;
-import synod.paxos.admission.StartingState;
-import synod.paxos.admission.StateComparison;
-import synod.paxos.admission.StateComparison.Divergence;
+import synod.paxos.acceptor.admission.ClusterId;
+import synod.paxos.acceptor.admission.StartingState;
+import synod.paxos.acceptor.admission.StateComparison;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.store.tables.StateSummary;
 import synod.tools.sim.Storage.Identity;
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import synod.base.Invariant;
 import synod.paxos.Event;
-import synod.paxos.Invariant;
 
 /** Runs a {@link Script}: first its faults, and then the {@link LivenessCheck}. */
 final class Run {

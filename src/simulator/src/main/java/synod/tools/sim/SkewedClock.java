@@ -1,7 +1,7 @@
 package synod.tools.sim;
 
 import java.util.SplittableRandom;
-import synod.paxos.LogClock;
+import synod.paxos.time.LogClock;
 
 /**
  * The clocks of one machine. The monotonic clock has its own start and its own rate, and can jump.

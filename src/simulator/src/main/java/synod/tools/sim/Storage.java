@@ -9,7 +9,7 @@ import synod.paxos.DiskStatus;
 import synod.paxos.Incarnation;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Divergence;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.store.tables.Tables;
 
 /** The disk of a replica with its journal and its state, and the faults that spoil the disk. */

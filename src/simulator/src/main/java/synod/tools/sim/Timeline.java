@@ -1,7 +1,7 @@
 package synod.tools.sim;
 
 import java.util.PriorityQueue;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 
 /**
  * Virtual time, in microseconds, and the events that are planned. Events of the same moment happen

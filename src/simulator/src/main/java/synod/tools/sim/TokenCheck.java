@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
+import synod.base.Invariant;
 import synod.commands.Database;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
-import synod.paxos.Invariant;
 
 /**
  * I26: the fencing token of a key in a database never falls, and another value has a greater one.

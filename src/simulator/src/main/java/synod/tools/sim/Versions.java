@@ -2,12 +2,12 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.SplittableRandom;
+import synod.base.Invariant;
 import synod.base.Level;
 import synod.base.Levels;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
-import synod.paxos.Invariant;
 import synod.paxos.Message;
 
 /**

@@ -3,8 +3,8 @@ package synod.tools.sim;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import synod.base.Invariant;
 import synod.commands.Reply;
-import synod.paxos.Invariant;
 import synod.store.log.Command.CallLimits;
 import synod.waiting.WaitingClient;
 

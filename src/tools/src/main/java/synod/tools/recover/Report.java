@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import synod.backup.Verification;
 import synod.base.StoreException;
 import synod.paxos.ReplicaId;
-import synod.paxos.TimeOfDay;
+import synod.paxos.time.TimeOfDay;
 import synod.storage.Recovery;
 import synod.store.tables.StateSummary;
 

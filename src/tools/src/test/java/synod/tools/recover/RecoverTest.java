@@ -39,7 +39,7 @@ import synod.paxos.DiskStatus;
 import synod.paxos.Epoch;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.paxos.admission.StateComparison.Divergence;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.storage.DataDirectory;
 import synod.store.Transfers;
 import synod.tools.offline.RunningReplicas;

@@ -11,21 +11,21 @@ import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
 import synod.paxos.Journal;
-import synod.paxos.Learner;
-import synod.paxos.LogClock;
-import synod.paxos.LogTime;
 import synod.paxos.Message;
 import synod.paxos.Network;
 import synod.paxos.Outbox;
-import synod.paxos.Proposer;
-import synod.paxos.ProposerSettings;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.paxos.Snapshots;
-import synod.paxos.StateMachine;
-import synod.paxos.TimeOfDay;
-import synod.paxos.admission.AdmittedAcceptor;
-import synod.paxos.catchup.CatchUpLearner;
+import synod.paxos.acceptor.admission.AdmittedAcceptor;
+import synod.paxos.learner.Learner;
+import synod.paxos.learner.Snapshots;
+import synod.paxos.learner.StateMachine;
+import synod.paxos.learner.catchup.CatchUpLearner;
+import synod.paxos.proposer.Proposer;
+import synod.paxos.proposer.ProposerSettings;
+import synod.paxos.time.LogClock;
+import synod.paxos.time.LogTime;
+import synod.paxos.time.TimeOfDay;
 
 /**
  * The Paxos roles of all replicas, and one queue of what they say to each other. No disk, no codec,

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import synod.paxos.Invariant;
+import synod.base.Invariant;
 import synod.tools.sim.twophase.Message.Transaction;
 import synod.tools.sim.twophase.Site.LogRecord;
 

@@ -1,0 +1,211 @@
+package synod.paxos.acceptor.admission;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import synod.paxos.Ballot;
+import synod.paxos.DiskStatus;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.Message;
+import synod.paxos.Message.Opinion;
+import synod.paxos.ReplicaId;
+
+/**
+ * The number of one history of the log: the hash of its first slot, or a number from a restore. All
+ * envelopes between replicas carry it, and a replica ignores those with another number. Once known,
+ * it never changes.
+ *
+ * <p><b>I22: replicas with the same id have the same history.</b> A replica without an id may be
+ * about to begin a history of its own, so a message alone does not give it one. It takes the id
+ *
+ * <ol>
+ *   <li>from the first slot, when it applies that slot;
+ *   <li>from a replica that trusts its disk ({@link AcceptorAdmission}): both have been members
+ *       since the bootstrap;
+ *   <li>from a leader, if its own acceptor does not vote;
+ *   <li>from any replica, if it is a newcomer. A replica becomes one for good when it hears of a
+ *       later epoch: its cluster exists already.
+ * </ol>
+ *
+ * <p>Until then it hears from a replica with an id only the opinion of that replica on this disk.
+ *
+ * <p>{@link #hear} and {@link #firstSlotApplied} run on the thread of the learner, so that no slot
+ * is applied between a decision and its effect. Any thread may call the other methods.
+ */
+public final class ClusterId {
+  /** Replicas ping each other all the time. One that was silent for so long is down. */
+  private static final long EXPIRY_MS = 3_000;
+
+  /** Says nothing but the id in its envelope. */
+  static final Message ANSWER = new Message.Chosen(Ballot.NONE, 0);
+
+  private final Host host;
+  private final Set<ReplicaId> trusting = new TreeSet<>();
+  private final Map<ReplicaId, Stranger> strangers = new TreeMap<>();
+  private volatile boolean hasStrangers;
+  private volatile long number;
+
+  /** Whether the id is the hash of a first slot that this process has applied. */
+  private boolean isOfFirstSlot;
+
+  /** Whether the disk is about to record that this replica is a newcomer. */
+  private boolean isJoining;
+
+  /** The replica of which this is the id. */
+  public interface Host {
+    Epoch epoch();
+
+    DiskStatus diskStatus();
+
+    /** Writes the id to the disk, in the background. */
+    void store(long id);
+
+    /**
+     * The replica leaves the first epoch at once, and only learns until the log names it. {@code
+     * stored} runs when this and the id are durable.
+     */
+    void join(long id, Runnable stored);
+  }
+
+  /**
+   * A replica whose messages are ignored.
+   *
+   * @param epoch the number of the epoch in which it is
+   * @param since when the first of them came, in ms
+   * @param last when the last one came
+   */
+  public record Stranger(ReplicaId replica, long cluster, int epoch, long since, long last) {}
+
+  /** {@code number}: 0 if it is not known yet. */
+  public ClusterId(long number, Host host) {
+    this.number = number;
+    this.host = host;
+  }
+
+  /** 0 if it is not known yet. */
+  public long number() {
+    return number;
+  }
+
+  /** {@code chain}: the hash of that slot. It has no effect if the id is known already. */
+  public synchronized void firstSlotApplied(long chain) {
+    if (number == 0) {
+      adopt(chain);
+    }
+    isOfFirstSlot = number == chain;
+  }
+
+  /** Learns from a message of another replica, and returns whether it {@link #admits} it. */
+  public boolean hear(Envelope<?> envelope, long now) {
+    if (number == 0 || envelope.cluster() != number || hasStrangers) {
+      consider(envelope, now);
+    }
+    return admits(envelope);
+  }
+
+  /** Whether a role may hear this message of another replica. */
+  public boolean admits(Envelope<?> envelope) {
+    long own = number;
+    if (envelope.cluster() == own) {
+      return true;
+    }
+    Message message = envelope.message();
+    // A leader without an id may propose the first slot of another history.
+    return own == 0
+        ? message instanceof Message.Met
+        : envelope.cluster() == 0 && !(message instanceof Message.Accept);
+  }
+
+  private synchronized void consider(Envelope<?> envelope, long now) {
+    if (number == 0 && !isJoining) {
+      decide(envelope);
+    }
+    ReplicaId from = envelope.from();
+    long cluster = envelope.cluster();
+    strangers.values().removeIf(stranger -> now - stranger.last() >= EXPIRY_MS);
+    Stranger before = strangers.remove(from);
+    if (cluster != 0 && cluster != number) {
+      long since = before != null && before.cluster() == cluster ? before.since() : now;
+      strangers.put(
+          from, new Stranger(from, cluster, Epoch.numberIn(envelope.members()), since, now));
+    }
+    hasStrangers = !strangers.isEmpty();
+  }
+
+  private void decide(Envelope<?> envelope) {
+    Epoch epoch = host.epoch();
+    boolean isPeer = envelope.members() == epoch.mark();
+    if (isPeer && envelope.message() instanceof Message.Met met) {
+      remember(envelope.from(), met.opinion());
+    }
+    long id = envelope.cluster();
+    if (id == 0) {
+      return;
+    }
+    if (epoch.number() != 0 || (isPeer && knowsThisReplica(envelope))) {
+      adopt(id);
+    } else if (Epoch.numberIn(envelope.members()) > 0) {
+      isJoining = true;
+      // A replica that had learned slots and then forgot that it joins would continue them alone.
+      host.join(id, () -> number = id);
+    }
+  }
+
+  /** An earlier opinion may arrive late, and nobody asks again, so none ends the trust. */
+  private void remember(ReplicaId from, Opinion opinion) {
+    if (opinion == Opinion.TRUSTS || opinion == Opinion.VOUCHES) {
+      trusting.add(from);
+    }
+  }
+
+  private boolean knowsThisReplica(Envelope<?> envelope) {
+    Message message = envelope.message();
+    boolean leads = message instanceof Message.Accept || message instanceof Message.Confirm;
+    return trusting.contains(envelope.from())
+        || (leads && !host.diskStatus().is(DiskStatus.Kind.VOTING));
+  }
+
+  private void adopt(long id) {
+    host.store(id);
+    number = id;
+  }
+
+  /**
+   * Whether this replica has begun a cluster alone, and the message is of an older cluster that
+   * counts on it. It has then most likely lost its disk, and its clients must not see an empty
+   * store. A fetch proves nothing: it also goes to former members.
+   */
+  public synchronized boolean showsWrongGuess(Envelope<?> refused) {
+    Epoch epoch = host.epoch();
+    return isOfFirstSlot
+        && epoch.number() == 0
+        && epoch.members().size() == 1
+        && refused.cluster() != 0
+        && refused.cluster() != number
+        && Epoch.numberIn(refused.members()) > 0
+        && !(refused.message() instanceof Message.Fetch);
+  }
+
+  /**
+   * The answer to a ping of another cluster. It tells the sender the id of this replica, which may
+   * send it nothing else.
+   */
+  public Optional<Envelope<?>> answer(Envelope<?> refused) {
+    Message message = refused.message();
+    boolean isPing = message instanceof Message.Ping || message instanceof Message.CheckedPing;
+    return isPing && number != 0 && refused.cluster() != 0 && refused.cluster() != number
+        ? Optional.of(new Envelope<>(refused.to(), refused.from(), ANSWER))
+        : Optional.empty();
+  }
+
+  /** The replicas of other clusters that send messages, in the order of their ids. */
+  public synchronized List<Stranger> strangers(long now) {
+    return strangers.values().stream()
+        .filter(stranger -> stranger.cluster() != number && now - stranger.last() < EXPIRY_MS)
+        .toList();
+  }
+}

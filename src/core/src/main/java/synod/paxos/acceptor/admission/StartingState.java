@@ -1,0 +1,120 @@
+package synod.paxos.acceptor.admission;
+
+import java.util.List;
+import java.util.Optional;
+import synod.paxos.Ballot;
+import synod.paxos.DiskStatus;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.Incarnation;
+import synod.paxos.Message;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
+
+/**
+ * Distrusts the state that this process has found on its disk. A restore or a copied file may have
+ * put it there, with slots that the cluster has never chosen. If it is ahead of the cluster, no
+ * checksum can be compared, and a peer would take it for the newest state.
+ *
+ * <p><b>I30: no replica takes a state from one peer that the cluster has not chosen.</b>
+ *
+ * <ol>
+ *   <li>A replica that finds another one behind its starting slot asks it for a read index. Only a
+ *       leader answers, and names no slot below one that is chosen. So a lower index proves that
+ *       the state is foreign, and the replica is diverged.
+ *   <li>It gives those slots to no peer until it has a higher index, or has applied a further slot.
+ *       If no leader answers in time, the cluster may need the slots to get one.
+ *   <li>Even then it gives them only if its disk may vote ({@link AcceptorAdmission}). The
+ *       exception is a peer in an earlier epoch, which cannot judge the disk.
+ * </ol>
+ *
+ * <p>Thread-safe.
+ */
+public final class StartingState {
+  /** Several pings, each of which repeats the question. */
+  static final long PATIENCE_MS = 3_000;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Host host;
+  private final long slot;
+
+  /** Differs from the ids of the gateway, and from that of the process before. */
+  private final long readId;
+
+  private volatile boolean isConfirmed;
+  private volatile boolean hasWaited;
+  private volatile long firstHeard = NEVER;
+
+  /** The replica that has started. */
+  public interface Host {
+    Epoch epoch();
+
+    DiskStatus diskStatus();
+
+    long applied();
+
+    /** See {@link StateComparison#stop}. */
+    void stop(Divergence found);
+  }
+
+  /** The host has loaded its state, and applied nothing since. */
+  public StartingState(Incarnation process, Host host) {
+    this.host = host;
+    this.slot = host.applied();
+    this.readId = -process.number();
+    this.isConfirmed = slot == 0;
+  }
+
+  /** What to ask the sender of this message, which is of the same cluster. */
+  public Optional<Envelope<?>> question(Envelope<?> heard) {
+    return heard.message() instanceof Message.CheckedPing ping && ping.slot() < slot && isOpen()
+        ? Optional.of(new Envelope<>(heard.to(), heard.from(), new Message.Read(readId)))
+        : Optional.empty();
+  }
+
+  /** Learns from a message of another replica, and returns whether a role may hear it. */
+  public boolean hear(Envelope<?> envelope, long now) {
+    if (!hasWaited) {
+      firstHeard = Math.min(firstHeard, now);
+      hasWaited = now - firstHeard >= PATIENCE_MS;
+    }
+    Message message = envelope.message();
+    if (message instanceof Message.ReadIndex index) {
+      if (index.id() == readId) {
+        judge(index, envelope);
+      }
+      // The gateway would answer its read from the foreign state.
+      return index.id() != readId && index.slot() >= slot;
+    }
+    return !(message instanceof Message.Fetch fetch) || fetch.from() > slot || mayGive(envelope);
+  }
+
+  private void judge(Message.ReadIndex index, Envelope<?> envelope) {
+    if (index.slot() >= slot) {
+      isConfirmed = true;
+    } else {
+      host.stop(new Divergence(slot, List.of(envelope.from())));
+    }
+  }
+
+  private boolean mayGive(Envelope<?> fetch) {
+    boolean isEarlier = Math.max(0, Epoch.numberIn(fetch.members())) < host.epoch().number();
+    return isBelieved() && (isEarlier || host.diskStatus().is(DiskStatus.Kind.VOTING));
+  }
+
+  /** A peer of an earlier epoch that was told of a foreign slot would wait for it for ever. */
+  public boolean maySend(Envelope<?> envelope) {
+    return !(envelope.message() instanceof Message.Chosen chosen)
+        || !chosen.ballot().equals(Ballot.NONE)
+        || chosen.chosen() == 0
+        || isBelieved();
+  }
+
+  private boolean isBelieved() {
+    return hasWaited || !isOpen();
+  }
+
+  private boolean isOpen() {
+    return !isConfirmed && host.applied() == slot;
+  }
+}

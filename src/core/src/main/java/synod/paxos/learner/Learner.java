@@ -1,0 +1,333 @@
+package synod.paxos.learner;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import synod.base.Invariant;
+import synod.paxos.Acceptance;
+import synod.paxos.Ballot;
+import synod.paxos.Batch;
+import synod.paxos.CommandResult;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.Event;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+import synod.paxos.Quorums;
+import synod.paxos.ReplicaId;
+import synod.paxos.Role;
+import synod.paxos.time.LogClock;
+
+/**
+ * Learns which batch was chosen in each slot, and applies the batches in order.
+ *
+ * <p>A slot is known to be chosen in one of three ways:
+ *
+ * <ul>
+ *   <li>This learner counted a quorum at one ballot. It does so while its own replica leads.
+ *   <li>The leader at ballot b announced a chosen prefix, and the batch that is held here for the
+ *       slot was proposed at the same b.
+ *   <li>A peer that has applied the slot says so.
+ * </ul>
+ *
+ * <ol>
+ *   <li>A batch of another ballot than the announced one proves nothing, and is not applied.
+ *   <li>Slots are applied in order, each once. The applied slot changes together with the state
+ *       (I6).
+ *   <li>After a change of the members it applies only what a peer has applied: another leader may
+ *       have had something accepted there, which is void. The learner of the next epoch goes on.
+ *   <li>It holds at most {@code 4 * window} slots beyond the applied one in memory. The journal and
+ *       the peers hold the rest, and package {@code catchup} fetches it.
+ * </ol>
+ */
+public final class Learner implements Role<Message.ToLearner> {
+  private final StateMachine machine;
+  private final LogClock clock;
+  private final Listener listener;
+  private final AcceptanceCount count;
+
+  private final int epoch;
+
+  /** So many slots beyond the applied one are held in memory. */
+  private final long reach;
+
+  /** Batches that the acceptor here has accepted. */
+  private final TreeMap<Long, Acceptance> journaled = new TreeMap<>();
+
+  /** Batches that other acceptors accept. They are written to the log before they are applied. */
+  private final TreeMap<Long, Acceptance> proposed = new TreeMap<>();
+
+  /** The ballot at which this learner has counted a quorum for a slot. */
+  private final TreeMap<Long, Ballot> counted = new TreeMap<>();
+
+  private Ballot announcedBy = Ballot.NONE;
+  private long announced;
+  private long known;
+
+  private long now;
+  private long announcedAt;
+
+  private boolean waitsForTick;
+
+  /**
+   * The configuration of a learner.
+   *
+   * @param replicas all replicas that can be asked for slots, this one too
+   * @param epoch the number of the {@link Epoch} in which the learner counts and hears leaders
+   * @param window as in {@link synod.paxos.proposer.ProposerSettings.Sizes}
+   * @param fetchMs a learner that has heard no leader for this long asks a peer for missing slots
+   * @param retain the part of the applied log that is kept for peers that were away
+   */
+  public record Settings(
+      List<ReplicaId> replicas,
+      Quorums quorums,
+      int epoch,
+      int window,
+      long fetchMs,
+      Retain retain) {
+    public Settings {
+      replicas = List.copyOf(replicas);
+    }
+
+    /** For the first epoch. */
+    public Settings(
+        List<ReplicaId> replicas, Quorums quorums, int window, long fetchMs, Retain retain) {
+      this(replicas, quorums, 0, window, fetchMs, retain);
+    }
+
+    /**
+     * The log is truncated when it is longer than one of the two; up to a quarter more may stay.
+     *
+     * @param bytes of batches
+     */
+    public record Retain(long slots, long bytes) {
+      public static final Retain ALL = new Retain(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
+    }
+  }
+
+  /** Is told of each slot that is applied. */
+  public interface Listener {
+    void applied(long slot, Batch batch);
+  }
+
+  public Learner(StateMachine machine, LogClock clock, Settings settings, Listener listener) {
+    this.machine = machine;
+    this.clock = clock;
+    this.listener = listener;
+    this.count = new AcceptanceCount(settings.quorums(), settings.window());
+    this.epoch = settings.epoch();
+    this.reach = 4L * settings.window();
+    this.known = machine.applied();
+  }
+
+  /** The last slot that is known to be chosen somewhere, applied here or not. */
+  public long known() {
+    return known;
+  }
+
+  /** When a leader has last announced a chosen prefix, in ms. */
+  public long announcedAt() {
+    return announcedAt;
+  }
+
+  @Override
+  public void start(long time, Outbox out) {
+    now = time;
+    announcedAt = time;
+    tellClock(out);
+    out.emit(new Event.Applied(machine.applied(), 0));
+    if (isOver()) {
+      // The learner before this one has applied the change, and crashed.
+      enterEpoch(out);
+    }
+  }
+
+  /** Whether the log here has led to a later epoch. */
+  private boolean isOver() {
+    return machine.epoch().map(Epoch::number).orElse(0) > epoch;
+  }
+
+  @Override
+  public void tick(long time, Outbox out) {
+    now = time;
+    if (waitsForTick) {
+      waitsForTick = false;
+      applyChosen(out);
+    }
+  }
+
+  @Override
+  public void receive(Envelope<Message.ToLearner> envelope, Outbox out) {
+    Message.ToLearner message = envelope.message();
+    if (message instanceof Message.Accepted accepted) {
+      accepted(envelope.from(), accepted, out);
+    } else if (message instanceof Message.Journaled m) {
+      take(new Acceptance(m.slot(), m.ballot(), m.batch()), journaled, m.chosen(), out);
+    } else if (message instanceof Message.Proposed m) {
+      take(new Acceptance(m.slot(), m.ballot(), m.batch()), proposed, m.chosen(), out);
+    } else if (message instanceof Message.Recalled recalled) {
+      hold(recalled.accepted(), journaled);
+      applyChosen(out);
+    } else if (message instanceof Message.Chosen chosen) {
+      announced(chosen.ballot(), chosen.chosen());
+      applyChosen(out);
+    } else if (message instanceof Message.Learned learned) {
+      learned(learned, out);
+    }
+  }
+
+  // ---------------------------------------------------------------- learning
+
+  private void accepted(ReplicaId acceptor, Message.Accepted accepted, Outbox out) {
+    if (!count.add(acceptor, accepted)) {
+      return;
+    }
+    List<ReplicaId> quorum = count.acceptors(accepted.slot());
+    out.emit(new Event.SlotChosen(accepted.ballot(), accepted.slot(), sorted(quorum)));
+    out.sendSelf(new Message.SlotChosen(accepted.ballot(), accepted.slot(), quorum));
+    if (isWithinReach(accepted.slot())) {
+      hold(counted, accepted.slot(), accepted.ballot());
+      // The leader tells the others first. They then apply a large slot at the same time.
+      Acceptance own = journaled.get(accepted.slot());
+      waitsForTick = own != null && Batch.isLarge(own.batch().commands().size());
+      if (!waitsForTick) {
+        applyChosen(out);
+      }
+    }
+  }
+
+  private static List<ReplicaId> sorted(List<ReplicaId> replicas) {
+    ReplicaId[] array = replicas.toArray(new ReplicaId[0]);
+    Arrays.sort(array);
+    return List.of(array);
+  }
+
+  private void take(Acceptance heard, Map<Long, Acceptance> among, long chosen, Outbox out) {
+    hold(heard, among);
+    announced(heard.ballot(), chosen);
+    applyChosen(out);
+  }
+
+  private void hold(Acceptance heard, Map<Long, Acceptance> among) {
+    if (isWithinReach(heard.slot())) {
+      hold(among, heard.slot(), heard);
+    }
+  }
+
+  private boolean isWithinReach(long slot) {
+    return slot > machine.applied() && slot <= machine.applied() + reach;
+  }
+
+  private <T> void hold(Map<Long, T> slots, long slot, T value) {
+    slots.put(slot, value);
+    Invariant.check(slots.size() <= reach, "%s slots are held in memory", slots.size());
+  }
+
+  /** Of several leaders' announcements the one of the highest ballot counts. */
+  private void announced(Ballot ballot, long chosen) {
+    if (ballot.isAbove(announcedBy)) {
+      announcedBy = ballot;
+      announced = chosen;
+    } else if (ballot.equals(announcedBy)) {
+      announced = Math.max(announced, chosen);
+    }
+    known = Math.max(known, chosen);
+    announcedAt = now;
+  }
+
+  private void learned(Message.Learned learned, Outbox out) {
+    known = Math.max(known, learned.chosen());
+    long slot = learned.from();
+    for (Batch batch : learned.batches()) {
+      if (slot == machine.applied() + 1 && !machine.isLoading()) {
+        learnAndApply(slot, batch, out);
+      }
+      slot++;
+    }
+    applyChosen(out);
+  }
+
+  // ---------------------------------------------------------------- applying
+
+  private void applyChosen(Outbox out) {
+    while (applyNext(out)) {
+      // each pass applies one slot
+    }
+  }
+
+  private boolean applyNext(Outbox out) {
+    if (isOver() || machine.isLoading()) {
+      return false;
+    }
+    long slot = machine.applied() + 1;
+    Acceptance own = journaled.get(slot);
+    if (own != null && isChosen(own)) {
+      apply(slot, own.batch(), out);
+      return true;
+    }
+    Acceptance heard = proposed.get(slot);
+    return heard != null && isChosen(heard) && learnAndApply(slot, heard.batch(), out);
+  }
+
+  /** The log here does not hold the batch yet. Returns false if there is no room for it. */
+  private boolean learnAndApply(long slot, Batch batch, Outbox out) {
+    if (out.isFull()) {
+      return false;
+    }
+    out.learn(slot, batch);
+    apply(slot, batch, out);
+    return true;
+  }
+
+  /**
+   * The leader at ballot b announces slots that it proposed at b. Another ballot may have proposed
+   * another batch in the same slot, and applying that one would end agreement.
+   */
+  private boolean isChosen(Acceptance heard) {
+    return heard.ballot().equals(counted.get(heard.slot()))
+        || (heard.slot() <= announced && heard.ballot().equals(announcedBy));
+  }
+
+  private void apply(long slot, Batch batch, Outbox out) {
+    out.apply(slot);
+    List<CommandResult> results = machine.apply(slot, batch);
+    listener.applied(slot, batch);
+    passed(slot, results, out);
+    if (batch.endsEpoch()) {
+      enterEpoch(out);
+    }
+  }
+
+  /** The roles of this replica are built again, with the new members. */
+  private void enterEpoch(Outbox out) {
+    machine
+        .epoch()
+        .ifPresent(next -> out.emit(new Event.EpochBegan(next, machine.applied() >= known)));
+  }
+
+  /** A snapshot has replaced the state. */
+  public void installed(Outbox out) {
+    passed(machine.applied(), List.of(), out);
+    if (isOver()) {
+      enterEpoch(out);
+    }
+    applyChosen(out);
+  }
+
+  private void passed(long slot, List<CommandResult> results, Outbox out) {
+    journaled.headMap(slot, true).clear();
+    proposed.headMap(slot, true).clear();
+    counted.headMap(slot, true).clear();
+    known = Math.max(known, slot);
+    tellClock(out);
+    out.emit(new Event.Applied(slot, results.size()));
+    out.sendSelf(new Message.Applied(slot, results));
+  }
+
+  private void tellClock(Outbox out) {
+    if (clock.applied(machine.applied(), machine.logTime(), machine.level())) {
+      out.sendSelf(new Message.Alarm(0));
+    }
+  }
+}

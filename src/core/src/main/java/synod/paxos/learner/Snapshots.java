@@ -1,0 +1,60 @@
+package synod.paxos.learner;
+
+import java.util.Optional;
+import synod.base.Bytes;
+import synod.paxos.Snapshot;
+
+/**
+ * Makes, serves and receives snapshots. Every method but {@link #read} returns at once. Making and
+ * checking a snapshot happen in the background, do not copy the whole state, and do not stop the
+ * replica. Snapshots survive a restart of the process, also those that are only received in part.
+ * Every exception is final, as in a {@link synod.paxos.Journal}.
+ */
+public interface Snapshots {
+
+  /** The progress of an {@link #incoming} snapshot. */
+  enum Stage {
+    /** Pieces are missing. */
+    RECEIVING,
+    /** All are here, and are being checked. */
+    CHECKING,
+    /** It is complete and durable: {@link StateMachine#install} may replace the state by it. */
+    SOUND,
+    /** Its checksums do not match. */
+    DAMAGED
+  }
+
+  /** The newest snapshot that was finished here. */
+  Optional<Snapshot> newest();
+
+  /** Begins to make a snapshot of the present state, unless one is being made. */
+  void make();
+
+  /** Whether this snapshot can be read here. */
+  boolean has(Snapshot snapshot);
+
+  /**
+   * At most {@code most} bytes of a snapshot that was made here, from {@code offset} on; nothing if
+   * it is gone. Waits for the disk.
+   */
+  Optional<Bytes> read(Snapshot snapshot, long offset, int most);
+
+  /** The snapshot that is being received. */
+  Optional<Snapshot> incoming();
+
+  /** Bytes of {@link #incoming} that are here; 0 if there is none. */
+  long received();
+
+  Stage stage();
+
+  /** Begins to receive this snapshot, and drops the pieces of another. */
+  void receive(Snapshot snapshot);
+
+  /**
+   * Takes the piece that begins at {@link #received}, or drops it if too much waits for the disk.
+   */
+  void append(Bytes piece);
+
+  /** Drops the pieces that were received. */
+  void abandon();
+}

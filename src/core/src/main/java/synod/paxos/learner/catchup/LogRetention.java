@@ -1,0 +1,146 @@
+package synod.paxos.learner.catchup;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.TreeMap;
+import synod.paxos.Batch;
+import synod.paxos.JournalView;
+import synod.paxos.Outbox;
+import synod.paxos.ReplicaId;
+import synod.paxos.Snapshot;
+import synod.paxos.learner.Learner;
+import synod.paxos.learner.StateMachine;
+
+/**
+ * Decides how much of the log stays: enough for peers that were away for a while, and no more.
+ *
+ * <p>While a snapshot is made for a peer, the log stays as it is. While the peer receives the
+ * snapshot, the log after it stays until the peer has that too. Otherwise each snapshot would be
+ * too old on arrival, as long as clients write. In each of the two phases the log grows by the size
+ * of the snapshot at most, or by {@code retain.bytes()} if that is more. Then it is truncated all
+ * the same, since the disk has an end, and another snapshot is cheaper to send.
+ *
+ * <p>Slots that the backup directory lacks stay, too, while the log grows by a few times {@code
+ * retain.bytes()}. Its writer comes only once a second, and the next one some seconds later.
+ *
+ * <p>Bytes are counted since the start of the role. Older slots count by number only.
+ */
+final class LogRetention {
+  private static final int MARKS = 16;
+  private static final int GROWTH_FOR_BACKUP = 3;
+
+  private final JournalView journal;
+  private final StateMachine machine;
+  private final Learner.Settings.Retain retain;
+  private final Deque<Mark> marks = new ArrayDeque<>();
+  private final TreeMap<ReplicaId, Hold> holds = new TreeMap<>();
+  private long bytes;
+  private Mark gone = new Mark(0, 0);
+
+  /** The value of {@link #bytes} when the backup last held no slot back. */
+  private long backupHoldsSince;
+
+  LogRetention(JournalView journal, StateMachine machine, Learner.Settings.Retain retain) {
+    this.journal = journal;
+    this.machine = machine;
+    this.retain = retain;
+  }
+
+  /** The bytes that had been applied in all after this slot. */
+  private record Mark(long slot, long bytes) {}
+
+  /**
+   * A peer needs the log after {@code slot}.
+   *
+   * @param end the hold ends when so many bytes have been applied in all
+   * @param until the hold ends at this time, in ms, unless the peer asks again
+   */
+  private record Hold(long slot, long end, long until) {}
+
+  /**
+   * A peer needs a snapshot that is still to be made.
+   *
+   * @param until the time when the peer is given up, in ms, unless it asks again
+   */
+  void awaits(ReplicaId peer, long until) {
+    long size = machine.snapshots().newest().map(Snapshot::bytes).orElse(0L);
+    holds.put(peer, new Hold(journal.truncated(), end(journal.truncated(), size), until));
+  }
+
+  /**
+   * A peer receives this snapshot, and then needs the slots after it.
+   *
+   * @param until the time when the peer is given up, in ms, unless it asks again
+   */
+  void takes(ReplicaId peer, Snapshot snapshot, long until) {
+    holds.put(peer, new Hold(snapshot.slot(), end(snapshot.slot(), snapshot.bytes()), until));
+  }
+
+  /** Peers that need the same part of the log share its bound. */
+  private long end(long slot, long size) {
+    return holds.values().stream()
+        .filter(hold -> hold.slot() == slot)
+        .mapToLong(Hold::end)
+        .findFirst()
+        .orElse(bytes + Math.max(size, retain.bytes()));
+  }
+
+  /** A peer has the slots before this one. Counts only for a peer that has taken a snapshot. */
+  void fetches(ReplicaId peer, long from, long until) {
+    holds.computeIfPresent(
+        peer, (id, hold) -> new Hold(Math.max(from - 1, hold.slot()), hold.end(), until));
+  }
+
+  void applied(long slot, Batch batch) {
+    bytes += batch.size();
+    long marked = marks.isEmpty() ? gone.bytes() : marks.getLast().bytes();
+    if (bytes - marked >= retain.bytes() / MARKS) {
+      marks.add(new Mark(slot, bytes));
+    }
+  }
+
+  /** Truncates the log if it is too long. */
+  void tick(long now, Outbox out) {
+    holds.values().removeIf(hold -> now >= hold.until());
+    long slot = Math.min(due(), held());
+    if (slot > journal.truncated()) {
+      out.truncate(slot);
+    }
+  }
+
+  /** The last slot that need not stay. Truncated already, or 0, if there is nothing to do. */
+  private long due() {
+    return Math.max(dueBySlots(), withoutBackup(dueByBytes()));
+  }
+
+  private long withoutBackup(long due) {
+    long backedUp = journal.backedUp();
+    if (due <= backedUp || backedUp < journal.truncated()) {
+      backupHoldsSince = bytes;
+      return due;
+    }
+    return (bytes - backupHoldsSince) / GROWTH_FOR_BACKUP > retain.bytes() ? due : backedUp;
+  }
+
+  private long held() {
+    return holds.values().stream()
+        .filter(hold -> bytes <= hold.end())
+        .mapToLong(Hold::slot)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private long dueBySlots() {
+    long held = machine.applied() - journal.truncated();
+    return held > retain.slots() + retain.slots() / 4 ? machine.applied() - retain.slots() : 0;
+  }
+
+  private long dueByBytes() {
+    if (bytes - gone.bytes() > retain.bytes() + retain.bytes() / 4) {
+      while (!marks.isEmpty() && bytes - gone.bytes() > retain.bytes()) {
+        gone = marks.removeFirst();
+      }
+    }
+    return gone.slot();
+  }
+}

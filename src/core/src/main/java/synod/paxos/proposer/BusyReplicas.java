@@ -1,0 +1,28 @@
+package synod.paxos.proposer;
+
+import synod.paxos.ReplicaId;
+
+/**
+ * The replicas that apply a long slot at the moment. A replica answers nothing meanwhile, and every
+ * other one has the same work ahead, so an election would not help. Only liveness depends on it.
+ */
+public interface BusyReplicas {
+  BusyReplicas NONE =
+      new BusyReplicas() {
+        @Override
+        public boolean excuse(ReplicaId peer) {
+          return false;
+        }
+
+        @Override
+        public boolean excuseAny() {
+          return false;
+        }
+      };
+
+  /** Whether the silence of a peer means nothing: it is busy, or this replica has just been. */
+  boolean excuse(ReplicaId peer);
+
+  /** Whether that holds for any replica. */
+  boolean excuseAny();
+}

@@ -1,0 +1,65 @@
+package synod.paxos.proposer;
+
+import synod.paxos.Batch;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+
+/**
+ * Decides how long commands gather while slots are open. A lone command never waits, and neither
+ * does a full batch. No slot follows a large one that is open: it would wait for that one anyway.
+ *
+ * <ul>
+ *   <li>With a near quorum ({@link NetworkDelay}) the processor is the limit, and a slot costs all
+ *       replicas the same whatever its size. So another slot is opened only for as many bytes as
+ *       the largest open one holds. A few commands share a slot, and many fill the window.
+ *   <li>With a distant quorum the slots of the window are spread evenly over the round trip.
+ *       Otherwise the first commands of a burst would take all of them, and the rest would wait for
+ *       a whole round trip. An {@link Message.Alarm} ends the pause, since a tick is too late.
+ * </ul>
+ */
+final class Gathering {
+  private final ProposerSettings.Sizes sizes;
+  private final NetworkDelay delay;
+
+  /** By {@link NetworkDelay#now}. */
+  private long lastProposal;
+
+  private boolean hasAlarm;
+
+  Gathering(ProposerSettings.Sizes sizes, NetworkDelay delay) {
+    this.sizes = sizes;
+    this.delay = delay;
+  }
+
+  /** A slot is proposed at this time. An earlier alarm no longer counts: it may have been lost. */
+  void proposed(long time) {
+    lastProposal = time;
+    hasAlarm = false;
+  }
+
+  void alarmRang() {
+    hasAlarm = false;
+  }
+
+  /** Whether so many bytes of commands should get a slot now. If not, it may set an alarm. */
+  boolean isOver(int bytes, Window window, Outbox out) {
+    int largest = window.largestOpen();
+    if (Batch.isLarge(largest)) {
+      return false;
+    }
+    if (window.openSlots() == 0 || bytes >= sizes.batchBytes()) {
+      return true;
+    }
+    return delay.isDistant() ? hasPaused(out) : bytes >= largest;
+  }
+
+  private boolean hasPaused(Outbox out) {
+    long pause = (delay.roundTripMs() + sizes.window() - 1) / sizes.window();
+    long left = lastProposal + pause - delay.now();
+    if (left > 0 && !hasAlarm) {
+      hasAlarm = true;
+      out.sendSelf(new Message.Alarm(left));
+    }
+    return left <= 0;
+  }
+}

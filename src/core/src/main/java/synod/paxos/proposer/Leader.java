@@ -1,0 +1,416 @@
+package synod.paxos.proposer;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import synod.base.Bytes;
+import synod.paxos.Ballot;
+import synod.paxos.Batch;
+import synod.paxos.Epoch;
+import synod.paxos.Event;
+import synod.paxos.Lease;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+import synod.paxos.ReplicaId;
+import synod.paxos.time.LogClock;
+
+/**
+ * Leads at one ballot, from the end of phase 1 on: chooses the batch of each slot, and serves
+ * reads. {@link Proposer} makes the ballots and decides when a leadership ends.
+ *
+ * <ol>
+ *   <li>It first proposes what {@link Phase1} obliges it to: adopted batches, no-ops in gaps, and
+ *       its own no-op after them. Commands come after that (I5).
+ *   <li>Its own no-op waits until this replica has applied all slots before it: see {@link
+ *       Stamper}. Nothing else takes that slot meanwhile.
+ *   <li>At one ballot a slot is proposed with one batch.
+ *   <li>It serves reads only once its own no-op is chosen.
+ *   <li>It gives its {@link Lease} up before it prepares again, proposes a change of the members or
+ *       names a successor.
+ * </ol>
+ *
+ * <p>A change of the members ends the {@link Epoch}. Once it is proposed, new or adopted, this
+ * leader proposes nothing after it and begins no confirmation of reads: another leader may already
+ * serve the next epoch.
+ *
+ * <p>An operator can move the leadership to another replica (Ongaro, Consensus: Bridging Theory and
+ * Practice, 3.10). No command fails: waiting commands are proposed by the successor, or here if it
+ * does not take over in time.
+ *
+ * <pre>{@code
+ * successor's elector      leader
+ *    |-- HandOver(b) -------->|   proposes no new commands; open slots are finished
+ *    |<- Successor(b) --------|   no slot is open
+ *    |   prepares at once, above b
+ * }</pre>
+ */
+final class Leader {
+  /**
+   * At a level at which a read index has no time, a read first gets a new slot if the last one is
+   * older than this, in ms. Otherwise it could find a key that ended long ago.
+   */
+  private static final long OLD_MS = 100;
+
+  private final ProposerSettings settings;
+  private final LogClock.Source clock;
+  private final Stamper stamper;
+  private final CommandQueue commands;
+  private final LinearizableReads reads;
+  private final QuorumSelector selector;
+  private final NetworkDelay delay;
+  private final Phase2 phase2;
+  private final Lease.Holder lease;
+
+  private Ballot ballot = Ballot.NONE;
+  private Phase1 phase1;
+  private boolean serving;
+
+  /** The next epoch, if an operator wants one and it is not proposed yet. */
+  private Optional<Epoch> wanted = Optional.empty();
+
+  /** Whether a change is proposed: the last slot of this epoch. */
+  private boolean ending;
+
+  private long now;
+  private long lastProgress;
+  private long lastKeepAlive;
+
+  /** The replica that takes over, and until when it may do so. */
+  private Optional<ReplicaId> successor = Optional.empty();
+
+  private long successorUntil;
+
+  Leader(ProposerSettings settings, LogClock clock, Lease.Holder lease) {
+    this.lease = lease;
+    this.settings = settings;
+    this.clock = clock.source();
+    this.stamper = new Stamper(settings, clock);
+    this.selector =
+        new QuorumSelector(
+            settings.replicas(), settings.quorums().phase2(), settings.timing().patienceMs());
+    this.delay = new NetworkDelay(clock.source(), settings.timing().distantMs());
+    this.phase2 = new Phase2(settings, selector, delay);
+    this.reads =
+        new LinearizableReads(settings, selector, delay, lease::asking)
+            .telling(stamper::timeOfRead);
+    this.commands = new CommandQueue(settings.sizes().waitingBytes());
+    this.phase1 = new Phase1(ballot, 1, settings.quorums());
+  }
+
+  // ---------------------------------------------------------------- before it leads, and after
+
+  /** Queues commands. Returns whether there was room. */
+  boolean add(Bytes more) {
+    return commands.offer(more);
+  }
+
+  /** Queues a read. Returns whether there was room. */
+  boolean addRead(ReplicaId gateway, long id) {
+    return reads.add(gateway, id);
+  }
+
+  /** Phase 1 of another ballot begins. Commands go on waiting, and gateways repeat their reads. */
+  void prepare(List<ReplicaId> silent, Outbox out) {
+    lease.giveUp(out);
+    selector.avoid(silent);
+    reads.clear();
+    successor = Optional.empty();
+  }
+
+  /** Phase 1 of this ballot is complete. */
+  void begin(Ballot next, Phase1 complete, long time, Outbox out) {
+    ballot = next;
+    phase1 = complete;
+    now = time;
+    serving = false;
+    ending = false;
+    wanted = Optional.empty();
+    phase2.begin(ballot, phase1.first());
+    lease.begin(ballot, ownNoOp());
+    lastProgress = now;
+    out.emit(new Event.Recovered(ballot, phase1.first(), phase1.adoptions(), phase1.gaps()));
+    proposeWhatFits(out);
+  }
+
+  /**
+   * The proposer no longer tries to lead. The gateways still own the waiting commands, and send
+   * them to the next leader. Waiting reads are not answered any more, and {@link #prepare} drops
+   * them.
+   */
+  void end(Outbox out) {
+    lease.giveUp(out);
+    commands.clear();
+    successor = Optional.empty();
+  }
+
+  /**
+   * When a slot was last chosen, or a quorum last confirmed the ballot while none was open. A large
+   * open slot adds the time that it needs.
+   */
+  long lastProgress() {
+    return lastProgress + Batch.transferMs(window().largestOpen());
+  }
+
+  void tick(long time, Outbox out) {
+    now = time;
+    if (phase2.isOverdue(now) || reads.isOverdue(state())) {
+      phase2.askAll(now, out);
+      reads.askAll(state(), out);
+    }
+    phase2.sendAgain(now, out);
+    reads.askAgain(state(), out);
+    resumeIfOverdue(out);
+    if (window().next() == ownNoOp()) {
+      // The learner may have crashed before it could ring.
+      proposeWhatFits(out);
+    } else {
+      heartbeat(out);
+    }
+    phase2.tellAll(out);
+  }
+
+  /**
+   * A no-op proves that the disks of a quorum work, the leader's among them. Between two no-ops, a
+   * confirmation as for reads proves that a quorum is alive, and shows the others that the leader
+   * is.
+   */
+  private void heartbeat(Outbox out) {
+    if (window().openSlots() > 0 || isHandingOver() || ending) {
+      return;
+    }
+    ProposerSettings.Timing timing = settings.timing();
+    long lastSign = Math.max(phase2.lastProposal(), lastKeepAlive);
+    if (now - phase2.lastProposal() >= timing.heartbeatMs()) {
+      propose(stamper.noOp(), out);
+    } else if (serving && now - lastSign >= timing.keepAliveMs()) {
+      lastKeepAlive = now;
+      reads.confirm(state(), out);
+    }
+  }
+
+  // ---------------------------------------------------------------- slots
+
+  /** A replica has sent these commands, which are queued. */
+  void submitted(ReplicaId from, Bytes arrived, Outbox out) {
+    if (arrived.size() == 0) {
+      proposeNoOp(out);
+    } else {
+      phase2.waits(from);
+      proposeWhatFits(out);
+    }
+  }
+
+  /** See {@link Message.Alarm}. */
+  void alarmRang(Outbox out) {
+    phase2.alarmRang();
+    proposeWhatFits(out);
+  }
+
+  /** A replica needs a new slot, whatever it holds. An open one will do. */
+  private void proposeNoOp(Outbox out) {
+    if (serving && window().openSlots() == 0 && !isHandingOver() && !ending) {
+      propose(stamper.noOp(), out);
+    }
+  }
+
+  /** Returns whether anything was proposed. */
+  private boolean proposeWhatFits(Outbox out) {
+    boolean any = false;
+    while (window().hasRoom()) {
+      Optional<Batch> batch = nextBatch(out);
+      if (batch.isEmpty()) {
+        break;
+      }
+      propose(batch.get(), out);
+      any = true;
+    }
+    return any;
+  }
+
+  /** The batch that the next slot must or may hold; nothing if it can wait. */
+  private Optional<Batch> nextBatch(Outbox out) {
+    if (ending) {
+      return Optional.empty();
+    }
+    long slot = window().next();
+    if (slot < ownNoOp()) {
+      return Optional.of(phase1.adopted(slot).orElseGet(() -> stamper.gap(phase1.lastAdopted())));
+    }
+    if (slot == ownNoOp()) {
+      return stamper.open(ballot, slot, out);
+    }
+    if (wanted.isPresent() && !isHandingOver()) {
+      return wanted.map(stamper::change);
+    }
+    return isHandingOver() || commands.isEmpty() || !phase2.isWorthASlot(commands.bytes(), out)
+        ? Optional.empty()
+        : Optional.of(stamper.stamp(commands.take(settings.sizes().batchBytes())));
+  }
+
+  private long ownNoOp() {
+    return phase1.last() + 1;
+  }
+
+  private void propose(Batch batch, Outbox out) {
+    long slot = window().next();
+    if (window().openSlots() == 0) {
+      lastProgress = now;
+    }
+    if (slot < ownNoOp()) {
+      phase1.adoptedFrom(slot).ifPresent(from -> out.emit(new Event.Adopted(ballot, slot, from)));
+    }
+    lease.proposing(slot);
+    phase2.propose(batch, now, out);
+    ending = batch.endsEpoch();
+    if (ending) {
+      lease.giveUp(out);
+    } else if (serving) {
+      reads.ride(state(), out);
+    }
+  }
+
+  /** An operator wants the next epoch. Any other than the next one is ignored. */
+  void change(Epoch next, Outbox out) {
+    boolean fits =
+        next.number() == settings.group().epoch() + 1
+            && next.quorums().meet(next.voters().replicas().size());
+    if (serving && !ending && fits) {
+      wanted = Optional.of(next);
+      proposeWhatFits(out);
+    }
+  }
+
+  /** These acceptors, a quorum, have accepted this slot at this ballot. */
+  void chosen(long slot, List<ReplicaId> acceptors, Outbox out) {
+    selector.chosenBy(out.self(), acceptors, now);
+    reads.chosen(slot, out);
+    boolean hasGrown = phase2.choose(slot);
+    lease.chosen(slot, window().chosen());
+    if (!hasGrown) {
+      return;
+    }
+    lastProgress = now;
+    if (!serving && window().chosen() >= ownNoOp()) {
+      serve(out);
+    }
+    if (ending && window().openSlots() == 0) {
+      phase2.tellAll(out);
+      return;
+    }
+    if (!proposeWhatFits(out)) {
+      phase2.tellWaiting(out);
+      if (window().openSlots() == 0 && (commands.isEmpty() || isHandingOver())) {
+        becomeIdle(out);
+      }
+    }
+    phase2.tellSoon(clock.elapsed(), out);
+  }
+
+  private void serve(Outbox out) {
+    serving = true;
+    out.emit(new Event.Led(ballot, ownNoOp()));
+    out.sendSelf(new Message.Leading(ballot));
+    reads.serve(state(), out);
+  }
+
+  /** No slot is open, and none will be for now. */
+  private void becomeIdle(Outbox out) {
+    phase2.noneWaits(now);
+    if (serving) {
+      reads.serve(state(), out);
+    }
+    nameSuccessor(out);
+  }
+
+  private Window window() {
+    return phase2.window();
+  }
+
+  // ---------------------------------------------------------------- reads
+
+  /** Answers a read at once if the lease allows it. Returns whether it does. */
+  boolean readUnderLease(ReplicaId from, long id, Outbox out) {
+    OptionalLong index = readNeedsSlot() ? OptionalLong.empty() : lease.readIndex();
+    if (index.isEmpty()) {
+      return false;
+    }
+    out.send(from, new Message.ReadIndex(id, index.getAsLong(), stamper.timeOfRead()));
+    phase2.hasRead(from, now);
+    phase2.tellWaiting(out);
+    if (lease.renew()) {
+      reads.confirm(state(), out);
+    }
+    return true;
+  }
+
+  private boolean readNeedsSlot() {
+    return !stamper.tellsTime() && now - phase2.lastProposal() >= OLD_MS;
+  }
+
+  /** A replica has sent a read, which is queued. */
+  void readArrived(ReplicaId from, Outbox out) {
+    if (!serving) {
+      return;
+    }
+    phase2.hasRead(from, now);
+    if (readNeedsSlot()) {
+      proposeNoOp(out);
+    }
+    reads.serve(state(), out);
+    phase2.tellWaiting(out);
+  }
+
+  /** An acceptor has confirmed the ballot. */
+  void confirmed(ReplicaId acceptor, long confirmation, Outbox out) {
+    if (!serving) {
+      return;
+    }
+    lease.confirmed(acceptor, confirmation);
+    boolean all = reads.confirmed(acceptor, confirmation, state(), out);
+    // While slots are open, only a chosen slot is progress: the disks may hang.
+    lastProgress = all && window().openSlots() == 0 ? now : lastProgress;
+  }
+
+  private LinearizableReads.LeaderState state() {
+    boolean busy = ending || (window().openSlots() > 0 && !delay.isDistant());
+    return new LinearizableReads.LeaderState(ballot, window().lastProposed(), busy, now);
+  }
+
+  // ---------------------------------------------------------------- a successor
+
+  boolean isHandingOver() {
+    return successor.isPresent();
+  }
+
+  /** Begins to hand over to a replica, unless another one is taking over already. */
+  void handOver(ReplicaId to, Outbox out) {
+    if (!serving || ending) {
+      return;
+    }
+    if (!isHandingOver()) {
+      lease.giveUp(out);
+      successor = Optional.of(to);
+      successorUntil = now + settings.timing().leaderTimeoutMs() / 4;
+      out.emit(new Event.HandsOver(ballot, to));
+    }
+    nameSuccessor(out);
+  }
+
+  private void nameSuccessor(Outbox out) {
+    if (window().openSlots() == 0) {
+      successor.ifPresent(to -> out.send(to, new Message.Successor(ballot)));
+    }
+  }
+
+  private void resumeIfOverdue(Outbox out) {
+    if (isHandingOver() && now >= successorUntil) {
+      successor.ifPresent(to -> out.emit(new Event.GoesOn(ballot, to)));
+      successor = Optional.empty();
+      lastProgress = now;
+      proposeWhatFits(out);
+      if (lease.isGivenUp()) {
+        out.sendSelf(new Message.ProposerStarted());
+      }
+    }
+  }
+}

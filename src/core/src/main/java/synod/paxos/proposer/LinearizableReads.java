@@ -1,0 +1,279 @@
+package synod.paxos.proposer;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import synod.paxos.Ballot;
+import synod.paxos.Event;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+import synod.paxos.ReplicaId;
+
+/**
+ * Linearizable reads at a leader. A read takes no slot of its own. The leader answers it with a
+ * read index: any state that has applied that slot may serve the read.
+ *
+ * <p>Before the leader answers, a phase-2 quorum proves that no higher ballot had a phase-1 quorum
+ * when the read arrived. There are two ways:
+ *
+ * <ul>
+ *   <li>A <em>confirmation</em> asks the acceptors to confirm the ballot. One confirmation serves
+ *       all reads that were waiting when it began.
+ *   <li>Reads <em>ride</em> on a slot that is proposed while they wait. An acceptor that accepts it
+ *       has promised no higher ballot.
+ * </ul>
+ *
+ * <p>If the quorum is near ({@link NetworkDelay}), reads gather while a confirmation or a slot is
+ * open, which saves messages. If it is distant, a read begins a confirmation at once, and
+ * confirmations overlap.
+ *
+ * <ol>
+ *   <li>The confirmation begins, or the slot is proposed, after the read has arrived.
+ *   <li>The read index is the last slot that had been proposed at that moment. Every write that was
+ *       acknowledged before the read arrived is at or below it. This ballot proposed the write, or
+ *       phase 1 saw it.
+ *   <li>An answer to a confirmation counts for all earlier ones: their reads had arrived by then
+ *       too.
+ *   <li>The index is named only when that slot or a later one is chosen. The next leader might
+ *       leave it empty otherwise, and the read would wait for it.
+ *   <li>At most {@link #MOST_WAITING} reads wait. A gateway asks once for all the reads that it
+ *       has, and repeats the question now and then, so that any more are copies.
+ * </ol>
+ *
+ * <p>Source: Ongaro, Consensus: Bridging Theory and Practice, 6.4.
+ */
+final class LinearizableReads {
+  static final int MOST_WAITING = 4096;
+
+  /**
+   * Open confirmations for each ms of the round trip: about the rate of confirmations with a near
+   * quorum.
+   */
+  static final int CONFIRMATIONS_PER_MS = 8;
+
+  /** At most so many confirmations are open, however distant the quorum is. */
+  static final int MOST_OPEN = 256;
+
+  private final ProposerSettings settings;
+  private final QuorumSelector selector;
+  private final NetworkDelay delay;
+
+  /** Is told the number of each confirmation before its first question leaves. */
+  private final LongConsumer onConfirmation;
+
+  private final List<Read> waiting = new ArrayList<>();
+
+  /** Reads that are answered when their index is chosen. */
+  private final PriorityQueue<Group> riding =
+      new PriorityQueue<>(Comparator.comparingLong(Group::index));
+
+  /** The oldest comes first. */
+  private final ArrayDeque<Confirmation> open = new ArrayDeque<>();
+
+  /** The number of the last confirmation. */
+  private long lastNumber;
+
+  /** The last confirmation that each acceptor has answered. */
+  private final TreeMap<ReplicaId, Long> lastConfirmed = new TreeMap<>();
+
+  private long repeatedAt = Long.MIN_VALUE;
+  private long lastChosen;
+  private LongSupplier time = () -> 0;
+
+  private record Read(ReplicaId gateway, long id) {}
+
+  /** Reads that are answered at the same time, with the same index. */
+  private record Group(long index, List<Read> reads) {}
+
+  /**
+   * A confirmation that has no quorum yet.
+   *
+   * @param group may have no reads
+   * @param began by {@link NetworkDelay#now}, before its first question left
+   * @param tick the time of the last tick before that
+   */
+  private record Confirmation(long number, Group group, long began, long tick) {}
+
+  /**
+   * The leader at this moment.
+   *
+   * @param lastProposed the last slot that was proposed at the ballot
+   * @param isBusy whether reads have to wait for a slot instead of a confirmation
+   * @param now as of the last tick
+   */
+  record LeaderState(Ballot ballot, long lastProposed, boolean isBusy, long now) {}
+
+  LinearizableReads(
+      ProposerSettings settings,
+      QuorumSelector selector,
+      NetworkDelay delay,
+      LongConsumer onConfirmation) {
+    this.onConfirmation = onConfirmation;
+    this.settings = settings;
+    this.selector = selector;
+    this.delay = delay;
+  }
+
+  /** From now on each answer carries this time: see {@link Message.ReadIndex#time}. */
+  LinearizableReads telling(LongSupplier timeOfLog) {
+    time = timeOfLog;
+    return this;
+  }
+
+  /** A read waits from now on. Returns whether there was room. */
+  boolean add(ReplicaId gateway, long id) {
+    return waiting.size() < MOST_WAITING && waiting.add(new Read(gateway, id));
+  }
+
+  // ---------------------------------------------------------------- on a slot
+
+  /** The last slot is being proposed: the waiting reads ride on it, whatever it contains. */
+  void ride(LeaderState leader, Outbox out) {
+    if (!waiting.isEmpty()) {
+      Group group = takeWaiting(leader);
+      riding.add(group);
+      out.emit(new Event.ReadsRide(leader.ballot(), group.index(), group.reads().size()));
+    }
+  }
+
+  /** A slot is chosen at the ballot, which is proof for the reads on earlier slots too. */
+  void chosen(long slot, Outbox out) {
+    lastChosen = Math.max(lastChosen, slot);
+    while (!riding.isEmpty() && riding.element().index() <= slot) {
+      answer(riding.remove(), out);
+    }
+  }
+
+  // ---------------------------------------------------------------- by a confirmation
+
+  /** Begins a confirmation if reads wait for one. */
+  void serve(LeaderState leader, Outbox out) {
+    if (!waiting.isEmpty() && mayBegin(leader)) {
+      int reads = begin(leader);
+      out.emit(new Event.ReadRound(leader.ballot(), lastNumber, reads));
+      ask(selector.quorum(out.self(), leader.now()), leader, out);
+    }
+  }
+
+  private boolean mayBegin(LeaderState leader) {
+    long most =
+        delay.isDistant() ? Math.min(CONFIRMATIONS_PER_MS * delay.roundTripMs(), MOST_OPEN) : 1;
+    return open.size() < most && !leader.isBusy();
+  }
+
+  /**
+   * Has all acceptors confirm the ballot, whether reads wait or not. Non-voting members do not
+   * answer, but without the question they would suspect the leader.
+   */
+  void confirm(LeaderState leader, Outbox out) {
+    if (open.isEmpty()) {
+      begin(leader);
+    }
+    repeat(settings.everybody(), leader, out);
+  }
+
+  /** Returns how many reads the confirmation serves. */
+  private int begin(LeaderState leader) {
+    Group group = takeWaiting(leader);
+    open.addLast(new Confirmation(++lastNumber, group, delay.now(), leader.now()));
+    onConfirmation.accept(lastNumber);
+    return group.reads().size();
+  }
+
+  /** Asks about the last confirmation. Its answers count for the earlier ones too. */
+  private void ask(List<ReplicaId> acceptors, LeaderState leader, Outbox out) {
+    out.sendAll(acceptors, new Message.Confirm(leader.ballot(), lastNumber));
+  }
+
+  private void repeat(List<ReplicaId> acceptors, LeaderState leader, Outbox out) {
+    repeatedAt = leader.now();
+    ask(acceptors, leader, out);
+  }
+
+  /** When the acceptors were last asked for the sake of the oldest open confirmation. */
+  private long askedAt() {
+    return Math.max(open.getFirst().tick(), repeatedAt);
+  }
+
+  /** Whether the quorum that was asked is too slow. */
+  boolean isOverdue(LeaderState leader) {
+    return !open.isEmpty() && selector.isOverdue(askedAt(), leader.now());
+  }
+
+  /** Asks all acceptors about the open confirmations, if there are any. */
+  void askAll(LeaderState leader, Outbox out) {
+    if (!open.isEmpty()) {
+      repeat(settings.replicas(), leader, out);
+    }
+  }
+
+  /** A question or its answer may have been lost. */
+  void askAgain(LeaderState leader, Outbox out) {
+    if (!open.isEmpty() && leader.now() - askedAt() >= settings.timing().retransmitMs()) {
+      askAll(leader, out);
+    }
+  }
+
+  /** An acceptor has confirmed the ballot. Returns whether this completes an open confirmation. */
+  boolean confirmed(ReplicaId acceptor, long number, LeaderState leader, Outbox out) {
+    if (open.isEmpty() || number > lastNumber) {
+      return false;
+    }
+    lastConfirmed.merge(acceptor, number, Math::max);
+    if (!hasQuorum(open.getFirst())) {
+      return false;
+    }
+    do {
+      complete(open.removeFirst(), out);
+    } while (!open.isEmpty() && hasQuorum(open.getFirst()));
+    serve(leader, out);
+    return true;
+  }
+
+  private boolean hasQuorum(Confirmation asked) {
+    TreeSet<ReplicaId> acceptors = new TreeSet<>();
+    lastConfirmed.forEach(
+        (acceptor, last) -> {
+          if (last >= asked.number()) {
+            acceptors.add(acceptor);
+          }
+        });
+    return settings.quorums().isPhase2(acceptors);
+  }
+
+  private void complete(Confirmation confirmed, Outbox out) {
+    delay.confirmationEnded(confirmed.began());
+    if (confirmed.group().index() <= lastChosen) {
+      answer(confirmed.group(), out);
+    } else {
+      riding.add(confirmed.group());
+    }
+  }
+
+  // ---------------------------------------------------------------- both
+
+  private Group takeWaiting(LeaderState leader) {
+    Group group = new Group(leader.lastProposed(), List.copyOf(waiting));
+    waiting.clear();
+    return group;
+  }
+
+  private void answer(Group group, Outbox out) {
+    for (Read read : group.reads()) {
+      out.send(read.gateway(), new Message.ReadIndex(read.id(), group.index(), time.getAsLong()));
+    }
+  }
+
+  /** The ballot is over. Gateways ask the next leader. */
+  void clear() {
+    waiting.clear();
+    riding.clear();
+    open.clear();
+  }
+}

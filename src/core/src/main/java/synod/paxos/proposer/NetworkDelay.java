@@ -1,0 +1,95 @@
+package synod.paxos.proposer;
+
+import synod.paxos.time.LogClock;
+
+/**
+ * The round trip from a leader to its quorum, without the time that messages spend in queues.
+ *
+ * <p>If the quorum is near, the processor limits the cluster, and requests should gather while an
+ * earlier confirmation or slot is open. If it is <em>distant</em>, gathering only adds a round
+ * trip. Load must not look like distance, or batches would shrink when they are needed most. So the
+ * estimate is the shortest recent round trip (as in Cardwell et al., BBR: Congestion-Based
+ * Congestion Control, 2016).
+ *
+ * <p>Only speed depends on it.
+ */
+final class NetworkDelay {
+  /** A period lasts at least this long, in ms. The estimate covers the last two periods. */
+  static final long PERIOD_MS = 10_000;
+
+  /** A period has at least so many confirmations. Slots do not count: they also wait for disks. */
+  static final int PERIOD_CONFIRMATIONS = 8;
+
+  /** A quorum is reviewed when it has been distant for so many ms, and so many slots. */
+  static final long REVIEW_MS = 30_000;
+
+  /** Heartbeats alone reach this number only after minutes. */
+  static final int REVIEW_SLOTS = 32;
+
+  private static final long NONE = Long.MAX_VALUE;
+
+  private final LogClock.Source clock;
+  private final long distantMs;
+  private long shortest = NONE;
+  private long shortestBefore = NONE;
+  private long periodBegan;
+  private int confirmations;
+
+  /** The slots in a row that took as long as those of a distant quorum, and when they began. */
+  private long slowSlots;
+
+  private long slowSince;
+
+  /** {@code distantMs}: see {@link ProposerSettings.Timing}. */
+  NetworkDelay(LogClock.Source clock, long distantMs) {
+    this.clock = clock;
+    this.distantMs = distantMs;
+    this.periodBegan = clock.elapsed();
+  }
+
+  /** The present time, in ms. The time of the last tick would be too coarse. */
+  long now() {
+    return clock.elapsed();
+  }
+
+  /** A quorum has answered a confirmation that began at this time. */
+  void confirmationEnded(long began) {
+    long now = now();
+    if (confirmations >= PERIOD_CONFIRMATIONS && now - periodBegan >= PERIOD_MS) {
+      shortestBefore = shortest;
+      shortest = NONE;
+      periodBegan = now;
+      confirmations = 0;
+    }
+    confirmations = Math.min(confirmations + 1, PERIOD_CONFIRMATIONS);
+    shortest = Math.min(shortest, now - began);
+  }
+
+  /** A slot that was proposed at this time is chosen. */
+  void slotChosen(long began) {
+    long took = now() - began;
+    shortest = Math.min(shortest, took);
+    slowSince = slowSlots == 0 ? began : slowSince;
+    slowSlots = distantMs > 0 && took >= distantMs ? slowSlots + 1 : 0;
+  }
+
+  /**
+   * Whether it is time to look for a nearer quorum. One that answers within the patience of the
+   * {@link QuorumSelector} would stay for ever otherwise, even if it spans two continents.
+   */
+  boolean takeReview() {
+    boolean isDue = slowSlots >= REVIEW_SLOTS && now() - slowSince >= REVIEW_MS;
+    slowSlots = isDue ? 0 : slowSlots;
+    return isDue;
+  }
+
+  /** In ms; 0 before the first answer. */
+  long roundTripMs() {
+    long least = Math.min(shortest, shortestBefore);
+    return least == NONE ? 0 : least;
+  }
+
+  boolean isDistant() {
+    return distantMs > 0 && roundTripMs() >= distantMs;
+  }
+}

@@ -1,0 +1,216 @@
+package synod.paxos.proposer;
+
+import java.util.ArrayList;
+import java.util.List;
+import synod.paxos.Ballot;
+import synod.paxos.Batch;
+import synod.paxos.Event;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+import synod.paxos.ReplicaId;
+
+/**
+ * Has the acceptors accept what one ballot proposes: which slots are open, which acceptors are
+ * asked and asked again, and which replicas are told the chosen prefix. It does not choose the
+ * batches.
+ */
+final class Phase2 {
+  /** After a pause, so many slots in a row are told to all replicas at once. */
+  private static final int MOST_AT_ONCE = 5;
+
+  /** A replica with clients that wait reads once a second. */
+  private static final long LISTENS_MS = 1_500;
+
+  private final ProposerSettings settings;
+  private final QuorumSelector selector;
+  private final NetworkDelay delay;
+  private final Gathering gathering;
+  private final Followers followers;
+  private Ballot ballot = Ballot.NONE;
+  private Window window;
+  private long lastProposal;
+
+  /** When each slot of the window was proposed, by {@link NetworkDelay#now}. */
+  private final long[] proposedAt;
+
+  /** All replicas may be told the prefix from this time on, see {@link #tellSoon}. */
+  private long tellFrom = Long.MIN_VALUE;
+
+  Phase2(ProposerSettings settings, QuorumSelector selector, NetworkDelay delay) {
+    this.settings = settings;
+    this.selector = selector;
+    this.delay = delay;
+    this.proposedAt = new long[settings.sizes().window()];
+    this.gathering = new Gathering(settings.sizes(), delay);
+    this.followers = new Followers(settings.sizes().batchBytes());
+    this.window = new Window(1, settings.sizes().window());
+  }
+
+  /** Phase 1 of this ballot is complete; this slot is the first to be proposed. */
+  void begin(Ballot next, long first) {
+    ballot = next;
+    window = new Window(first, settings.sizes().window());
+    followers.clear();
+  }
+
+  Window window() {
+    return window;
+  }
+
+  /** The time of the last proposal, in ms. */
+  long lastProposal() {
+    return lastProposal;
+  }
+
+  // ---------------------------------------------------------------- accepts
+
+  void propose(Batch batch, long now, Outbox out) {
+    Window.Open open = window.propose(batch, now);
+    lastProposal = now;
+    long time = delay.now();
+    proposedAt[place(open.slot())] = time;
+    gathering.proposed(time);
+    if (delay.takeReview()) {
+      selector.selectAll(out.self(), now);
+    }
+    out.emit(new Event.Proposed(ballot, open.slot(), batch.size()));
+    send(open, now, out);
+  }
+
+  /** A quorum has accepted the slot. Returns whether the chosen prefix grew. */
+  boolean choose(long slot) {
+    if (window.isOpen(slot)) {
+      delay.slotChosen(proposedAt[place(slot)]);
+    }
+    return window.choose(slot);
+  }
+
+  private int place(long slot) {
+    return (int) (slot % proposedAt.length);
+  }
+
+  /** Whether so many bytes of commands should get a slot now: see {@link Gathering}. */
+  boolean isWorthASlot(int bytes, Outbox out) {
+    return gathering.isOver(bytes, window, out);
+  }
+
+  void alarmRang() {
+    gathering.alarmRang();
+  }
+
+  private void send(Window.Open open, long now, Outbox out) {
+    List<ReplicaId> quorum = selector.quorum(out.self(), now);
+    out.sendAll(quorum, accept(open, true));
+    followers.told(quorum, window.chosen());
+    for (ReplicaId other : unasked(out.self(), now)) {
+      if (followers.defer(other, open) || followers.isWaiting(other)) {
+        sendDeferred(other, out);
+      }
+    }
+  }
+
+  private void sendDeferred(ReplicaId replica, Outbox out) {
+    for (Window.Open open : followers.takeDeferred(replica)) {
+      out.send(replica, accept(open, false));
+    }
+    followers.told(List.of(replica), window.chosen());
+  }
+
+  private Message.Accept accept(Window.Open open, boolean pressing) {
+    return new Message.Accept(ballot, open.slot(), open.batch(), window.chosen(), pressing);
+  }
+
+  /** The replicas that only get the batches: voters outside the quorum, and non-voting members. */
+  private List<ReplicaId> unasked(ReplicaId self, long now) {
+    List<ReplicaId> nonVoters = settings.group().nonVoters();
+    if (nonVoters.isEmpty()) {
+      return selector.others(self, now);
+    }
+    List<ReplicaId> all = new ArrayList<>(selector.others(self, now));
+    all.addAll(nonVoters);
+    return all;
+  }
+
+  /** Whether the selected quorum is too slow for an open slot. */
+  boolean isOverdue(long now) {
+    return window.open().stream().anyMatch(open -> selector.isOverdue(open.arrivesAt(), now));
+  }
+
+  /**
+   * Has the acceptors outside the quorum accept the open slots too, and all that follow for now.
+   */
+  void askAll(long now, Outbox out) {
+    List<ReplicaId> others = selector.others(out.self(), now);
+    selector.selectAll(out.self(), now);
+    for (Window.Open open : window.open()) {
+      out.sendAll(others, accept(open, true));
+    }
+  }
+
+  /** Repeats accepts that may be lost. */
+  void sendAgain(long now, Outbox out) {
+    long since = now - settings.timing().retransmitMs();
+    for (Window.Open open : window.open().toArray(Window.Open[]::new)) {
+      if (open.arrivesAt() <= since) {
+        window.sentAgain(open, now);
+        out.emit(new Event.Retransmitted(ballot, open.slot()));
+        send(open, now, out);
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- the chosen prefix
+
+  /** The replica has sent commands, and waits for their slot. */
+  void waits(ReplicaId replica) {
+    followers.waits(replica);
+  }
+
+  /**
+   * The replica has sent a read. Its client may now wait for a change, such as for the next job of
+   * a queue, so it hears of each slot at once for a while.
+   */
+  void hasRead(ReplicaId replica, long now) {
+    followers.waits(replica);
+    if (settings.timing().tellMs() > 0) {
+      followers.listens(replica, now + LISTENS_MS);
+    }
+  }
+
+  /** Tells the chosen prefix to the waiting replicas, since no accept is about to carry it. */
+  void tellWaiting(Outbox out) {
+    for (ReplicaId replica : followers.deferred()) {
+      if (followers.isWaiting(replica)) {
+        sendDeferred(replica, out);
+      }
+    }
+    followers.tellWaiting(ballot, window.chosen(), out);
+  }
+
+  /** Every command that a replica has sent is chosen. */
+  void noneWaits(long now) {
+    followers.noneWaits(now);
+  }
+
+  /**
+   * A slot is chosen. Tells all replicas, but not too often: at any of them a client may wait for
+   * the change, such as for a lock that was released.
+   *
+   * @param elapsed see {@link synod.paxos.time.LogClock.Source}; the time of the last tick would be
+   *     too coarse
+   */
+  void tellSoon(long elapsed, Outbox out) {
+    long pause = settings.timing().tellMs();
+    tellFrom = Math.max(tellFrom, elapsed - (MOST_AT_ONCE - 1) * pause);
+    if (pause > 0 && elapsed >= tellFrom) {
+      tellFrom += pause;
+      tellAll(out);
+    }
+  }
+
+  /** Sends all that was deferred, and the chosen prefix. */
+  void tellAll(Outbox out) {
+    followers.deferred().forEach(replica -> sendDeferred(replica, out));
+    followers.tellAll(settings.everybody(), ballot, window.chosen(), out);
+  }
+}

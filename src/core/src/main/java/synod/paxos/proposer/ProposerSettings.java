@@ -1,0 +1,131 @@
+package synod.paxos.proposer;
+
+import java.util.ArrayList;
+import java.util.List;
+import synod.base.Invariant;
+import synod.base.Levels;
+import synod.paxos.Epoch;
+import synod.paxos.Quorums;
+import synod.paxos.ReplicaId;
+
+/**
+ * What a proposer is configured with in one epoch.
+ *
+ * @param replicas the replicas that vote, this one too
+ * @param group see {@link Group}
+ * @param timing see {@link Timing}
+ * @param sizes see {@link Sizes}
+ * @param stamps see {@link Stamps}
+ */
+public record ProposerSettings(
+    List<ReplicaId> replicas,
+    Quorums quorums,
+    Group group,
+    Timing timing,
+    Sizes sizes,
+    Stamps stamps) {
+  /** The largest window that any version of Synod allows. */
+  public static final int MOST_OPEN = 128;
+
+  public ProposerSettings {
+    replicas = List.copyOf(replicas);
+    Invariant.check(quorums.meet(replicas.size()), "%s of %s do not meet", quorums, replicas);
+  }
+
+  /** For the first epoch, in which all replicas vote. */
+  public ProposerSettings(List<ReplicaId> replicas, Quorums quorums, Timing timing, Sizes sizes) {
+    this(
+        replicas,
+        quorums,
+        new Group(0, 1, List.of()),
+        timing,
+        sizes,
+        new Stamps(Levels.SPOKEN, Downtime.AUTO));
+  }
+
+  /** All who get the batches: the voters, and then the others. */
+  List<ReplicaId> everybody() {
+    if (group.nonVoters().isEmpty()) {
+      return replicas;
+    }
+    List<ReplicaId> all = new ArrayList<>(replicas);
+    all.addAll(group.nonVoters());
+    return all;
+  }
+
+  /**
+   * The {@link Epoch}, as far as a proposer needs it beside the voters.
+   *
+   * @param first its first slot
+   * @param nonVoters members that do not vote
+   */
+  public record Group(int epoch, long first, List<ReplicaId> nonVoters) {
+    public Group {
+      nonVoters = List.copyOf(nonVoters);
+    }
+
+    public static Group of(Epoch epoch) {
+      return new Group(
+          epoch.number(),
+          Math.max(1, epoch.first()),
+          epoch.members().stream().filter(m -> !m.votes()).map(Epoch.Member::id).toList());
+    }
+  }
+
+  /** What decides the level and the time of a batch, beside the log and the clocks. */
+  public record Stamps(Levels levels, Downtime downtime) {}
+
+  /** Whether the time in which all replicas were down counts, by their wall clocks. */
+  public enum Downtime {
+    /** Only with several voters. No other clock checks that of a sole voter. */
+    AUTO,
+    ALWAYS,
+    NEVER;
+
+    boolean countsWith(int voters) {
+      return this == ALWAYS || (this == AUTO && voters > 1);
+    }
+  }
+
+  /**
+   * Intervals and timeouts, in ms.
+   *
+   * @param heartbeatMs an idle leader proposes a no-op this often: it goes through a quorum's disks
+   * @param keepAliveMs an idle leader has its ballot confirmed this often, which needs no disk
+   * @param retransmitMs a message that is unanswered for this long is sent again
+   * @param leaderTimeoutMs a leader that gets nothing chosen for this long stands down
+   * @param patienceMs a bare quorum may take this long before all acceptors are asked ({@link
+   *     QuorumSelector}); 0: all are always asked
+   * @param tellMs while slots are chosen, all replicas are told so this often; 0: with each tick
+   * @param distantMs from this round trip to the quorum on, requests do not wait for earlier ones
+   *     ({@link NetworkDelay}); 0: the quorum always counts as near
+   */
+  public record Timing(
+      long heartbeatMs,
+      long keepAliveMs,
+      long retransmitMs,
+      long leaderTimeoutMs,
+      long patienceMs,
+      long tellMs,
+      long distantMs) {
+    /** With heartbeats alone; all acceptors are always asked. */
+    public Timing(long heartbeatMs, long retransmitMs, long leaderTimeoutMs) {
+      this(heartbeatMs, heartbeatMs, retransmitMs, leaderTimeoutMs, 0, 0, 0);
+    }
+  }
+
+  /**
+   * Bounds.
+   *
+   * @param window slots that may be open at once
+   * @param batchBytes commands are gathered into batches of at most this size; a single submit that
+   *     is larger makes a batch of its own
+   * @param waitingBytes commands that may wait for a slot; beyond that, gateways are told {@code
+   *     Busy}
+   */
+  public record Sizes(int window, int batchBytes, int waitingBytes) {
+    public Sizes {
+      Invariant.check(window >= 1 && window <= MOST_OPEN, "a window of %s slots", window);
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package synod.paxos.proposer;
+
+import java.util.Optional;
+import synod.base.Bytes;
+import synod.base.Level;
+import synod.paxos.Ballot;
+import synod.paxos.Batch;
+import synod.paxos.Epoch;
+import synod.paxos.Event;
+import synod.paxos.Outbox;
+import synod.paxos.Run;
+import synod.paxos.time.LogClock;
+import synod.paxos.time.TimeOfDay;
+
+/**
+ * Makes the batches of a leader, and gives them their level, their times and their {@link Run}.
+ *
+ * <ol>
+ *   <li>A run opens only when this replica has applied all slots before it. The opening adds the
+ *       time since then, which no earlier slot can have counted: see {@link
+ *       synod.paxos.time.LogTime}.
+ *   <li>No clock counts while all replicas are down. The opening adds that time if the wall clocks
+ *       prove it, and the operator trusts them.
+ *   <li>A batch is stamped after all of its commands have arrived, by the clock. The last tick may
+ *       lie before a stall, and a key would then end before its time to live is over.
+ * </ol>
+ */
+final class Stamper {
+  /** Two readings in whole ms can differ by almost one more than has passed between them. */
+  private static final long ROUNDING_MS = 1;
+
+  private final ProposerSettings settings;
+  private final LogClock clock;
+  private int level;
+  private Run run = Run.NONE;
+
+  Stamper(ProposerSettings settings, LogClock clock) {
+    this.settings = settings;
+    this.clock = clock;
+  }
+
+  /**
+   * A no-op without a time, for a slot that no promise has reported.
+   *
+   * @param adopted a batch after the gap. If the log here is empty, it tells the level
+   */
+  Batch gap(Batch adopted) {
+    int reached = clock.last().level();
+    int ofGap = settings.stamps().levels().after(reached == 0 ? adopted.level() : reached);
+    return new Batch(ofGap, 0, TimeOfDay.UNKNOWN, Run.NONE, Bytes.EMPTY);
+  }
+
+  /** The no-op that opens a run in this slot; empty until all slots before it are applied here. */
+  Optional<Batch> open(Ballot ballot, long slot, Outbox out) {
+    return clock.await(slot - 1).map(before -> open(ballot, before, out));
+  }
+
+  private Batch open(Ballot ballot, LogClock.Applied before, Outbox out) {
+    long byDay = clock.timeOfDay().passedSince(before.time().timeOfDay());
+    long now = clock.source().elapsed();
+    long passed = now - before.at();
+    if (byDay > passed) {
+      boolean counts = settings.stamps().downtime().countsWith(settings.replicas().size());
+      out.emit(new Event.Downtime(byDay - passed, counts));
+      passed = counts ? byDay : passed;
+    }
+    clock.open(ballot, before.time().time() + Math.max(0, passed - ROUNDING_MS), now);
+    level = settings.stamps().levels().after(before.level());
+    run = new Run(ballot, true);
+    Batch opening = noOp();
+    run = new Run(ballot, false);
+    return opening;
+  }
+
+  Batch noOp() {
+    return stamp(Bytes.EMPTY);
+  }
+
+  Batch stamp(Bytes commands) {
+    return stamp(level, clock.timeOfDay().now(), commands);
+  }
+
+  /**
+   * The batch that ends the present epoch, and may raise the level. It has no time of day: a
+   * majority of the next members need not share a clock with one of the present members, so the two
+   * may agree on times that lie years apart.
+   */
+  Batch change(Epoch next) {
+    return stamp(Math.max(level, next.level()), TimeOfDay.UNKNOWN, next.encode());
+  }
+
+  private Batch stamp(int at, long timeOfDay, Bytes commands) {
+    return new Batch(at, clock.timeOfRun(), timeOfDay, at < Level.RUNS ? Run.NONE : run, commands);
+  }
+
+  /** Whether a read index may carry a time. Replicas of earlier versions cannot decode it. */
+  boolean tellsTime() {
+    return level >= Level.RUNS;
+  }
+
+  /** For {@link synod.paxos.Message.ReadIndex#time}. */
+  long timeOfRead() {
+    return tellsTime() ? clock.timeOfRun() : 0;
+  }
+}

@@ -1,0 +1,63 @@
+package synod.paxos.time;
+
+import synod.base.Level;
+import synod.paxos.Ballot;
+import synod.paxos.Batch;
+import synod.paxos.Run;
+
+/**
+ * The time of the log after a slot. It is a part of the replicated state, and keys end by it.
+ *
+ * <p>Each leader stamps by its own monotonic clock, and Multi-Paxos can choose a batch after slots
+ * that its stamper never saw. The time of such a <em>stray</em> batch may be far ahead. So only an
+ * unbroken {@link Run} advances the time, and no key ends early ({@code Time.tla}):
+ *
+ * <ol>
+ *   <li>A gap or a stray adds no time.
+ *   <li>An opening adds time that was measured after the slot before it was applied ({@code
+ *       Stamper}), and so after every earlier batch was stamped.
+ *   <li>Any other batch that counts directly follows one of its own run, and adds the time since
+ *       that stamp.
+ *   <li>So the steps after slot i measure disjoint intervals, all after i was stamped.
+ *   <li>A key of slot i ends only when these steps exceed its time to live.
+ * </ol>
+ *
+ * @param time ms that have passed since the log began; it never falls
+ * @param timeOfDay ms since 1970 at that time, or {@link TimeOfDay#UNKNOWN}
+ * @param keeper the stamper of the unbroken run that ends in this slot, or {@link Ballot#NONE}
+ */
+public record LogTime(long time, long timeOfDay, Ballot keeper) {
+  /** Before the first slot. */
+  public static final LogTime ZERO = new LogTime(0, TimeOfDay.UNKNOWN, Ballot.NONE);
+
+  /**
+   * The time after the next slot, which holds this batch.
+   *
+   * @param level that of the log before the slot
+   */
+  public LogTime after(Batch batch, int level) {
+    if (counts(batch)) {
+      return new LogTime(Math.max(time, batch.time()), batch.timeOfDay(), batch.run().stamper());
+    }
+    if (level < Level.RUNS) {
+      return batch.time() < time ? this : new LogTime(batch.time(), batch.timeOfDay(), Ballot.NONE);
+    }
+    return new LogTime(time, batch.noOp() ? timeOfDay : dayAfterStray(batch), Ballot.NONE);
+  }
+
+  /** Whether the batch opens a run, or continues the one that ends here. */
+  public boolean counts(Batch batch) {
+    Run run = batch.run();
+    return run.opens() || (!keeper.equals(Ballot.NONE) && keeper.equals(run.stamper()));
+  }
+
+  /**
+   * The next opening may count the downtime since this time of day. That must not include time
+   * before the commands of the stray were sent.
+   */
+  private long dayAfterStray(Batch stray) {
+    return timeOfDay == TimeOfDay.UNKNOWN || stray.timeOfDay() == TimeOfDay.UNKNOWN
+        ? TimeOfDay.UNKNOWN
+        : Math.max(timeOfDay, stray.timeOfDay());
+  }
+}

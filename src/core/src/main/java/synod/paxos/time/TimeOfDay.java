@@ -1,0 +1,75 @@
+package synod.paxos.time;
+
+import java.util.List;
+import synod.paxos.ReplicaId;
+
+/**
+ * The time of day on which a majority of the wall clocks agrees, as one process knows it. Absolute
+ * times need it, and only it can tell for how long all replicas were down.
+ *
+ * <p>It belongs to the process and outlives its roles, which may run on different threads.
+ */
+public final class TimeOfDay {
+  /** The time of day of a batch if no majority of the wall clocks agreed on one. */
+  public static final long UNKNOWN = 0;
+
+  /** Two wall clocks agree if they differ by no more than this. */
+  public static final long TOLERANCE_MS = 2_000;
+
+  /**
+   * The times on which two majorities agree differ by no more than this: each is within the
+   * tolerance of a clock that belongs to both.
+   */
+  public static final long MARGIN_MS = 2 * TOLERANCE_MS;
+
+  private final LogClock.Source source;
+
+  /** The voters that have agreed last, or none yet. */
+  private List<ReplicaId> voters = List.of();
+
+  /** What they have agreed on, less {@link LogClock.Source#elapsed}. */
+  private long offset;
+
+  private boolean isAgreed;
+
+  /** Whether the clocks were corrected, and the log still has a time of day from before that. */
+  private boolean isCorrected;
+
+  TimeOfDay(LogClock.Source source) {
+    this.source = source;
+  }
+
+  /** These voters agree on this time of day, less {@link LogClock.Source#elapsed}. */
+  public synchronized void agreed(long newOffset, List<ReplicaId> by) {
+    isCorrected |= !voters.isEmpty() && Math.abs(newOffset - offset) > MARGIN_MS;
+    offset = newOffset;
+    voters = by;
+    isAgreed = true;
+  }
+
+  /** These voters do not agree. What other voters agreed on before no longer counts. */
+  public synchronized void disputed(List<ReplicaId> by) {
+    isAgreed &= voters.equals(by);
+  }
+
+  /** In ms since 1970, or {@link #UNKNOWN}. */
+  public synchronized long now() {
+    return isAgreed ? offset + source.elapsed() : UNKNOWN;
+  }
+
+  /** The log has this time of day now. */
+  synchronized void applied(long ofLog) {
+    if (isCorrected && Math.abs(now() - ofLog) <= MARGIN_MS) {
+      isCorrected = false;
+    }
+  }
+
+  /**
+   * The ms that have passed at least since the log had this time of day; 0 if the wall clocks
+   * cannot tell. A correction that this process has seen is not taken for time that has passed.
+   */
+  public synchronized long passedSince(long ofLog) {
+    boolean canTell = isAgreed && !isCorrected && ofLog != UNKNOWN;
+    return canTell ? Math.max(0, now() - ofLog - MARGIN_MS) : 0;
+  }
+}
