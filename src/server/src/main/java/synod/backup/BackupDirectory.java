@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import synod.base.StoreException;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 
 /** Finds the histories in a backup directory. */
 public final class BackupDirectory {

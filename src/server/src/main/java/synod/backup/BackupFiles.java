@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 
 /**
  * The files of one history at one moment, by their names. Files of other names are ignored.

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import synod.base.StoreException;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 
 /**
  * The backups of one cluster id. It knows the files that were there when it was made, and reads

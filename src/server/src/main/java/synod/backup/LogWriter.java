@@ -12,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Level;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 
 /** Appends blocks to a new {@link LogFile}. After an error the caller must {@link #abandon} it. */
 public final class LogWriter implements AutoCloseable {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import synod.base.StoreException;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 import synod.store.tables.MalformedException;
 
 /** Reads consecutive slots of a history, from whichever log file has them. Holds one block. */

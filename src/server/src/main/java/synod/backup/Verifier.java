@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import synod.storage.DurableFiles;
-import synod.storage.SnapshotInput;
+import synod.storage.files.DurableFiles;
+import synod.storage.snapshots.SnapshotInput;
 import synod.store.SnapshotAudit;
 import synod.store.tables.MalformedException;
 

@@ -20,8 +20,8 @@ import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.storage.Backups;
 import synod.storage.DataDirectory;
-import synod.storage.OtherFiles;
 import synod.storage.OtherMembersException;
+import synod.storage.files.OtherFiles;
 
 /**
  * Owns the data directory of a replica, and the thread for all disk work that is not the

@@ -10,6 +10,9 @@ import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Snapshot;
+import synod.storage.files.DurableFiles;
+import synod.storage.files.WholeFile;
+import synod.storage.snapshots.SnapshotFile;
 import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
 
@@ -128,7 +131,7 @@ public final class Backups {
   }
 
   /** Returns when all earlier requests are done. */
-  void await() {
+  public void await() {
     state.await();
   }
 

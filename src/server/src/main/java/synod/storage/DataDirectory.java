@@ -20,8 +20,16 @@ import synod.paxos.Journal;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
-import synod.storage.DurableFiles.CloseStack;
-import synod.storage.FailureLatch.BackgroundThread;
+import synod.storage.files.DiskReserve;
+import synod.storage.files.DurableFiles;
+import synod.storage.files.DurableFiles.CloseStack;
+import synod.storage.files.FailureLatch;
+import synod.storage.files.FailureLatch.BackgroundThread;
+import synod.storage.files.Progress;
+import synod.storage.log.Log;
+import synod.storage.log.LogBounds;
+import synod.storage.log.LogReader;
+import synod.storage.snapshots.SnapshotSchedule;
 import synod.store.KvStateMachine;
 
 /**
@@ -347,7 +355,7 @@ public final class DataDirectory implements AutoCloseable {
     return machine;
   }
 
-  KvStateMachine.Storage state() {
+  public KvStateMachine.Storage state() {
     return state;
   }
 

@@ -11,6 +11,9 @@ import synod.paxos.Ballot;
 import synod.paxos.DiskStatus;
 import synod.paxos.Incarnation;
 import synod.paxos.Members;
+import synod.storage.files.DurableFiles;
+import synod.storage.log.BoundsRecord;
+import synod.storage.log.LogBounds;
 
 /**
  * Checks a data directory before a process writes anything to it.

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import synod.base.StoreException;
 import synod.paxos.DiskStatus;
+import synod.storage.files.DurableFiles;
+import synod.storage.log.LogBounds;
 
 /** What a data directory holds, as far as its small files tell. Takes no lock, and only reads. */
 public final class DirectoryContent {

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import synod.base.StoreException;
-import synod.storage.DurableFiles.CloseStack;
+import synod.storage.files.DurableFiles;
+import synod.storage.files.DurableFiles.CloseStack;
 
 /**
  * Keeps everybody else out of a data directory until it is closed. The operating system releases

@@ -10,7 +10,8 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import synod.base.StoreException;
-import synod.storage.DurableFiles.CloseStack;
+import synod.storage.files.DurableFiles;
+import synod.storage.files.DurableFiles.CloseStack;
 
 /**
  * Gives data directories the state of a new cluster, and keeps their files. Everything happens

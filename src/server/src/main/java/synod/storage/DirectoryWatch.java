@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import synod.base.StoreException;
+import synod.storage.files.OpenFile;
 
 /**
  * Holds back all writes to a data directory that is no longer at its path. Thread-safe.

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
+import synod.storage.files.DurableFiles;
 
 /**
  * Marks a data directory whose state differs from those of the other replicas, and makes room for a

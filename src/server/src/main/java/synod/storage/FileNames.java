@@ -7,7 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import synod.storage.Segments.Segment;
+import synod.storage.files.DurableFiles;
+import synod.storage.log.Segments.Segment;
+import synod.storage.snapshots.IncomingSnapshot;
+import synod.storage.snapshots.SnapshotFile;
 
 /**
  * The names of the files in a data directory. They contain numbers, which earlier versions wrote

@@ -25,6 +25,7 @@ import synod.paxos.IncarnationHistory;
 import synod.paxos.Members;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.storage.files.DurableFiles;
 import synod.store.log.SessionId;
 
 /**

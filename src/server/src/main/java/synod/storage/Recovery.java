@@ -12,7 +12,7 @@ import synod.paxos.Acceptance;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
-import synod.storage.DurableFiles.CloseStack;
+import synod.storage.files.DurableFiles.CloseStack;
 import synod.store.KvStateMachine;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;

@@ -7,15 +7,15 @@
  * <ol>
  *   <li>A directory belongs to one replica of one cluster. One process at a time has it open.
  *   <li>After a crash the log is the log as it was at one moment. Its groups of records are
- *       numbered, and each has a checksum ({@link synod.storage.RecordGroup}).
+ *       numbered, and each has a checksum ({@link synod.storage.log.RecordGroup}).
  *   <li>A new process loads the newest snapshot and applies the applied slots of the log after it.
  *       It does not apply slots that were only accepted.
  *   <li>A snapshot is durable, and was read back and verified, before it gets its name.
  *   <li>The log keeps every slot that the newest snapshot lacks.
- *   <li>{@link synod.storage.LogBounds} detects a log that has lost synced records. The acceptor
- *       then does not vote. Synod refuses to open a log or a snapshot that is damaged.
+ *   <li>{@link synod.storage.log.LogBounds} detects a log that has lost synced records. The
+ *       acceptor then does not vote. Synod refuses to open a log or a snapshot that is damaged.
  *   <li>After a failed write or sync every further call fails, and the process ends ({@link
- *       synod.storage.FailureLatch}).
+ *       synod.storage.files.FailureLatch}).
  *   <li>No sync begins while the directory is not at its path ({@link
  *       synod.storage.DirectoryWatch}).
  * </ol>

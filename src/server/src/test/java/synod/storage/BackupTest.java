@@ -23,6 +23,8 @@ import synod.paxos.Ballot;
 import synod.paxos.DiskStatus;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
+import synod.storage.files.DurableFiles;
+import synod.storage.files.WholeFile;
 import synod.store.KvStateMachine;
 import synod.store.Transfers;
 import synod.store.tables.StateSummary;

@@ -17,8 +17,8 @@ import synod.store.Transfers;
 import synod.store.tables.StateSummary;
 
 /** Helpers that create, fill, copy and delete data directories. */
-final class Directories {
-  static final DataDirectory.Owner OWNER = owner("synod", 3);
+public final class Directories {
+  public static final DataDirectory.Owner OWNER = owner("synod", 3);
 
   private static final int ATTEMPTS = 100;
 
@@ -34,7 +34,7 @@ final class Directories {
   }
 
   /** Learns and applies a batch in the next slot. */
-  static void apply(DataDirectory data, Batch batch) {
+  public static void apply(DataDirectory data, Batch batch) {
     long slot = data.machine().applied() + 1;
     data.journal().learn(slot, batch);
     data.journal().apply(slot);
@@ -53,7 +53,7 @@ final class Directories {
    * Copies a directory as a killed process would leave it: with everything that it has passed to
    * the operating system, and nothing that is still in its memory.
    */
-  static Path copy(Path from, Path to) {
+  public static Path copy(Path from, Path to) {
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
       List<String> before = listing(from);
       if (copied(from, to) && listing(from).equals(before)) {
@@ -91,7 +91,7 @@ final class Directories {
     }
   }
 
-  static Path make(Path path) {
+  public static Path make(Path path) {
     try {
       return Files.createDirectories(path);
     } catch (IOException e) {
@@ -99,7 +99,7 @@ final class Directories {
     }
   }
 
-  static List<Path> files(Path directory) {
+  public static List<Path> files(Path directory) {
     try (Stream<Path> paths = Files.list(directory)) {
       return paths.filter(Files::isRegularFile).sorted().toList();
     } catch (IOException e) {
@@ -108,7 +108,7 @@ final class Directories {
   }
 
   /** Tries again if a background thread still writes to the directory. */
-  static void delete(Path directory) {
+  public static void delete(Path directory) {
     for (int attempt = 1; !isDeleted(directory); attempt++) {
       if (attempt == ATTEMPTS) {
         throw new AssertionError(directory + " cannot be deleted");
@@ -139,7 +139,7 @@ final class Directories {
   }
 
   /** The size of a file without the zeros at its end, which the log writes ahead. */
-  static int written(Path file) {
+  public static int written(Path file) {
     try {
       byte[] bytes = Files.readAllBytes(file);
       int end = bytes.length;

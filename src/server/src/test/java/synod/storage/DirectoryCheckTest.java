@@ -25,6 +25,8 @@ import synod.paxos.IncarnationHistory;
 import synod.paxos.Members;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.storage.log.BoundsRecord;
+import synod.storage.log.LogBounds;
 
 /** Which directories open, with which status, and which are refused with which message. */
 class DirectoryCheckTest {

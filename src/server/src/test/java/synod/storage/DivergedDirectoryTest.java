@@ -20,6 +20,7 @@ import synod.base.Bytes;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
+import synod.storage.files.DurableFiles;
 
 /** A directory whose state is wrong or gone never continues alone. */
 class DivergedDirectoryTest {

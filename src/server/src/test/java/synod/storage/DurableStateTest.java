@@ -17,6 +17,8 @@ import synod.base.Level;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.paxos.Snapshot;
+import synod.storage.files.DurableFiles;
+import synod.storage.snapshots.SnapshotSchedule;
 
 /** When the log reaches the disk, how much of it a snapshot covers, and when it leaves. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

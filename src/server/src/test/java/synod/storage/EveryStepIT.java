@@ -21,6 +21,7 @@ import synod.fixtures.Seed;
 import synod.paxos.Acceptance;
 import synod.paxos.DiskStatus;
 import synod.paxos.Journal;
+import synod.storage.disk.Strace;
 import synod.store.KvStateMachine;
 import synod.store.tables.StateSummary;
 

@@ -15,7 +15,8 @@ import synod.base.StoreException;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Journal;
-import synod.storage.SimulatedDisk.Fault;
+import synod.storage.disk.SimulatedDisk;
+import synod.storage.disk.SimulatedDisk.Fault;
 import synod.store.Transfers;
 
 /**

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.storage.FullDirectory.Contents;
+import synod.storage.files.DurableFiles;
 
 /** Directories open whole in whatever digits their files are numbered. */
 class FileNamesTest {

@@ -20,6 +20,9 @@ import synod.paxos.Batch;
 import synod.paxos.DiskStatus;
 import synod.paxos.Journal;
 import synod.paxos.ReplicaId;
+import synod.storage.log.BoundsRecord;
+import synod.storage.log.LogBounds;
+import synod.storage.log.LogState;
 
 /**
  * Kills a voter and damages its log. The replica must refuse to start, or start as repairing, or

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
+import synod.storage.files.DurableFiles;
+import synod.storage.snapshots.SnapshotFile;
 
 /** A replica acknowledges nothing that its next start would not find. */
 class MovedDirectoryTest {

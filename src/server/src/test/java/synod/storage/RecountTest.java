@@ -18,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.base.Bytes;
 import synod.base.StoreException;
+import synod.storage.files.DurableFiles;
+import synod.storage.snapshots.SnapshotFile;
 import synod.store.SnapshotWriter;
 import synod.store.WrongChecksums;
 import synod.store.tables.StateSummary;

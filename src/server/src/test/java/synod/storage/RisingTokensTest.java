@@ -28,6 +28,8 @@ import synod.base.StoreException;
 import synod.fixtures.QuickSyncs;
 import synod.memory.MemoryState;
 import synod.storage.BackupRestore.Known;
+import synod.storage.files.DurableFiles;
+import synod.storage.snapshots.SnapshotFile;
 import synod.store.KvStateMachine;
 import synod.store.SnapshotWriter;
 import synod.store.StateRepair;

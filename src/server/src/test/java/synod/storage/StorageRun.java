@@ -15,7 +15,9 @@ import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.DiskStatus;
 import synod.paxos.Journal;
-import synod.storage.SimulatedDisk.Fault;
+import synod.storage.disk.SimulatedDisk;
+import synod.storage.disk.SimulatedDisk.Fault;
+import synod.storage.files.DurableFiles;
 import synod.store.Transfers;
 import synod.store.tables.StateSummary;
 

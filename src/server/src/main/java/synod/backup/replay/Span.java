@@ -11,7 +11,7 @@ import synod.backup.StoredSnapshot;
 import synod.backup.replay.NotRestorable.Offer;
 import synod.base.StoreException;
 import synod.base.UserText;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 
 /** Consecutive slots of one history, each of which can be restored unless a file is damaged. */
 public record Span(History history, Range range) {

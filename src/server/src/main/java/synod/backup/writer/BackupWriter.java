@@ -9,7 +9,7 @@ import java.util.Optional;
 import synod.backup.BackupFiles;
 import synod.backup.BlockHeader;
 import synod.backup.Point;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
 

@@ -15,7 +15,7 @@ import synod.backup.LogWriter;
 import synod.paxos.Batch;
 import synod.paxos.time.LogTime;
 import synod.paxos.time.TimeOfDay;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 import synod.store.tables.StateSummary;
 
 /** Copies the applied slots of the replica into log files, as long as this replica writes. */

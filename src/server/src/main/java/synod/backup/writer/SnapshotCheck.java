@@ -9,8 +9,8 @@ import java.util.Optional;
 import synod.backup.BackupFiles;
 import synod.backup.StoredSnapshot;
 import synod.base.Bytes;
-import synod.storage.DurableFiles;
-import synod.storage.SnapshotInput;
+import synod.storage.files.DurableFiles;
+import synod.storage.snapshots.SnapshotInput;
 import synod.store.SnapshotReader;
 import synod.store.tables.MalformedException;
 

@@ -20,7 +20,7 @@ import synod.backup.Point;
 import synod.backup.Receipt;
 import synod.base.Bytes;
 import synod.base.Level;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 import synod.store.SnapshotReader;
 import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;

@@ -3,7 +3,7 @@ package synod.backup.writer;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import synod.storage.DurableFiles;
+import synod.storage.files.DurableFiles;
 import synod.store.tables.MalformedException;
 
 /** Adds a snapshot to the folder when one is due, or when the log there has a gap. */

@@ -49,7 +49,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.Run;
 import synod.paxos.time.TimeOfDay;
 import synod.storage.BackupReader;
-import synod.storage.FileKind;
+import synod.storage.files.FileKind;
 import synod.store.KvStateMachine;
 import synod.store.Transfers;
 

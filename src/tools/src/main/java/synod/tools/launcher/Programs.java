@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import synod.storage.FileKind;
+import synod.storage.files.FileKind;
 import synod.tools.offline.RunningReplicas;
 
 /** The commands that run in a JVM of their own, in the foreground. */

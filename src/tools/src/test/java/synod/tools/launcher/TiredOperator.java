@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import synod.storage.MortalDisk;
+import synod.storage.disk.MortalDisk;
 import synod.tools.offline.Site;
 
 /**

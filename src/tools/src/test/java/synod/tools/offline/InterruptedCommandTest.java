@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
-import static synod.storage.MortalDisk.after;
+import static synod.storage.disk.MortalDisk.after;
 
 import java.io.IOException;
 import java.nio.file.Files;

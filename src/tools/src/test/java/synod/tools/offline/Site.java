@@ -26,7 +26,7 @@ import synod.backup.replay.WrittenHistory;
 import synod.base.StoreException;
 import synod.config.BadSettings;
 import synod.config.Settings;
-import synod.storage.MortalDisk;
+import synod.storage.disk.MortalDisk;
 
 /** A directory in which an operator works on {@link HandReplicas}. It opens no port. */
 public final class Site implements AutoCloseable {

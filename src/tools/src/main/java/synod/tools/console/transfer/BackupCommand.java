@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.client.ErrorCode;
 import synod.storage.BackupReader;
-import synod.storage.WholeFile;
+import synod.storage.files.WholeFile;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.MemberFields;

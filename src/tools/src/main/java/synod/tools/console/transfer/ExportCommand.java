@@ -20,7 +20,7 @@ import synod.commands.CommandError;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.DumpedStream;
 import synod.commands.dump.Payload;
-import synod.storage.WholeFile;
+import synod.storage.files.WholeFile;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.FunctionLibraries;
 import synod.tools.console.keys.KeyDump;

@@ -9,7 +9,7 @@ import synod.base.Bytes;
 import synod.commands.dump.RdbError;
 import synod.commands.dump.RdbItem;
 import synod.commands.dump.RdbReader;
-import synod.storage.FileKind;
+import synod.storage.files.FileKind;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.Pipeline;
 import synod.tools.console.shell.Command;

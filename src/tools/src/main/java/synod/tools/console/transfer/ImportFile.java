@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import synod.base.UserText;
-import synod.storage.FileKind;
+import synod.storage.files.FileKind;
 import synod.tools.console.shell.Command;
 import synod.tools.console.shell.RawText;
 
