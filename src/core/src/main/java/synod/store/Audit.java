@@ -2,9 +2,9 @@ package synod.store;
 
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.store.keys.SpaceDirectory;
 import synod.store.tables.FrozenLeaves;
 import synod.store.tables.Records;
+import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;

@@ -20,7 +20,7 @@ public final class SnapshotAudit {
   /**
    * Reads the next piece.
    *
-   * @throws synod.store.tables.MalformedException if the snapshot is damaged
+   * @throws synod.store.encoding.MalformedException if the snapshot is damaged
    */
   public void accept(Bytes bytes) {
     reader.accept(bytes);

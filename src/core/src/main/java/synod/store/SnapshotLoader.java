@@ -21,7 +21,7 @@ public final class SnapshotLoader {
   /**
    * Reads the next piece, and returns the second stage for it. These must run one after the other.
    *
-   * @throws synod.store.tables.MalformedException if the snapshot is damaged
+   * @throws synod.store.encoding.MalformedException if the snapshot is damaged
    */
   public Runnable accept(Bytes piece) {
     reader.accept(piece);

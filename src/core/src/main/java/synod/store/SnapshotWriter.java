@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import synod.base.Bytes;
 import synod.paxos.Snapshot;
-import synod.store.tables.ByteWriter;
+import synod.store.encoding.ByteWriter;
 import synod.store.tables.FrozenLeaves;
 import synod.store.tables.Hash64;
 import synod.store.tables.Records;

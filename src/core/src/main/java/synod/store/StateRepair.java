@@ -2,13 +2,13 @@ package synod.store;
 
 import java.util.Optional;
 import synod.base.Invariant;
+import synod.store.encoding.MalformedException;
 import synod.store.members.StoredEpoch;
 import synod.store.members.StoredSubscribers;
 import synod.store.sessions.ExactlyOnce;
 import synod.store.sessions.RestoreOffset;
 import synod.store.sessions.SessionRecount;
 import synod.store.tables.Changes;
-import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 

@@ -11,11 +11,11 @@ import synod.paxos.ReplicaId;
 import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
 import synod.store.keys.Query;
-import synod.store.keys.SpaceDirectory;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
+import synod.store.tables.SpaceDirectory;
 
 /** Reads the state after the last applied slot, or after a newer one. */
 public interface StoreReader {

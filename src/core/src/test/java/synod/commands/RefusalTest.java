@@ -18,11 +18,11 @@ import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.legacy.ByLevel;
 import synod.store.StateMachineFixture;
+import synod.store.encoding.MalformedException;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
-import synod.store.tables.MalformedException;
 import synod.store.tables.Table;
 
 /** From level 9 on, the state and scripts have the code of a refusal, and clients its sentence. */

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Database;
-import synod.store.keys.SpaceDirectory.Size;
 import synod.store.log.Command;
+import synod.store.tables.SpaceDirectory.Size;
 import synod.store.tables.Table;
 
 /** Random commands in several databases leave what a list of plain maps has. */

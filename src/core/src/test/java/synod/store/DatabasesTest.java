@@ -20,12 +20,12 @@ import synod.base.Level;
 import synod.commands.CommandLimits;
 import synod.paxos.ReplicaId;
 import synod.store.keys.ChangeHistory.Place;
-import synod.store.keys.SpaceDirectory.Size;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.Capacity;
 import synod.store.log.Command.Transaction.Watched;
 import synod.store.log.CommandCodec;
+import synod.store.tables.SpaceDirectory.Size;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 

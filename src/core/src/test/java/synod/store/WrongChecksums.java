@@ -1,8 +1,8 @@
 package synod.store;
 
 import synod.base.Bytes;
+import synod.store.encoding.ByteWriter;
 import synod.store.sessions.SavedAnswer;
-import synod.store.tables.ByteWriter;
 import synod.store.tables.Changes;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;

@@ -3,9 +3,9 @@ package synod.backup;
 import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.zip.CRC32C;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
+import synod.store.encoding.MalformedException;
 
 /**
  * Describes a {@link LogBlock}, so that a reader can pass the block without reading its slots.

@@ -10,7 +10,7 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.Inflater;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /**
  * Compresses backups with zlib. It is part of the JDK, so a restore needs no native library that a

@@ -9,9 +9,9 @@ import java.util.zip.CRC32C;
 import synod.base.Level;
 import synod.paxos.Batch;
 import synod.paxos.Run;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
+import synod.store.encoding.MalformedException;
 
 /**
  * Consecutive slots that are written together: a {@link BlockHeader}, then this for each slot.

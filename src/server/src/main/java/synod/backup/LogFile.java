@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /**
  * A log file: a title of 16 bytes, whose last is the version of the format, and then {@link

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import synod.base.StoreException;
 import synod.storage.files.DurableFiles;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /** Reads consecutive slots of a history, from whichever log file has them. Holds one block. */
 public final class SlotReader implements AutoCloseable {

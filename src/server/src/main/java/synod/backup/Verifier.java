@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import synod.storage.files.DurableFiles;
 import synod.storage.snapshots.SnapshotInput;
 import synod.store.SnapshotAudit;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /**
  * Reads all files of a history once, and holds no state in memory. The chain ties the files

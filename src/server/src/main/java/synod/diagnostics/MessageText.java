@@ -11,9 +11,9 @@ import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Message;
+import synod.store.encoding.MalformedException;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
-import synod.store.tables.MalformedException;
 
 /**
  * Describes messages for traces and diagrams. The kind of a message is its name in lower case, with

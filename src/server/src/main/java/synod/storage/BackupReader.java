@@ -14,7 +14,7 @@ import synod.storage.snapshots.Heap;
 import synod.storage.snapshots.SnapshotFile;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.Tables;
 
 /** Reads the keys of a backup. They take as much memory as in a replica. */

@@ -13,7 +13,7 @@ import synod.paxos.Snapshot;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.WholeFile;
 import synod.storage.snapshots.SnapshotFile;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 
 /**

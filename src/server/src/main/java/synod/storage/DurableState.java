@@ -33,7 +33,7 @@ import synod.storage.snapshots.SnapshotSchedule;
 import synod.store.KvStateMachine;
 import synod.store.SnapshotLoader;
 import synod.store.StateRepair;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 

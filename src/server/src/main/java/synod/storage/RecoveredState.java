@@ -18,7 +18,7 @@ import synod.storage.files.DurableFiles;
 import synod.storage.files.DurableFiles.CloseStack;
 import synod.storage.snapshots.SnapshotFile;
 import synod.store.SnapshotWriter;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 

@@ -23,7 +23,7 @@ import synod.storage.snapshots.Heap;
 import synod.storage.snapshots.SnapshotFile;
 import synod.store.KvStateMachine;
 import synod.store.StateRepair;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 

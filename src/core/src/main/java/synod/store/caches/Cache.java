@@ -2,9 +2,9 @@ package synod.store.caches;
 
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
 import synod.store.log.EvictionPolicy;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
 
 /**
  * The keys of one database that begin with a prefix, and their sums in the {@link CacheIndex}. Only

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 

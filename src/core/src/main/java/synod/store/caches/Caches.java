@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Database;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.ByteWriter;
 import synod.store.log.EvictionPolicy;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.ByteWriter;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 

@@ -6,8 +6,8 @@ import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Items;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.tables.StoredValue.ElementsInfo;
 import synod.store.tables.StoredValue.ListPlaces;
 

@@ -7,8 +7,8 @@ import java.util.OptionalDouble;
 import synod.base.Bytes;
 import synod.commands.Database.Names;
 import synod.commands.Database.SortedSet;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.tables.LoggedTable;
 
 /**

@@ -21,6 +21,7 @@ import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.tables.Footprint;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Space;
+import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 

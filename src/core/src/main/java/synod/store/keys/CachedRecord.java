@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Lifetime;
-import synod.store.tables.ByteWriter;
+import synod.store.encoding.ByteWriter;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Place;

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.keys.SlotEvents.KeyChange;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
 
 /**
  * The last changes of keys, so that a client that was away can go on where it stopped. Safe for use

@@ -10,8 +10,9 @@ import synod.base.Bytes;
 import synod.commands.Databases;
 import synod.store.elements.ElementTables;
 import synod.store.keys.SlotEvents.KeyChange;
-import synod.store.keys.SpaceDirectory.Owner;
 import synod.store.tables.Space;
+import synod.store.tables.SpaceDirectory;
+import synod.store.tables.SpaceDirectory.Owner;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.Reply;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 
 /**
  * How a log below {@link synod.base.Level#ARGUMENTS} keeps the answers to its most frequent

@@ -2,7 +2,7 @@ package synod.store.legacy;
 
 import java.util.List;
 import synod.base.Bytes;
-import synod.store.tables.ByteWriter;
+import synod.store.encoding.ByteWriter;
 
 /**
  * A command that had a code of its own. {@link OldCommands} has the layouts.

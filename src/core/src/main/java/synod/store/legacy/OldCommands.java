@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.Decimal;
-import synod.store.tables.ByteReader;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.MalformedException;
 
 /**
  * The codes 1 to 8 of logs below {@link synod.base.Level#ARGUMENTS}, as the arguments that mean the

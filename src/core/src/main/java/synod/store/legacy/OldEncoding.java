@@ -6,9 +6,9 @@ import java.util.TreeSet;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.Lifetime;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.ByteWriter;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.ByteWriter;
 
 /**
  * Encodes a call as a log below {@link synod.base.Level#ARGUMENTS} had it: the reverse of {@link

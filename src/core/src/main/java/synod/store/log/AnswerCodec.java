@@ -3,12 +3,12 @@ package synod.store.log;
 import java.util.List;
 import synod.base.Bytes;
 import synod.commands.Reply;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.ByteWriter;
+import synod.store.encoding.MalformedException;
 import synod.store.legacy.OldAnswer;
 import synod.store.log.Answer.SessionAnswer;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.ByteWriter;
-import synod.store.tables.MalformedException;
 
 /**
  * Encodes and decodes answers. The first byte tells the kind of the answer.

@@ -1,10 +1,10 @@
 package synod.store.log;
 
 import synod.commands.Databases;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.MalformedException;
 import synod.store.log.Command.OfCaches;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.MalformedException;
 
 /**
  * The encodings of the commands {@link OfCaches}. Each begins with its kind (1 byte).

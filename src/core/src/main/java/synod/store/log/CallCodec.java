@@ -8,13 +8,13 @@ import synod.commands.CommandLimits;
 import synod.commands.Databases;
 import synod.commands.Topic;
 import synod.paxos.ReplicaId;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.MalformedException;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Room;
 import synod.store.log.Command.Transaction;
 import synod.store.log.Command.Transaction.Watched;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.MalformedException;
 
 /**
  * The encodings of commands that come as arguments, of changes of users, and of announcements.

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import synod.base.Bytes;
 import synod.paxos.Epoch;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.ByteWriter;
+import synod.store.encoding.MalformedException;
 import synod.store.legacy.OldCommands;
 import synod.store.log.Command.SessionRequest;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.ByteWriter;
-import synod.store.tables.MalformedException;
 
 /**
  * Encodes and decodes commands. The payload of a batch is the concatenation of its commands. Each

@@ -1,8 +1,8 @@
 package synod.store.log;
 
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.MalformedException;
 
 /**
  * Identifies a command. Every copy that is sent carries the same id, so the state machine applies

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import synod.base.Bytes;
 import synod.base.UserText;
+import synod.store.encoding.ByteReader;
 import synod.store.log.Command.SessionRequest;
-import synod.store.tables.ByteReader;
 
 /** Describes commands for people, shortened and in one line. */
 final class CommandText {

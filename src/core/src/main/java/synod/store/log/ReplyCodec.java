@@ -7,9 +7,9 @@ import synod.base.Bytes;
 import synod.commands.Refusal;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.MalformedException;
 
 /**
  * Encodes and decodes replies of Redis commands.

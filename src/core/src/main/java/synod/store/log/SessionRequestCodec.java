@@ -1,10 +1,10 @@
 package synod.store.log;
 
 import synod.base.Bytes;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.MalformedException;
 import synod.store.log.Command.SessionRequest;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteSink;
-import synod.store.tables.MalformedException;
 
 /**
  * Encodes and decodes session requests. The first byte tells the kind of the request.

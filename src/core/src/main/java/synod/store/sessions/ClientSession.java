@@ -5,10 +5,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import synod.base.Bytes;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
 import synod.store.tables.Changes;
 import synod.store.tables.Table;
 

@@ -5,11 +5,11 @@ import java.util.Deque;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Invariant;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.Command;
 import synod.store.log.SessionId;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
 import synod.store.tables.Changes;
 import synod.store.tables.Table;
 

@@ -7,6 +7,8 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.Reply;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.legacy.OldAnswer;
 import synod.store.legacy.OldCommand;
 import synod.store.legacy.OldEncoding;
@@ -17,8 +19,6 @@ import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Fingerprint;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
 
 /**
  * The answer that a session has saved for one of its numbers. Only repeats of the command get it,

@@ -4,6 +4,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import synod.base.Bytes;
 import synod.commands.Lifetime;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 
 /**
  * The keys that expire, ordered by their expiry. A slot finds the keys that are due without a scan

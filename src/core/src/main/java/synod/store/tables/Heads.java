@@ -1,5 +1,7 @@
 package synod.store.tables;
 
+import synod.store.encoding.ByteReader;
+
 /**
  * Lets a node of a {@link BPlusTree} find a key without reading the others, each of which would
  * miss the processor's cache. The <em>head</em> of a key is its first bytes after the prefix that

@@ -1,6 +1,8 @@
 package synod.store.tables;
 
 import synod.base.Bytes;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.Tables.Visitor;
 
 /**

@@ -2,6 +2,8 @@ package synod.store.tables;
 
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 
 /**
  * The place of the keys of one database. A database gets another space when it is swapped or

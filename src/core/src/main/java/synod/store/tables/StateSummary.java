@@ -9,6 +9,9 @@ import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.paxos.time.LogTime;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
+import synod.store.encoding.MalformedException;
 
 /**
  * A summary of the state at one slot. Two replicas have equal summaries at equal slots (invariants

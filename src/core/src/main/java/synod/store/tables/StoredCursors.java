@@ -5,6 +5,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import synod.base.Bytes;
 import synod.commands.Database.Cursors;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 
 /**
  * The names behind the newest cursors of scripts and transactions, in {@link Table#CURSORS}. All

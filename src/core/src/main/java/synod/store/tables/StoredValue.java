@@ -8,6 +8,8 @@ import synod.commands.CommandError;
 import synod.commands.Database.DataType;
 import synod.commands.Expiry;
 import synod.commands.Lifetime;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 
 /**
  * The record of a key in {@link Table#DATA}.

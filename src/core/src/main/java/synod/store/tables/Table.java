@@ -1,6 +1,7 @@
 package synod.store.tables;
 
 import synod.base.Bytes;
+import synod.store.encoding.MalformedException;
 
 /** The {@link Tables}, with the class that defines the records of each. */
 public enum Table {

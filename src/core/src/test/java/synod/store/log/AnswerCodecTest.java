@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.commands.Reply;
+import synod.store.encoding.MalformedException;
 import synod.store.log.Answer.SessionAnswer;
-import synod.store.tables.MalformedException;
 
 class AnswerCodecTest {
   private static final List<Answer> ANSWERS =

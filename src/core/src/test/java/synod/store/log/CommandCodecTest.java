@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.paxos.ReplicaId;
 import synod.store.StateMachineFixture;
-import synod.store.tables.ByteReader;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.MalformedException;
 
 class CommandCodecTest {
   private static final long SESSION = new SessionId(new ReplicaId(3), 7).value();

@@ -15,10 +15,10 @@ import synod.base.Bytes;
 import synod.fixtures.Awkward;
 import synod.paxos.ReplicaId;
 import synod.store.StateMachineFixture;
+import synod.store.encoding.ByteReader;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
 import synod.store.sessions.SessionFixture;
-import synod.store.tables.ByteReader;
 
 /** The description of a batch for people. */
 class CommandTextTest {

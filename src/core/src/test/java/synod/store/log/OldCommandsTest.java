@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.store.StateMachineFixture;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.MalformedException;
 import synod.store.legacy.OldAnswer;
-import synod.store.tables.ByteReader;
-import synod.store.tables.MalformedException;
 
 /** The bytes of old logs, and the arguments that they mean. */
 class OldCommandsTest {

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.Topic;
 import synod.paxos.ReplicaId;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
 
 /** Random commands of every class. */
 final class RandomCommands {

@@ -15,6 +15,7 @@ import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
+import synod.store.encoding.ByteWriter;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.AnswerCodec;
@@ -24,7 +25,6 @@ import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
-import synod.store.tables.ByteWriter;
 import synod.store.tables.Table;
 
 /** Rule 17: a command is applied once, however often it is sent. A repeat gets the first answer. */

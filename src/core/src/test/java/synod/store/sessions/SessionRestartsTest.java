@@ -12,12 +12,12 @@ import synod.memory.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
+import synod.store.encoding.ByteWriter;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
-import synod.store.tables.ByteWriter;
 
 /**
  * Two replicas apply the same random requests to sessions, and one of them restarts now and then.

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
+import synod.store.encoding.ByteWriter;
 
 class FootprintTest {
   private final SplittableRandom random = new SplittableRandom(1);

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
+import synod.store.encoding.MalformedException;
 
 class RecordsTest {
   private static final String A_IS_B = "00000001 00000001 61 62";

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.commands.Expiry;
 import synod.commands.Lifetime;
+import synod.store.encoding.MalformedException;
 
 class StoredValueTest {
   private static final Bytes KEY = Bytes.utf8("k");

@@ -10,7 +10,7 @@ import synod.base.StoreException;
 import synod.base.UserText;
 import synod.storage.BackupReader;
 import synod.store.KvStateMachine;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.Tables;
 
 /** A state in memory, to which the slots after a snapshot are applied one by one. */

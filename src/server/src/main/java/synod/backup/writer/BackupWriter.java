@@ -10,7 +10,7 @@ import synod.backup.BackupFiles;
 import synod.backup.BlockHeader;
 import synod.backup.Point;
 import synod.storage.files.DurableFiles;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 
 /**

@@ -17,7 +17,7 @@ import synod.backup.LogFile;
 import synod.backup.Point;
 import synod.backup.Range;
 import synod.backup.StoredSnapshot;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /**
  * The folder of this cluster's history as it was at the last {@link #look}, whichever replicas

@@ -12,7 +12,7 @@ import synod.base.Bytes;
 import synod.storage.files.DurableFiles;
 import synod.storage.snapshots.SnapshotInput;
 import synod.store.SnapshotReader;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /**
  * Finds out whether a snapshot in the folder is whole. Its size tells at once if it is cut. Its

@@ -22,7 +22,7 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.storage.files.DurableFiles;
 import synod.store.SnapshotReader;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 
 /**

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.storage.files.DurableFiles;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /** Adds a snapshot to the folder when one is due, or when the log there has a gap. */
 final class SnapshotTask {

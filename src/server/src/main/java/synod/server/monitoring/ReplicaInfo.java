@@ -21,7 +21,7 @@ import synod.server.call.Call;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.store.caches.Caches;
-import synod.store.keys.SpaceDirectory;
+import synod.store.tables.SpaceDirectory;
 
 /** The sections of INFO about the process, the replica and its data. */
 public final class ReplicaInfo {

@@ -34,8 +34,8 @@ import synod.storage.files.Job;
 import synod.storage.files.Progress;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.FrozenLeaves;
-import synod.store.tables.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 

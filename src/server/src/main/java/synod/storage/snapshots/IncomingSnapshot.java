@@ -15,7 +15,7 @@ import synod.paxos.Snapshot;
 import synod.paxos.learner.Snapshots.Stage;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.Job;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /**
  * A snapshot that a peer is sending, in a file named {@code SLOT-ID-BYTES}. A new process continues

@@ -26,7 +26,7 @@ import synod.store.SnapshotAudit;
 import synod.store.SnapshotLoader;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 

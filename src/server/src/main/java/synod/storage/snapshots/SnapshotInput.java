@@ -11,7 +11,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import synod.base.Bytes;
 import synod.storage.files.FileKind;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /** Reads the bytes of a snapshot piece by piece, and decompresses them if it is a gzip file. */
 public final class SnapshotInput implements AutoCloseable {

@@ -11,11 +11,11 @@ import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
+import synod.store.encoding.MalformedException;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
-import synod.store.tables.MalformedException;
 
 /**
  * Writes the commands in a message as text: {@code x=1} beside an arrow, and the whole record in a

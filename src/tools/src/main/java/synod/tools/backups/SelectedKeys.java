@@ -10,7 +10,7 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.store.StoreReader;
 import synod.store.keys.SlotEvents.KeyChange;
-import synod.store.keys.SpaceDirectory;
+import synod.store.tables.SpaceDirectory;
 import synod.tools.backups.Match.Effect;
 import synod.tools.console.keys.KeySelection;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import synod.base.StoreException;
 import synod.store.StateImport;
-import synod.store.tables.MalformedException;
+import synod.store.encoding.MalformedException;
 
 /**
  * Recovers the state from the directories of stopped replicas, which may be at different slots. It

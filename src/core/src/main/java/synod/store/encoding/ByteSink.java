@@ -1,4 +1,4 @@
-package synod.store.tables;
+package synod.store.encoding;
 
 import java.util.List;
 import java.util.function.BiConsumer;

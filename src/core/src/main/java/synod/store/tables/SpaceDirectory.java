@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.tables;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,13 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Databases;
-import synod.store.tables.ByteReader;
-import synod.store.tables.ByteWriter;
-import synod.store.tables.LoggedTable;
-import synod.store.tables.Space;
-import synod.store.tables.Table;
-import synod.store.tables.Tables;
-import synod.store.tables.Undo;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 
 /**
  * Which database is in which {@link Space}. Database n is in space n unless a record of {@link
@@ -47,15 +42,15 @@ public final class SpaceDirectory {
    *
    * @param leastVersion that of the last {@code SWAPDB}: no key has a lower version or token
    */
-  record Owner(int database, long leastVersion) {
+  public record Owner(int database, long leastVersion) {
     /** The database was flushed, and later slots delete the keys. */
-    static final Owner NONE = new Owner(-1, 0);
+    public static final Owner NONE = new Owner(-1, 0);
   }
 
   /** How many keys a database has, and how many of them expire. */
   public record Size(int database, long keys, long expiring) {}
 
-  SpaceDirectory(Tables tables, Undo undo) {
+  public SpaceDirectory(Tables tables, Undo undo) {
     this.tables = tables;
     this.undo = undo;
     this.wasEmpty = tables.size(Table.SPACES) == 0;
@@ -117,11 +112,11 @@ public final class SpaceDirectory {
 
   // ---------------------------------------------------------------- reads
 
-  Space spaceOf(int database) {
+  public Space spaceOf(int database) {
     return new Space((int) number(SPACE, database, database));
   }
 
-  Owner ownerOf(Space space) {
+  public Owner ownerOf(Space space) {
     Optional<ByteReader> record = get(OWNER, space.id());
     return record.isPresent()
         ? new Owner((int) record.get().readLong(), record.get().readLong())
@@ -136,7 +131,7 @@ public final class SpaceDirectory {
    * An empty space for a database that leaves its present one. Its own space is preferred, since
    * that has the shortest prefix.
    */
-  Space freeSpaceFor(int database) {
+  public Space freeSpaceFor(int database) {
     if (spaceOf(database).id() != database && get(OWNER, database).isEmpty()) {
       return new Space(database);
     }
@@ -152,7 +147,7 @@ public final class SpaceDirectory {
   }
 
   /** The next space with a greater id that was dropped before this slot. */
-  Optional<Space> droppedAfter(int id) {
+  public Optional<Space> droppedAfter(int id) {
     if (isEmpty()) {
       return Optional.empty();
     }
@@ -169,7 +164,7 @@ public final class SpaceDirectory {
 
   // ---------------------------------------------------------------- changes
 
-  void assign(Space space, Owner owner) {
+  public void assign(Space space, Owner owner) {
     ByteWriter value = new ByteWriter(2 * Long.BYTES);
     value.putLong(owner.database()).putLong(owner.leastVersion());
     records().put(key(OWNER, space.id()), value.done());
@@ -179,21 +174,21 @@ public final class SpaceDirectory {
   }
 
   /** A dropped space has so many keys left. Without any, it is free. */
-  void setKeysLeft(Space space, long keys) {
+  public void setKeysLeft(Space space, long keys) {
     set(DROPPED, space.id(), keys, 0);
     if (keys == 0) {
       records().delete(key(OWNER, space.id()));
     }
   }
 
-  void addExpiring(Space space, long difference) {
+  public void addExpiring(Space space, long difference) {
     if (difference != 0 && !space.isFirst()) {
       set(EXPIRING, space.id(), expiring(space) + difference, 0);
     }
   }
 
   /** What the changes so far add to the digest. */
-  long digestChange() {
+  public long digestChange() {
     return records == null ? 0 : records.digestChange();
   }
 

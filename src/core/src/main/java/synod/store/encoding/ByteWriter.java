@@ -1,4 +1,4 @@
-package synod.store.tables;
+package synod.store.encoding;
 
 import synod.base.Bytes;
 import synod.base.Invariant;

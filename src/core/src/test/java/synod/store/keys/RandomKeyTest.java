@@ -1,4 +1,4 @@
-package synod.store;
+package synod.store.keys;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.shown;
@@ -6,6 +6,7 @@ import static synod.store.StateMachineFixture.shown;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import synod.store.StateMachineFixture;
 
 class RandomKeyTest {
   private final StateMachineFixture state = new StateMachineFixture();

@@ -1,4 +1,4 @@
-package synod.store;
+package synod.store.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,8 +18,9 @@ import synod.base.Bytes;
 import synod.commands.CommandLimits;
 import synod.commands.Reply;
 import synod.paxos.ReplicaId;
-import synod.store.keys.ChangeHistory;
-import synod.store.keys.Query;
+import synod.store.FrozenState;
+import synod.store.InterimState;
+import synod.store.StateMachineFixture;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.log.Answer;
 import synod.store.log.Command;

@@ -1,4 +1,4 @@
-package synod.store.tables;
+package synod.store.encoding;
 
 /** Reports that bytes cannot be decoded, because they are damaged or of another format. */
 public final class MalformedException extends RuntimeException {

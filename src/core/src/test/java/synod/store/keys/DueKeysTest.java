@@ -1,4 +1,4 @@
-package synod.store;
+package synod.store.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.paxos.Batch;
+import synod.store.StateMachineFixture;
 
 /** Reads at a time that no slot has reached yet. */
 final class DueKeysTest {

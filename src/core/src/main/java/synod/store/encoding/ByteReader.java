@@ -1,4 +1,4 @@
-package synod.store.tables;
+package synod.store.encoding;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -15,7 +15,7 @@ import synod.base.Bytes;
  */
 public final class ByteReader {
   /** Eight bytes of an array as one big-endian number. */
-  static final VarHandle LONG =
+  public static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private final byte[] array;
@@ -43,7 +43,7 @@ public final class ByteReader {
   }
 
   /** Like {@link #readLong}, without a reader. A command looks at one header many times. */
-  static long longAt(Bytes bytes, int at) {
+  public static long longAt(Bytes bytes, int at) {
     if (bytes.size() - at < Long.BYTES) {
       throw of(bytes.array(), at, bytes.size()).truncated(Long.BYTES);
     }
@@ -63,7 +63,7 @@ public final class ByteReader {
   }
 
   /** The next byte, which stays unread. */
-  int peekByte() {
+  public int peekByte() {
     int next = readByte();
     at--;
     return next;

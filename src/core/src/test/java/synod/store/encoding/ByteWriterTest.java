@@ -1,4 +1,4 @@
-package synod.store.tables;
+package synod.store.encoding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
