@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import synod.tools.sim.SpecTrace;
-import synod.tools.sim.SpecTrace.Step;
+import synod.tools.sim.spec.SpecTrace;
+import synod.tools.sim.spec.SpecTrace.Step;
 
 /** Makes of a trace one that must be refused at a certain event. */
 enum Corruption {

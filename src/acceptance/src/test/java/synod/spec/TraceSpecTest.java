@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import synod.tools.sim.SpecRecorder;
-import synod.tools.sim.SpecTrace;
-import synod.tools.sim.SpecTrace.Step;
+import synod.tools.sim.spec.SpecRecorder;
+import synod.tools.sim.spec.SpecTrace;
+import synod.tools.sim.spec.SpecTrace.Step;
 
 /** What the simulator's replicas do are steps of {@code Synod.tla}; what they do not do is none. */
 @Tag("full")

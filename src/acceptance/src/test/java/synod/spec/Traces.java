@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import synod.tools.sim.SpecTrace;
+import synod.tools.sim.spec.SpecTrace;
 
 /** Has TLC check traces of one group against {@code Trace.tla}. */
 final class Traces {

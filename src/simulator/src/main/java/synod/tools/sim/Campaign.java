@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.swarm.Swarm;
 
 /** Runs many seeds on one or more threads, until all are done or one fails. */
 final class Campaign {

@@ -6,6 +6,11 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import synod.diagnostics.Entry;
+import synod.tools.sim.output.TraceLog;
+import synod.tools.sim.script.WorldSettings;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.Timeline;
 
 /**
  * The same clients, the same seed and the same crash, under two-phase commit and under Paxos.

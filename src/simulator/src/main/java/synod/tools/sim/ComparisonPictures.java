@@ -6,6 +6,9 @@ import java.util.stream.Stream;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 import synod.tools.diagram.Diagram;
+import synod.tools.sim.output.Recording;
+import synod.tools.sim.output.TraceLog;
+import synod.tools.sim.script.Script;
 import synod.tools.svg.Point;
 import synod.tools.svg.Svg;
 

@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.swarm.Swarm;
+import synod.tools.sim.world.PlainHost;
 
 /**
  * {@code ./run-cluster.sh simulate}: runs many seeds, one seed, or a script. Exit code 0: all runs

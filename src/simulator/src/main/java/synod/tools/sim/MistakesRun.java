@@ -17,12 +17,21 @@ import synod.store.StateRepair;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.store.tables.Tables;
+import synod.tools.sim.checks.HistoryCheck;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.world.FaultInjector;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.SimulatedHost;
+import synod.tools.sim.world.SimulatedNetwork;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.World;
 
 /**
- * A run with an operator who errs ({@link Knob#MISTAKES}). The operator changes the members, and
- * starts replicas on empty disks with any file that the cluster has ever had. Some of these begin a
- * second cluster, so {@link HistoryCheck} takes the place of the usual invariants. The operator
- * also restores an old backup for one replica, with the id of the living cluster.
+ * A run with an operator who errs ({@link synod.tools.sim.script.Knob#MISTAKES}). The operator
+ * changes the members, and starts replicas on empty disks with any file that the cluster has ever
+ * had. Some of these begin a second cluster, so {@link HistoryCheck} takes the place of the usual
+ * invariants. The operator also restores an old backup for one replica, with the id of the living
+ * cluster.
  *
  * <p>In the end the operator follows the manual: strangers and replicas with a wrong state join
  * anew. All voters then have every write that the first cluster has acknowledged (I12, I14).
@@ -44,7 +53,7 @@ final class MistakesRun {
   private long cluster;
   private int writes;
 
-  MistakesRun(Script script, Host.Factory hosts, List<Observer> observers) {
+  MistakesRun(Script script, SimulatedHost.Factory hosts, List<Observer> observers) {
     this.script = script;
     this.world = new World(script.settings(), hosts, observers);
     this.history = new HistoryCheck(world);
@@ -103,7 +112,7 @@ final class MistakesRun {
     others.remove(stranger);
     world.replicas().forEach(one -> one.kill("the trial ends"));
     others.forEach(SimulatedReplica::wipe);
-    world.timeline().run(world.timeline().now() + Network.MUCH_LATER);
+    world.timeline().run(world.timeline().now() + SimulatedNetwork.MUCH_LATER);
     world.voters().forEach(SimulatedReplica::start);
     world.timeline().run(world.timeline().now() + random.nextLong(6_000_000));
     for (SimulatedReplica other : world.alive()) {
@@ -114,7 +123,7 @@ final class MistakesRun {
     }
     stranger.kill("it has the disk of the trial");
     stranger.wipe();
-    world.timeline().run(world.timeline().now() + Network.MUCH_LATER);
+    world.timeline().run(world.timeline().now() + SimulatedNetwork.MUCH_LATER);
     world.replicas().forEach(SimulatedReplica::start);
     acknowledged.clear();
     awaitFirstSlot();

@@ -11,6 +11,11 @@ import synod.paxos.Event;
 import synod.paxos.ReplicaId;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.tools.sim.output.TraceLog;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.PlainHost;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.World;
 
 /**
  * Five replicas of Synod for a {@link Comparison}. Each client writes to one of the replicas that

@@ -9,24 +9,49 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import synod.base.Invariant;
 import synod.paxos.Event;
+import synod.tools.sim.checks.EvictionCheck;
+import synod.tools.sim.checks.FormerLeaderCheck;
+import synod.tools.sim.checks.Invariants;
+import synod.tools.sim.checks.LimitCheck;
+import synod.tools.sim.checks.LivenessCheck;
+import synod.tools.sim.checks.LogTimeCheck;
+import synod.tools.sim.checks.RestoreCheck;
+import synod.tools.sim.checks.TokenCheck;
+import synod.tools.sim.checks.VoterCheck;
+import synod.tools.sim.clients.CacheClient;
+import synod.tools.sim.clients.DatabaseClient;
+import synod.tools.sim.clients.ExpiryClient;
+import synod.tools.sim.clients.GreedyClient;
+import synod.tools.sim.clients.SimulatedClients;
+import synod.tools.sim.clients.SlotOrderCheck;
+import synod.tools.sim.clients.Workers;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.script.WorldSettings;
+import synod.tools.sim.world.FaultInjector;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.PlainHost;
+import synod.tools.sim.world.SimulatedHost;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.World;
 
 /** Runs a {@link Script}: first its faults, and then the {@link LivenessCheck}. */
-final class Run {
+public final class Run {
   /** Among the {@link Result#events}: a batch was chosen outside the run of its stamper. */
   static final String STRAY = "stray batch";
 
   private final Script script;
-  private final Host.Factory hosts;
+  private final SimulatedHost.Factory hosts;
   private final List<Observer> observers;
 
-  Run(Script script, Host.Factory hosts, List<Observer> observers) {
+  public Run(Script script, SimulatedHost.Factory hosts, List<Observer> observers) {
     this.script = script;
     this.hosts = hosts;
     this.observers = observers;
   }
 
   /** Runs the script with plain hosts and no observers but the checks. */
-  static Result of(Script script) {
+  public static Result of(Script script) {
     return new Run(script, PlainHost::new, List.of()).go();
   }
 
@@ -42,7 +67,7 @@ final class Run {
    *     recognise: see {@link VoterCheck}
    * @param events how often each kind of event happened
    */
-  record Result(
+  public record Result(
       Optional<Failure> failure,
       int chosen,
       int ballots,
@@ -79,7 +104,7 @@ final class Run {
    *
    * @param name the invariant, such as I4, or the class of the exception
    */
-  record Failure(String name, String message, Throwable cause) {
+  public record Failure(String name, String message, Throwable cause) {
     static Failure of(Throwable thrown) {
       String label = thrown instanceof Invariant.Violation violation ? violation.label() : "";
       String name = label.isEmpty() ? thrown.getClass().getSimpleName() : label;
@@ -92,7 +117,7 @@ final class Run {
     }
   }
 
-  Result go() {
+  public Result go() {
     WorldSettings settings = script.settings();
     if (settings.is(Knob.WITHOUT_ADOPTION)) {
       return new RunWithoutAdoption(script, hosts, observers).go();
@@ -117,7 +142,7 @@ final class Run {
     }
     World world = new World(settings, hosts, all);
     SplittableRandom random = new SplittableRandom(settings.seed() + 1);
-    Clients clients = new Clients(world, order, random.split());
+    SimulatedClients clients = new SimulatedClients(world, order, random.split());
     world.addObserver(clients);
     Optional<Failure> failure = Optional.empty();
     boolean excused = false;
@@ -144,7 +169,8 @@ final class Run {
         events.counts);
   }
 
-  private void run(World world, Clients clients, SplittableRandom random, Invariants invariants) {
+  private void run(
+      World world, SimulatedClients clients, SplittableRandom random, Invariants invariants) {
     WorldSettings settings = script.settings();
     RestoreCheck restore = new RestoreCheck(world);
     world.start();

@@ -12,6 +12,10 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import synod.tools.diagram.Diagram;
 import synod.tools.diagram.Ladder;
+import synod.tools.sim.output.Recording;
+import synod.tools.sim.output.Transcript;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.world.Observer;
 
 /** The output of one run: a transcript, at once or line by line, and diagrams. */
 final class RunOutput {

@@ -13,6 +13,13 @@ import java.util.stream.Collectors;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.ReplicaId;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.world.CommandArguments;
+import synod.tools.sim.world.FaultInjector;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.SimulatedHost;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.World;
 
 /**
  * A run for learners in which one proposer breaks a rule: where a promise reports a value, it
@@ -24,10 +31,10 @@ import synod.paxos.ReplicaId;
  */
 final class RunWithoutAdoption {
   private final Script script;
-  private final Host.Factory hosts;
+  private final SimulatedHost.Factory hosts;
   private final List<Observer> observers;
 
-  RunWithoutAdoption(Script script, Host.Factory hosts, List<Observer> observers) {
+  RunWithoutAdoption(Script script, SimulatedHost.Factory hosts, List<Observer> observers) {
     this.script = script;
     this.hosts = hosts;
     this.observers = observers;

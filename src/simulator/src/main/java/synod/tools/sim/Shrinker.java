@@ -3,7 +3,9 @@ package synod.tools.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import synod.tools.sim.Script.Action;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.script.Script.Action;
 
 /**
  * Makes a script that fails smaller, while it fails in the same way: it shortens the first phase,

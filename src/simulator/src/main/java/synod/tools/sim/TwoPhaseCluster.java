@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import synod.diagnostics.Fact;
 import synod.diagnostics.Said;
+import synod.tools.sim.output.TraceLog;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.WorldSettings;
 import synod.tools.sim.twophase.Coordinator;
 import synod.tools.sim.twophase.Coordinator.Verdict;
 import synod.tools.sim.twophase.Message;
@@ -16,6 +19,7 @@ import synod.tools.sim.twophase.Message.Transaction;
 import synod.tools.sim.twophase.Participant;
 import synod.tools.sim.twophase.Site;
 import synod.tools.sim.twophase.Site.LogRecord;
+import synod.tools.sim.world.Timeline;
 
 /**
  * Five machines with two-phase commit for a {@link Comparison}, with the delays, losses and sync

@@ -1,12 +1,13 @@
 /**
  * The simulator: whole replicas in one thread, driven by a seed. The roles, the elector, the
  * gateway, the state machine and the codec are those of production. The network, the disks, the
- * clocks and the clients are simulated, and fail as {@link synod.tools.sim.WorldSettings} and a
- * {@link synod.tools.sim.Script} say. The same script gives the same run, event for event.
+ * clocks and the clients are simulated, and fail as {@link synod.tools.sim.script.WorldSettings}
+ * and a {@link synod.tools.sim.script.Script} say. The same script gives the same run, event for
+ * event.
  *
  * <p>A run has two phases, like those of TigerBeetle's simulator. In the first phase everything may
- * fail, and {@link synod.tools.sim.Invariants} are checked at every step. Then the faults end, and
- * {@link synod.tools.sim.LivenessCheck} demands that a quorum serves again.
+ * fail, and {@link synod.tools.sim.checks.Invariants} are checked at every step. Then the faults
+ * end, and {@link synod.tools.sim.checks.LivenessCheck} demands that a quorum serves again.
  *
  * <p>The main sources are compiled without this package, and the server's jar does not have it.
  */

@@ -11,11 +11,11 @@ import synod.paxos.Envelope;
 import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.tools.sim.Host;
-import synod.tools.sim.Host.HostedRole;
+import synod.tools.sim.world.SimulatedHost;
+import synod.tools.sim.world.SimulatedHost.HostedRole;
 
 /** Hosts a role of the simulator by production's actor, under its supervision. */
-public final class ActorHost<M extends Message> implements Host {
+public final class ActorHost<M extends Message> implements SimulatedHost {
   private static final Settings.Supervision LIMIT =
       new Settings.Supervision(1_000_000, Duration.ofDays(1));
 

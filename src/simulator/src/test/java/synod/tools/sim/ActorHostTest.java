@@ -9,6 +9,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.replica.actors.ActorHost;
+import synod.tools.sim.output.Transcript;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.swarm.Swarm;
+import synod.tools.sim.world.PlainHost;
+import synod.tools.sim.world.SimulatedHost;
 
 /**
  * The actors of production run the roles exactly as the simulator's hosts do. So the results of the
@@ -33,7 +38,7 @@ class ActorHostTest {
     return String.join("\n", lines.subList(Math.max(0, at - 10), at)) + "\n";
   }
 
-  private static List<String> transcript(long seed, Host.Factory hosts) {
+  private static List<String> transcript(long seed, SimulatedHost.Factory hosts) {
     List<String> lines = new ArrayList<>();
     Script script = Swarm.draw(seed);
     Run.Result result = new Run(script, hosts, List.of(new Transcript(lines::add))).go();

@@ -9,6 +9,11 @@ import org.junit.jupiter.api.Test;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.store.caches.Cache;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.swarm.Swarm;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.PlainHost;
+import synod.tools.sim.world.SimulatedReplica;
 
 /** Worlds with caches. {@code -Dsim.caches=N} runs more seeds. */
 class CacheSeedsTest {

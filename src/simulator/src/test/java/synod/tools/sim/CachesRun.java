@@ -2,8 +2,13 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.function.LongFunction;
+import synod.tools.sim.bugs.PatchedLoader;
+import synod.tools.sim.swarm.Swarm;
 
-/** Runs the faults of a seed in a world with caches: see {@link CacheClient}. */
+/**
+ * Runs the faults of a seed in a world with caches: see {@link
+ * synod.tools.sim.clients.CacheClient}.
+ */
 public final class CachesRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {

@@ -2,6 +2,9 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.function.LongFunction;
+import synod.tools.sim.bugs.PatchedLoader;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.swarm.LeaseFaults;
 
 /**
  * The worst case for a lease: the leader's clock is slow and the others are fast. The leader is cut

@@ -10,6 +10,11 @@ import org.junit.jupiter.api.Test;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Event;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.PlainHost;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.World;
 
 /**
  * What a change of the leader costs: round trips until it serves, and ms that the time of the log

@@ -2,8 +2,12 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.function.LongFunction;
+import synod.tools.sim.bugs.PatchedLoader;
+import synod.tools.sim.swarm.Swarm;
 
-/** Runs the faults of a seed in a world with leases: see {@link LeaseFaults}. */
+/**
+ * Runs the faults of a seed in a world with leases: see {@link synod.tools.sim.swarm.LeaseFaults}.
+ */
 public final class LeasesRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {

@@ -2,6 +2,10 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.function.LongFunction;
+import synod.tools.sim.bugs.PatchedLoader;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.script.WorldSettings;
 
 /** A cluster begins with one, two or three of four machines, and its operator errs. */
 public final class OperatorRun implements LongFunction<List<String>> {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
+import synod.tools.sim.bugs.PatchedLoader;
+import synod.tools.sim.script.Script;
 
 /**
  * All replicas are down for ten seconds. Replica 1 counts that downtime, but its slots are not

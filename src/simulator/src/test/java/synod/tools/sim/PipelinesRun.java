@@ -2,8 +2,10 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.function.LongFunction;
+import synod.tools.sim.bugs.PatchedLoader;
+import synod.tools.sim.swarm.Swarm;
 
-/** Runs the faults of a seed in a world with pipelines: see {@link PipeliningClient}. */
+/** Runs the faults of a seed in a world with pipelines: see {@code PipeliningClient}. */
 public final class PipelinesRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {

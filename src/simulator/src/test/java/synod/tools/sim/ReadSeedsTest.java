@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import synod.tools.sim.bugs.PatchedLoader;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.swarm.LeaseFaults;
+import synod.tools.sim.swarm.Swarm;
 
 /** Worlds with pipelines, leases and expiries. {@code -Dsim.reads=N} tries more seeds. */
 class ReadSeedsTest {

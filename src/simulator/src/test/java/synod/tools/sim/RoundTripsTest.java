@@ -19,6 +19,11 @@ import synod.paxos.Epoch;
 import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.WorldSettings;
+import synod.tools.sim.world.PlainHost;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.World;
 
 /**
  * Counts the round trips between replicas that a client waits for. Five replicas have the settings

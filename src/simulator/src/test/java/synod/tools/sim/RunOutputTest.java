@@ -13,6 +13,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.tools.sim.output.Recording;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.script.WorldSettings;
+import synod.tools.sim.swarm.Swarm;
+import synod.tools.sim.world.PlainHost;
 
 class RunOutputTest {
   private final Path directory;

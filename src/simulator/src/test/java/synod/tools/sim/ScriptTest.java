@@ -13,7 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.script.ScriptFile;
-import synod.tools.sim.Script.Action;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.script.Script.Action;
+import synod.tools.sim.swarm.Swarm;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.PlainHost;
 
 class ScriptTest {
   @Test

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.fixtures.Seed;
 import synod.paxos.Event;
+import synod.tools.sim.script.Script;
 
 /**
  * Runs a fixed set of seeds, and fresh ones that begin at the {@link Seed} of this run. {@code

@@ -10,6 +10,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import synod.tools.sim.output.Transcript;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.script.WorldSettings;
+import synod.tools.sim.world.PlainHost;
 
 /** {@code simulate --step} waits for Enter where {@code <} stands in the output. */
 class StepperTest {

@@ -16,6 +16,9 @@ import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 import synod.diagnostics.Said;
 import synod.tools.diagram.Diagram;
+import synod.tools.sim.output.Recording;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.world.PlainHost;
 
 /** Each script of docs/internals/learn.md shows what the page says about it. */
 class TeachingScriptsTest {

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.WorldSettings;
 
 /** Two-phase commit is atomic, and blocks while its coordinator is away. Paxos does not block. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -1,0 +1,186 @@
+package synod.tools.sim.clients;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SplittableRandom;
+import synod.base.Bytes;
+import synod.base.Invariant;
+import synod.base.Level;
+import synod.commands.Database;
+import synod.commands.Lifetime;
+import synod.commands.Reply;
+import synod.paxos.Ballot;
+import synod.paxos.Batch;
+import synod.paxos.CommandResult;
+import synod.paxos.Envelope;
+import synod.paxos.Event;
+import synod.paxos.Message;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.World;
+
+/**
+ * Sets one short-lived key after the other, and asks random replicas for its remaining time. Some
+ * of these reads ride on a write. I28:
+ *
+ * <ol>
+ *   <li>While the leader stays, a read counts from that leader's time when the read was sent, or
+ *       from a later one. So it shows no key that was due then.
+ *   <li>A read finds a key gone only after a slot has ended it.
+ *   <li>A key that was seen gone never returns.
+ * </ol>
+ */
+public final class ExpiryClient implements Observer {
+  private static final int LONGEST_LIFE_MS = 200;
+
+  /** In microseconds. A key is read for about twice its longest life. */
+  private static final long LONGEST_PAUSE = 80_000;
+
+  private static final int READS_PER_KEY = 10;
+
+  private final World world;
+  private final SplittableRandom random;
+  private final long end;
+  private Key key = new Key("");
+  private int steps;
+
+  /** The highest ballot at which a slot was proposed. */
+  private Ballot ballot = Ballot.NONE;
+
+  /** The replica of that ballot, once it serves. */
+  private Optional<SimulatedReplica> leader = Optional.empty();
+
+  /** The latest time that any state has had. */
+  private long reached;
+
+  private static final class Key {
+    private final String name;
+    private long expiresAt = Lifetime.NEVER;
+    private boolean isSet;
+    private boolean wasSeenGone;
+
+    Key(String name) {
+      this.name = name;
+    }
+  }
+
+  /** What was known when a read was sent. {@code time}: that of the leader at the ballot. */
+  private record Sent(Key key, boolean wasSeenGone, Ballot ballot, OptionalLong time) {}
+
+  /** {@code end} is in microseconds. */
+  public ExpiryClient(World world, long end) {
+    this.world = world;
+    this.random = new SplittableRandom(world.settings().seed() + 52);
+    this.end = end;
+  }
+
+  // ---------------------------------------------------------------- the client
+
+  public void pause() {
+    world.timeline().in(1 + random.nextLong(LONGEST_PAUSE), this::act);
+  }
+
+  private void act() {
+    List<SimulatedReplica> alive = world.alive();
+    if (world.timeline().now() > end) {
+      return;
+    }
+    if (!alive.isEmpty()) {
+      var connection = new ClientConnection(alive.get(random.nextInt(alive.size())));
+      if (steps++ % READS_PER_KEY == 0) {
+        setNext(connection);
+      } else if (key.isSet) {
+        read(connection);
+      }
+    }
+    pause();
+  }
+
+  private void setNext(ClientConnection connection) {
+    Key next = new Key("t" + steps);
+    key = next;
+    String ms = String.valueOf(1 + random.nextInt(LONGEST_LIFE_MS));
+    connection.send(
+        write("set", next.name, "v", "px", ms),
+        outcome -> next.isSet = replyOf(outcome).equals(Optional.of(Reply.OK)));
+  }
+
+  private void read(ClientConnection connection) {
+    Sent sent = new Sent(key, key.wasSeenGone, ballot, timeOfLeader());
+    List<String> arguments = List.of("PTTL", key.name);
+    connection.send(
+        new SimulatedRequest(arguments, Optional.empty(), List.of(key.name), Optional.empty()),
+        outcome -> replyOf(outcome).ifPresent(left -> check(sent, ((Reply.Int) left).value())));
+    if (random.nextInt(4) == 0) {
+      connection.send(write("ping"), outcome -> {});
+    }
+  }
+
+  private static SimulatedRequest write(String... arguments) {
+    Optional<Command> command = Optional.of(Command.Call.of(arguments));
+    return new SimulatedRequest(List.of(), command, List.of(), Optional.empty());
+  }
+
+  private static Optional<Reply> replyOf(Outcome outcome) {
+    return outcome instanceof Outcome.Done done && done.answer() instanceof Answer.Replied replied
+        ? Optional.of(replied.reply())
+        : Optional.empty();
+  }
+
+  // ---------------------------------------------------------------- the check
+
+  /** Below {@link Level#RUNS} a leader does not tell its time. */
+  private OptionalLong timeOfLeader() {
+    return leader.filter(one -> one.state().level() >= Level.RUNS).stream()
+        .mapToLong(one -> one.logClock().time())
+        .findAny();
+  }
+
+  private void check(Sent sent, long left) {
+    Key read = sent.key();
+    world.log(() -> read.name + " has " + left + " ms left");
+    if (left == Database.Key.NO_KEY) {
+      Invariant.check(read.expiresAt < reached, "I28: %s is gone without a slot", read.name);
+      read.wasSeenGone = true;
+      return;
+    }
+    Invariant.check(!sent.wasSeenGone(), "I28: %s was gone, and has returned", read.name);
+    if (sent.time().isPresent() && sent.ballot().equals(ballot)) {
+      long most = read.expiresAt - sent.time().getAsLong();
+      Invariant.check(left <= most, "I28: %s has %s ms left, not %s", read.name, most, left);
+    }
+  }
+
+  @Override
+  public void sent(SimulatedReplica from, Envelope<?> envelope, long number) {
+    if (envelope.message() instanceof Message.Accept accept && accept.ballot().isAbove(ballot)) {
+      ballot = accept.ballot();
+      leader = Optional.empty();
+    }
+  }
+
+  @Override
+  public void happened(SimulatedReplica at, Event event) {
+    if (event instanceof Event.Led led && led.ballot().equals(ballot)) {
+      leader = Optional.of(at);
+    }
+  }
+
+  @Override
+  public void processEnded(SimulatedReplica at) {
+    leader = leader.filter(one -> !one.self().equals(at.self()));
+  }
+
+  @Override
+  public void applied(SimulatedReplica at, long slot, Batch batch, List<CommandResult> results) {
+    reached = Math.max(reached, at.state().summary().time());
+    if (key.expiresAt == Lifetime.NEVER) {
+      Bytes name = Bytes.utf8(key.name);
+      key.expiresAt = at.state().reader().inspect(0, keys -> keys.key(name).expiry().at());
+    }
+  }
+}

@@ -1,0 +1,222 @@
+package synod.tools.sim.clients;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import synod.base.Bytes;
+import synod.base.Invariant;
+import synod.commands.Reply;
+import synod.paxos.ReplicaId;
+import synod.store.KvStateMachine;
+import synod.store.StoreReader;
+import synod.store.keys.SlotEvents;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+import synod.tools.sim.world.SimulatedProcess;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.Timeline;
+import synod.waiting.Waiters;
+import synod.waiting.WaitingClient.Presence;
+import synod.waiting.WaitingHost;
+
+/**
+ * Runs the role {@link Waiters} in one simulated process. Events and outcomes reach the role late
+ * and in any order.
+ *
+ * <ol>
+ *   <li>W1: no job stays in the local state while a worker asks for it and no attempt is under way.
+ *   <li>W3: a wait gets one reply. Nothing is taken for a worker that is silent, has left, or has
+ *       lost its right, and the loss of a right ends the wait.
+ * </ol>
+ */
+final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
+  private static final long TICK = 20_000;
+
+  /** Far longer than a job is left to another replica. */
+  private static final int PATIENCE_TICKS = 2;
+
+  /** Longer than {@link Workers} takes to report the loss of a right. */
+  private static final int PATIENCE_OF_RIGHTS = 10;
+
+  /**
+   * A worker that was passed over is asked again at the next check, by a clock that may be slow.
+   */
+  private static final long PATIENCE_AFTER_SILENCE = 2 * Waiters.CHECK_MS * 1000 / TICK;
+
+  private final SimulatedReplica replica;
+  private final SimulatedProcess process;
+  private final Timeline timeline;
+  private final int database;
+  private final Waiters role = new Waiters(this);
+  private final Map<Bytes, Worker> waiting = new TreeMap<>();
+  private int writes;
+  private int unreportedSlots;
+  private long lastWriteAt;
+  private boolean hasReportedLoss;
+
+  WaitingRoom(SimulatedReplica replica, Timeline timeline, int database) {
+    this.database = database;
+    this.replica = replica;
+    this.process = replica.process().orElseThrow();
+    this.timeline = timeline;
+  }
+
+  void start() {
+    replica.state().follow(this);
+    tickLater();
+  }
+
+  boolean isOpen() {
+    return replica.process().filter(process::equals).isPresent();
+  }
+
+  /** Whether a job that the role held may be lost, as the manual says. */
+  boolean mayHaveLostJobs() {
+    return !isOpen() || hasReportedLoss;
+  }
+
+  /** Whether the role has had nothing on its way to the log for so many microseconds. */
+  boolean isQuietFor(long micros) {
+    return !isOpen() || (writes == 0 && timeline.now() - lastWriteAt > micros);
+  }
+
+  /** Runs a step of the role a little later, unless the process has ended by then. */
+  void post(Consumer<Waiters> step) {
+    process.post(
+        () -> {
+          role.tick(replica.clock());
+          step.accept(role);
+        });
+  }
+
+  // ---------------------------------------------------------------- checks
+
+  void entered(Worker worker) {
+    waiting.put(Bytes.utf8(Worker.mark(worker.id())), worker);
+  }
+
+  private void tickLater() {
+    timeline.in(TICK, () -> post(ticked -> check()));
+  }
+
+  private void check() {
+    waiting.values().removeIf(worker -> worker.reply().isPresent());
+    for (Worker worker : waiting.values()) {
+      boolean asks = worker.presence() == Presence.PRESENT && hasJob(worker);
+      int ticks =
+          worker.neglected(writes == 0 && unreportedSlots == 0 && (asks || worker.isDenied()));
+      if (worker.isDenied()) {
+        Invariant.check(ticks < PATIENCE_OF_RIGHTS, "W3: %s waits without the right", worker);
+      } else {
+        long patience = worker.wasSilent() ? PATIENCE_AFTER_SILENCE : PATIENCE_TICKS;
+        Invariant.check(ticks < patience, "W1: a job waits while %s asks for it", worker);
+      }
+    }
+    tickLater();
+  }
+
+  private boolean hasJob(Worker worker) {
+    return state()
+        .inspect(
+            database,
+            keys ->
+                worker.queues().stream()
+                    .anyMatch(queue -> keys.key(Bytes.utf8(queue)).type().isPresent()));
+  }
+
+  private void checkMayTake(List<Bytes> arguments) {
+    for (Bytes argument : arguments) {
+      Worker worker = waiting.get(argument);
+      if (worker != null) {
+        boolean mayTake = worker.presence() == Presence.PRESENT && !worker.isDenied();
+        Invariant.check(mayTake, "W3: a job is taken for %s: %s", worker, worker.presence());
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- the replica
+
+  @Override
+  public void applied(SlotEvents events) {
+    if (role.isUnused()) {
+      return;
+    }
+    if (events.changes().stream().anyMatch(change -> Workers.isQueue(change.key()))) {
+      report(waiters -> waiters.applied(events));
+    } else {
+      post(waiters -> waiters.applied(events));
+    }
+  }
+
+  @Override
+  public void skipped() {
+    report(Waiters::skipped);
+  }
+
+  /** A change of a queue gives the role a new reason to leave a job to another replica. */
+  private void report(Consumer<Waiters> change) {
+    unreportedSlots++;
+    post(
+        change.andThen(
+            told -> {
+              unreportedSlots--;
+              waiting.values().forEach(worker -> worker.neglected(false));
+            }));
+  }
+
+  @Override
+  public ReplicaId self() {
+    return replica.self();
+  }
+
+  @Override
+  public StoreReader state() {
+    return replica.state().reader();
+  }
+
+  @Override
+  public void write(Command command, Consumer<Outcome> then) {
+    if (command instanceof Command.Call call) {
+      checkMayTake(call.arguments());
+    }
+    writes++;
+    replica.write(
+        command,
+        outcome ->
+            post(
+                waiters -> {
+                  writes--;
+                  lastWriteAt = timeline.now();
+                  then.accept(outcome);
+                }));
+  }
+
+  @Override
+  public void read(Consumer<Outcome> then) {
+    replica.read(outcome -> post(waiters -> then.accept(outcome)));
+  }
+
+  @Override
+  public void readAfterSlot(Consumer<Outcome> then) {
+    replica
+        .process()
+        .orElseThrow()
+        .withGateway(
+            gateway -> gateway.readAfterSlot(outcome -> post(waiters -> then.accept(outcome))));
+  }
+
+  @Override
+  public Reply replyOf(Outcome outcome) {
+    return outcome instanceof Outcome.Done done && done.answer() instanceof Answer.Replied replied
+        ? replied.reply()
+        : Reply.error(outcome.toString());
+  }
+
+  @Override
+  public void lost(Loss loss) {
+    Invariant.check(loss instanceof Loss.Forgotten, "W2: a job cannot be put back: %s", loss);
+    hasReportedLoss = true;
+  }
+}

@@ -1,0 +1,177 @@
+package synod.tools.sim.script;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * The parameters of a world, each with its value in a calm run. Times are in ms unless the
+ * description says otherwise. A script names them in lower case: {@code batch-bytes=1000}.
+ */
+public enum Knob {
+  REPLICAS(5),
+  /** Replicas that are no members at first. */
+  SPARES(0),
+  /** 1: machines are erased as soon as an operator is told that they are no members any more. */
+  ERASED(0),
+  /** 1: a change makes all other replicas non-voting members, and heartbeats are rare. */
+  LEARNERS(0),
+  PHASE1(3),
+  PHASE2(3),
+  /** Slots that a leader may have open at once. */
+  WINDOW(4),
+  BATCH_BYTES(100),
+  /** The commands and reads that may wait in a gateway. */
+  PENDING_BYTES(4_000),
+  /** Slots that the log keeps; 0: all. */
+  RETAIN(0),
+  /** The time between two ticks of the roles. */
+  TICK(20),
+  /** 1: all disks have voted before; 0: all are new. */
+  VOTED(1),
+  /** The round that all disks have promised at first. */
+  ROUND(0),
+  /** The slot that all replicas have applied and truncated at first. */
+  SLOT(0),
+
+  CLIENTS(3),
+  /** Further clients, which send reads and writes without waiting: see {@code PipeliningClient}. */
+  PIPELINES(0),
+  /** Bytes that are added to each value. */
+  PADDING(0),
+  /** How many keys the clients share. */
+  KEYS(3),
+  /** Requests in a hundred that are transactions, scripts, or for hashes and sets. */
+  COMPOSED(0),
+  /** Requests in a hundred that add to a list, or remove from it. */
+  QUEUES(0),
+  /** Of the other requests, those in a hundred that are for a consumer group, or of a wait. */
+  WORKERS(0),
+  /**
+   * Clients that wait for jobs with blocking commands: see {@link synod.tools.sim.clients.Workers}.
+   */
+  WAITERS(0),
+  /**
+   * So many databases after 0 have a {@link synod.tools.sim.clients.DatabaseClient}: none, or at
+   * least two. The workers then use the next one.
+   */
+  DATABASES(0),
+  /**
+   * Whether a client reads keys around their expiry: see {@link
+   * synod.tools.sim.clients.ExpiryClient}.
+   */
+  EXPIRIES(0),
+  /** The mean pause of a client between two requests. */
+  THINK(60),
+  /** Clients in a hundred that have a session. */
+  SESSIONS(50),
+  /** How long sessions last, by the time of the log. */
+  SESSION_TIME(60_000),
+  /** How many sessions may be open. */
+  SESSION_COUNT(100),
+  /** Sessions that are opened together again and again, and never used. They expire together. */
+  CROWD(0),
+  /**
+   * Commands in a hundred that a replica refuses because it is short of memory. The users' rights
+   * and the configurations of the replicas differ between a command and its repeat, too.
+   */
+  REFUSED(0),
+  /**
+   * The bytes that the state may take at the smallest replica; 0: there are no limits. Otherwise
+   * links have a limit too, and a client tries both: see {@link synod.tools.sim.checks.LimitCheck}.
+   */
+  MEMORY(0),
+
+  /** 1: with {@link #MEMORY}, that client is a {@link synod.tools.sim.clients.CacheClient}. */
+  CACHES(0),
+
+  /**
+   * A fault at the leader between the two phases. The others must take over if 1: its disk hangs,
+   * or 2: it receives nothing. Clients must hardly notice if 3: a candidate prepares at one
+   * acceptor and dies, 4: one replica cannot reach the leader for a while, or 5: an operator asks
+   * another replica to lead. 6: a replica must come back that needs a snapshot, which takes long to
+   * write.
+   */
+  ORDEAL(0),
+
+  /** 1: the first process of each replica is of a version that knows only the first level. */
+  UPGRADE(0),
+
+  /**
+   * 1: processes of the version before run among those of this one, until an operator raises the
+   * level of the log.
+   */
+  MIXED(0),
+  /** The number of a replica that breaks the rule of adoption, see {@code RunWithoutAdoption}. */
+  WITHOUT_ADOPTION(0),
+
+  /** 1: an operator turns leases on at the start: see {@link synod.tools.sim.swarm.LeaseFaults}. */
+  LEASES(0),
+
+  /** 1: an operator errs, in place of the actions of the script: see {@code MistakesRun}. */
+  MISTAKES(0),
+
+  /** 1: at the end the store is lost, and a backup from the middle of the run is restored. */
+  RESTORE(0),
+
+  /** Messages lost, in a thousand. */
+  LOSS(0),
+  /** Messages in a thousand that come twice, some of them much later. */
+  DOUBLE(0),
+  /** The least delay of a message, in microseconds. */
+  DELAY(200),
+  /** The most that chance adds to the delay, in microseconds. */
+  JITTER(1_000),
+  /** Messages in a thousand that take up to fifty times as long. */
+  LATE(0),
+
+  /** Messages in a thousand that another version sends without one of their fields. */
+  OLD(0),
+
+  /** The longest sync of a healthy disk, in microseconds. */
+  SYNC(500),
+  /** How much clocks may run too fast or too slowly, in a thousand. */
+  SKEW(0),
+  /** 1: a sole voter counts downtime by its wall clock too. */
+  SOLE_DOWNTIME(0),
+
+  /**
+   * The round trip from which a leader takes its quorum for distant, 2 in a server; 0: it never
+   * does.
+   */
+  DISTANT(0),
+
+  /**
+   * How long a leader waits for the quorum that it asks first, before it asks the others too; 0: it
+   * asks all at once.
+   */
+  PATIENCE(0);
+
+  private final long calm;
+
+  Knob(long calm) {
+    this.calm = calm;
+  }
+
+  static Knob of(String word) {
+    for (Knob knob : values()) {
+      if (knob.word().equals(word)) {
+        return knob;
+      }
+    }
+    throw new IllegalArgumentException("there is no knob " + word + "; there are " + words());
+  }
+
+  private static String words() {
+    return Arrays.stream(values()).map(Knob::word).collect(Collectors.joining(", "));
+  }
+
+  public long calm() {
+    return calm;
+  }
+
+  /** The name in a script. */
+  String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

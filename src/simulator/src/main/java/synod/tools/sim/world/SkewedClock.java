@@ -1,0 +1,80 @@
+package synod.tools.sim.world;
+
+import java.util.SplittableRandom;
+import synod.paxos.time.LogClock;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.WorldSettings;
+
+/**
+ * The clocks of one machine. The monotonic clock has its own start and its own rate, and can jump.
+ * The wall clock is right until a script sets it, or lets both clocks drift.
+ */
+final class SkewedClock implements LogClock.Source {
+  /** In ms since 1970. */
+  private static final long WALL_START = 1_700_000_000_000L;
+
+  /** In microseconds. */
+  private static final long MONOTONIC_START = 1_000_000_000_000L;
+
+  private final Timeline timeline;
+  private final WorldSettings settings;
+
+  /** Microseconds on this clock for each ms that passes. */
+  private long rate;
+
+  private long wallRate = 1_000;
+  private long offset;
+  private long wallOffset;
+  private long wallAhead;
+
+  SkewedClock(Timeline timeline, WorldSettings settings, SplittableRandom random) {
+    this.timeline = timeline;
+    this.settings = settings;
+    long skew = settings.get(Knob.SKEW);
+    this.rate = 1_000 - skew + random.nextLong(2 * skew + 1);
+    this.offset = MONOTONIC_START + (skew == 0 ? 0 : random.nextLong(5_000_000));
+  }
+
+  /** In whole ms. */
+  long ms() {
+    return micros() / 1_000;
+  }
+
+  long micros() {
+    return timeline.now() * rate / 1_000 + offset;
+  }
+
+  /** The microseconds that pass while this clock advances by one tick. */
+  long tick() {
+    return settings.get(Knob.TICK) * 1_000_000 / rate;
+  }
+
+  void jump(long ms) {
+    offset += ms * 1_000;
+  }
+
+  /** From now on both clocks run too fast by so many parts in a thousand; negative: too slowly. */
+  void drift(long perThousand) {
+    long next = 1_000 + perThousand;
+    long now = timeline.now();
+    offset += now * rate / 1_000 - now * next / 1_000;
+    wallOffset += now * wallRate / 1_000 - now * next / 1_000;
+    rate = next;
+    wallRate = next;
+  }
+
+  @Override
+  public long elapsed() {
+    return ms();
+  }
+
+  @Override
+  public long timeOfDay() {
+    return WALL_START + (timeline.now() * wallRate / 1_000 + wallOffset) / 1_000 + wallAhead;
+  }
+
+  /** From now on the wall clock is ahead by so many ms. */
+  void setWallAhead(long ms) {
+    wallAhead = ms;
+  }
+}

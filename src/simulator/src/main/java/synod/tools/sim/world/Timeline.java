@@ -1,0 +1,49 @@
+package synod.tools.sim.world;
+
+import java.util.PriorityQueue;
+import synod.base.Invariant;
+
+/**
+ * Virtual time, in microseconds, and the events that are planned. Events of the same moment happen
+ * in the order in which they were planned.
+ */
+public final class Timeline {
+  /** About a hundred times what a long run needs. A run that plans more never ends. */
+  private static final long MOST_EVENTS = 5_000_000;
+
+  private final PriorityQueue<PlannedEvent> events = new PriorityQueue<>();
+  private long now;
+  private long planned;
+
+  private record PlannedEvent(long time, long number, Runnable action)
+      implements Comparable<PlannedEvent> {
+    @Override
+    public int compareTo(PlannedEvent that) {
+      return time != that.time ? Long.compare(time, that.time) : Long.compare(number, that.number);
+    }
+  }
+
+  public long now() {
+    return now;
+  }
+
+  /** Plans an event. If the time is past, the event is the next one. */
+  public void at(long time, Runnable action) {
+    Invariant.check(planned < MOST_EVENTS, "endless: %s events within %s us", planned, now);
+    events.add(new PlannedEvent(Math.max(time, now), planned++, action));
+  }
+
+  public void in(long micros, Runnable action) {
+    at(now + micros, action);
+  }
+
+  /** Lets time pass, up to and including this moment. */
+  public void run(long until) {
+    while (!events.isEmpty() && events.element().time() <= until) {
+      PlannedEvent next = events.remove();
+      now = next.time();
+      next.action().run();
+    }
+    now = Math.max(now, until);
+  }
+}
