@@ -38,9 +38,11 @@ class OperatorPagesTest {
   private List<Command> typed() {
     List<Path> tests = new ArrayList<>(OperatorPages.files(OperatorPages.SCRIPTS));
     tests.add(
-        OperatorPages.HOME.resolve("src/acceptance/src/test/java/synod/process/RecoverIT.java"));
+        OperatorPages.HOME.resolve(
+            "src/acceptance/src/test/java/synod/process/disks/RecoverIT.java"));
     tests.add(
-        OperatorPages.HOME.resolve("src/acceptance/src/test/java/synod/process/UpgradingIT.java"));
+        OperatorPages.HOME.resolve(
+            "src/acceptance/src/test/java/synod/process/versions/UpgradingIT.java"));
     return tests.stream()
         .flatMap(test -> pages.namedIn(OperatorPages.read(test)).stream())
         .toList();

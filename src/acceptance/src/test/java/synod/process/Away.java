@@ -21,9 +21,10 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 
 /** What is done to replicas that are away, and seen of those that come back. */
-final class Away {
+public final class Away {
   static final int MAX_SLOTS = 200;
-  static final String SHORT_LOG = "log { max-slots = " + MAX_SLOTS + ", max-bytes = 1 MiB }\n";
+  public static final String SHORT_LOG =
+      "log { max-slots = " + MAX_SLOTS + ", max-bytes = 1 MiB }\n";
 
   private static final Pattern SENDER = Pattern.compile("from replica (\\d+)");
   private static final int VALUE = 8 << 10;
@@ -32,12 +33,12 @@ final class Away {
 
   private final Processes processes;
 
-  Away(Processes processes) {
+  public Away(Processes processes) {
     this.processes = processes;
   }
 
   /** Puts so many MiB that cannot be compressed. */
-  void fill(int mebibytes) {
+  public void fill(int mebibytes) {
     int values = mebibytes * (1 << 20) / VALUE;
     try (Jedis jedis = processes.connect(1)) {
       for (int from = 0; from < values; from += AT_ONCE) {
@@ -51,19 +52,19 @@ final class Away {
     }
   }
 
-  int aFollower() {
+  public int aFollower() {
     return processes.others(processes.awaitLeader(processes.ids())).get(0);
   }
 
   /** Kills them, and returns when what they lack is in no log any more. */
-  void send(List<Integer> some) {
+  public void send(List<Integer> some) {
     long applied = some.stream().mapToLong(id -> processes.status(id).applied()).max().orElse(0);
     some.forEach(id -> processes.process(id).kill());
     untilTheOthersHaveTruncated(some, applied);
   }
 
   /** Kills it, and leaves nothing of its data. */
-  void wipe(int id) {
+  public void wipe(int id) {
     processes.process(id).kill();
     try (Stream<Path> files = Files.walk(processes.data(id))) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -75,7 +76,7 @@ final class Away {
   }
 
   /** Lets the writers end, and compares what is there with what they were told. */
-  void endEqual(Writers writers) {
+  public void endEqual(Writers writers) {
     writers.end();
     System.out.println(writers.summary());
     assertEquals(List.of(), writers.failures());
@@ -116,7 +117,7 @@ final class Away {
   }
 
   /** Returns when it is where the others that serve have been when it began to serve. */
-  void untilBack(int id) {
+  public void untilBack(int id) {
     processes.awaitServing(id);
     long goal =
         processes.ids().stream()
@@ -134,14 +135,14 @@ final class Away {
   }
 
   /** Who has offered it the state that it receives. */
-  int senderTo(int id) {
+  public int senderTo(int id) {
     List<String> begun = processes.told(id, "receives the state at slot");
     Matcher sender = SENDER.matcher(begun.get(begun.size() - 1));
     assertTrue(sender.find(), () -> "no sender in " + begun);
     return Integer.parseInt(sender.group(1));
   }
 
-  String state(int id, RoleName role) {
+  public String state(int id, RoleName role) {
     return state(processes.status(id), role);
   }
 
@@ -154,7 +155,7 @@ final class Away {
   }
 
   /** Returns when so much of a state has arrived at it, and not yet all. */
-  void untilReceived(int id, long bytes) {
+  public void untilReceived(int id, long bytes) {
     Await.closely(
         "replica " + id + " has received " + bytes + " bytes",
         () -> received(id) >= bytes,

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * that the tests start. Made by a short life of one of two replicas, since a single one loads
  * nothing for links and elections. A process that cannot use it starts without.
  */
-final class ClassArchive {
+public final class ClassArchive {
   private static final Path TARGET = Path.of(System.getProperty("synod.home", "."), "target");
   private static final Path ARCHIVE = TARGET.resolve("tests.jsa").toAbsolutePath();
   private static final Path LOCK = TARGET.resolve("tests.jsa.lock");
@@ -46,7 +46,7 @@ final class ClassArchive {
    * The value of {@code SYNOD_JAVA_OPTS} with which the launcher starts replicas as quickly as the
    * other tests do. It cannot name a file with a space.
    */
-  static String forLauncher() {
+  public static String forLauncher() {
     return options().stream()
         .filter(option -> !option.contains(" "))
         .collect(Collectors.joining(" "));

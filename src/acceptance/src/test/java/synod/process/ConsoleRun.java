@@ -15,17 +15,17 @@ import java.util.stream.Stream;
 import synod.tools.console.ConsoleProcess;
 
 /** The console as run-cluster.sh starts it, for one command; or that script itself. */
-record ConsoleRun(int exitCode, String output) {
+public record ConsoleRun(int exitCode, String output) {
   private static final Path HOME = Path.of(System.getProperty("synod.home", "."));
 
-  static ConsoleRun of(Processes processes, String command) {
+  public static ConsoleRun of(Processes processes, String command) {
     ProcessBuilder builder = console(processes, "exec");
     builder.command().add(command);
     return of(builder);
   }
 
   /** Runs the commands of a file. */
-  static ConsoleRun reading(Processes processes, Path script) {
+  public static ConsoleRun reading(Processes processes, Path script) {
     return of(console(processes, "script").redirectInput(script.toFile()));
   }
 
@@ -34,7 +34,7 @@ record ConsoleRun(int exitCode, String output) {
   }
 
   /** Starts a console that kills and starts replicas through {@code launcher}. */
-  static List<String> command(Processes processes, Path launcher, String mode) {
+  public static List<String> command(Processes processes, Path launcher, String mode) {
     URL fixtures = ConsoleProcess.class.getProtectionDomain().getCodeSource().getLocation();
     String classPath =
         Stream.of(
@@ -53,7 +53,7 @@ record ConsoleRun(int exitCode, String output) {
   }
 
   /** {@code ./run-cluster.sh words...}, which knows the processes of this test for its own. */
-  static ConsoleRun script(Processes processes, String... arguments) {
+  public static ConsoleRun script(Processes processes, String... arguments) {
     List<String> line = new ArrayList<>(List.of(HOME.resolve("run-cluster.sh").toString()));
     line.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(line);

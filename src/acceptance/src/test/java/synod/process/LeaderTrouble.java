@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** What can happen to the leader: it is killed, pauses, and is cut off. */
-final class LeaderTrouble {
+public final class LeaderTrouble {
   private LeaderTrouble() {}
 
   /**
@@ -13,7 +13,7 @@ final class LeaderTrouble {
    *
    * @param lease the leader pauses three times as long
    */
-  static void make(Processes processes, Duration lease) {
+  public static void make(Processes processes, Duration lease) {
     int killed = processes.awaitLeader(processes.ids());
     processes.process(killed).kill();
     pause(3000);

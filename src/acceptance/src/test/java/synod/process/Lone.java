@@ -14,16 +14,16 @@ import redis.clients.jedis.exceptions.JedisException;
 import synod.fixtures.FreePorts;
 
 /** One replica alone, which is a quorum, with bounds and a heap of the test's. */
-record Lone(Optional<ReplicaProcess> process, int port) implements AutoCloseable {
-  static final Lone NONE = new Lone(Optional.empty(), 0);
+public record Lone(Optional<ReplicaProcess> process, int port) implements AutoCloseable {
+  public static final Lone NONE = new Lone(Optional.empty(), 0);
   private static final int PATIENCE_MS = 60_000;
 
-  static Lone start(Path directory, String settings, String... options) {
+  public static Lone start(Path directory, String settings, String... options) {
     return start(directory, settings, (conf, data) -> ReplicaProcess.start(conf, 1, data, options));
   }
 
   /** Allows it only so many open files. */
-  static Lone startWithFiles(int files, Path directory) {
+  public static Lone startWithFiles(int files, Path directory) {
     List<String> limit = List.of("sh", "-c", "ulimit -n " + files + " && exec \"$@\"", "sh");
     return start(
         directory, "", (conf, data) -> ReplicaProcess.startBy(limit, conf, 1, data, "-Xmx192m"));
@@ -54,7 +54,7 @@ record Lone(Optional<ReplicaProcess> process, int port) implements AutoCloseable
   }
 
   /** How many files a process may have open here. */
-  static long openFiles() {
+  public static long openFiles() {
     try {
       Process shell = new ProcessBuilder("sh", "-c", "ulimit -n").start();
       String said = new String(shell.getInputStream().readAllBytes(), UTF_8).strip();
@@ -64,15 +64,15 @@ record Lone(Optional<ReplicaProcess> process, int port) implements AutoCloseable
     }
   }
 
-  Jedis connect() {
+  public Jedis connect() {
     return new Jedis("127.0.0.1", port, PATIENCE_MS);
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     return process.filter(ReplicaProcess::isAlive).isPresent();
   }
 
-  void awaitServing() {
+  public void awaitServing() {
     Await.until("the replica serves", () -> !isAlive() || serves(), this::lastLines);
     if (!isAlive()) {
       throw new AssertionError("the replica has ended\n" + lastLines());
@@ -88,7 +88,7 @@ record Lone(Optional<ReplicaProcess> process, int port) implements AutoCloseable
   }
 
   /** A number out of INFO. */
-  long info(String name) {
+  public long info(String name) {
     try (Jedis jedis = connect()) {
       return jedis
           .info()
@@ -101,14 +101,14 @@ record Lone(Optional<ReplicaProcess> process, int port) implements AutoCloseable
   }
 
   /** How many lines of its output have this text. */
-  long told(String text) {
+  public long told(String text) {
     return process.stream()
         .flatMap(each -> each.output().stream())
         .filter(line -> line.contains(text))
         .count();
   }
 
-  String lastLines() {
+  public String lastLines() {
     return process.map(ReplicaProcess::lastLines).orElse("");
   }
 

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What processes had of memory over time. State: the samples of each, in MiB. */
-final class MemoryCurve {
+public final class MemoryCurve {
   private static final int KIB = 1024;
   private static final String LEVELS = "▁▂▃▄▅▆▇█";
   private static final Pattern RSS = Pattern.compile("VmRSS:\\s+(\\d+) kB");
@@ -30,13 +30,13 @@ final class MemoryCurve {
   private record Sample(int second, long rss, long heap) {}
 
   /** Has the JVM collect its garbage first: what is left of the heap is in use. */
-  void addAfterCollection(int second, int id, long pid) {
+  public void addAfterCollection(int second, int id, long pid) {
     run("jcmd", Long.toString(pid), "GC.run");
     add(second, id, pid);
   }
 
   /** Asks the system and the JVM, not the server, which is busy. */
-  void add(int second, int id, long pid) {
+  public void add(int second, int id, long pid) {
     long heap = sum(HEAP, run("jcmd", Long.toString(pid), "GC.heap_info"));
     samples
         .computeIfAbsent(id, any -> new ArrayList<>())
@@ -71,7 +71,7 @@ final class MemoryCurve {
     }
   }
 
-  String csv() {
+  public String csv() {
     StringBuilder csv = new StringBuilder("replica,second,rss_mib,heap_mib\n");
     samples.forEach(
         (id, all) ->
@@ -83,7 +83,7 @@ final class MemoryCurve {
   }
 
   /** A line for each, from nothing to the most that any had. */
-  String plot() {
+  public String plot() {
     long most =
         samples.values().stream().flatMap(List::stream).mapToLong(Sample::rss).max().orElse(1);
     StringBuilder plot = new StringBuilder("memory, full height " + most + " MiB\n");
@@ -104,7 +104,7 @@ final class MemoryCurve {
   }
 
   /** Who had, in the last fifth of the time, a tenth more than at any time in the second fifth. */
-  List<String> growing() {
+  public List<String> growing() {
     return growing(Sample::rss, Collections::max, 10);
   }
 
@@ -112,7 +112,7 @@ final class MemoryCurve {
    * Whose heap, sampled after collections, holds half as much again as in the second fifth of the
    * time: in the middle of the samples, since much of it is what is under way at that moment.
    */
-  List<String> growingHeaps() {
+  public List<String> growingHeaps() {
     return growing(Sample::heap, all -> all.stream().sorted().toList().get(all.size() / 2), 50);
   }
 

@@ -32,9 +32,9 @@ import synod.storage.DataDirectory;
  * Replica 4, or replica 2 after {@link #startThree}, runs as in Iran, where numbers have other
  * digits, and its only charset is ASCII: all replicas must hold the same state nevertheless.
  */
-final class Processes implements AutoCloseable {
-  static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
-  static final List<Integer> THREE = List.of(1, 2, 3);
+public final class Processes implements AutoCloseable {
+  public static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
+  public static final List<Integer> THREE = List.of(1, 2, 3);
   private static final List<String> ENVIRONMENT_ABROAD =
       List.of("env", "LC_ALL=C", "TZ=Asia/Tehran");
   private static final List<String> OPTIONS_ABROAD =
@@ -58,7 +58,7 @@ final class Processes implements AutoCloseable {
   private int abroad = 4;
 
   /** With options for each JVM. */
-  Processes(String... options) {
+  public Processes(String... options) {
     this.options = options.length == 0 ? new String[] {"-Xmx192m"} : options;
   }
 
@@ -68,17 +68,17 @@ final class Processes implements AutoCloseable {
   }
 
   /** Starts all five on free ports, and waits until each of them knows a leader. */
-  void startIn(Path home) {
+  public void startIn(Path home) {
     startIn(home, "");
   }
 
   /** As above, with more lines of configuration. */
-  void startIn(Path home, String more) {
+  public void startIn(Path home, String more) {
     startIn(home, more, ALL);
   }
 
   /** As above, but that only some of them are started. */
-  void startIn(Path home, String more, List<Integer> some) {
+  public void startIn(Path home, String more, List<Integer> some) {
     directory = home;
     settings = more;
     first = some;
@@ -87,12 +87,12 @@ final class Processes implements AutoCloseable {
   }
 
   /** Starts a cluster that never has more than three replicas, and waits until all of them vote. */
-  void startThree(Path home) {
+  public void startThree(Path home) {
     startThree(home, "");
   }
 
   /** As above, with more lines of configuration. */
-  void startThree(Path home, String more) {
+  public void startThree(Path home, String more) {
     ids = THREE;
     abroad = 2;
     startOnly(home, ids, more);
@@ -100,21 +100,21 @@ final class Processes implements AutoCloseable {
   }
 
   /** The replicas that this cluster has or may get. */
-  List<Integer> ids() {
+  public List<Integer> ids() {
     return ids;
   }
 
-  List<Integer> others(int id) {
+  public List<Integer> others(int id) {
     return ids.stream().filter(other -> other != id).toList();
   }
 
   /** Starts a cluster that has no other members than these. Others may join it. */
-  void startOnly(Path home, List<Integer> these) {
+  public void startOnly(Path home, List<Integer> these) {
     startOnly(home, these, "");
   }
 
   /** As above, with more lines of configuration. */
-  void startOnly(Path home, List<Integer> these, String more) {
+  public void startOnly(Path home, List<Integer> these, String more) {
     members = these;
     startIn(home, more, these);
   }
@@ -158,7 +158,7 @@ final class Processes implements AutoCloseable {
         .collect(Collectors.joining("\n", "replicas = [\n", "\n]\n" + login + more));
   }
 
-  static void write(Path file, String text) {
+  public static void write(Path file, String text) {
     try {
       Files.writeString(file, text);
     } catch (IOException e) {
@@ -167,68 +167,68 @@ final class Processes implements AutoCloseable {
   }
 
   /** Of a data directory of one of these replicas. */
-  static DataDirectory.Owner owner(String cluster, int id) {
+  public static DataDirectory.Owner owner(String cluster, int id) {
     return owner(cluster, id, ALL);
   }
 
-  static DataDirectory.Owner owner(String cluster, int id, List<Integer> replicas) {
+  public static DataDirectory.Owner owner(String cluster, int id, List<Integer> replicas) {
     List<ReplicaId> members = replicas.stream().map(ReplicaId::new).toList();
     return new DataDirectory.Owner(cluster, new ReplicaId(id), Members.of(members));
   }
 
   /** Another configuration, for {@link #start(int, Path)}: the same ports, other members. */
-  Path configure(String name, List<Integer> replicas, String more) {
+  public Path configure(String name, List<Integer> replicas, String more) {
     Path file = directory.resolve(name + ".conf");
     write(file, configuration(replicas, more));
     return file;
   }
 
-  Path conf() {
+  public Path conf() {
     return directory.resolve("synod.conf");
   }
 
   /** Where run-cluster.sh would keep what it knows of these processes. */
-  Path run() {
+  public Path run() {
     return ReplicaProcess.run(conf());
   }
 
   /** Has it keep its data there, from its next start on. */
-  void keep(int id, Path data) {
+  public void keep(int id, Path data) {
     elsewhere.put(id, data);
   }
 
-  Path data(int id) {
+  public Path data(int id) {
     return elsewhere.getOrDefault(id, directory.resolve("data-" + id));
   }
 
   /** For clients: {@code host:port} of all, with commas between. */
-  String addresses() {
+  public String addresses() {
     return ids.stream().map(id -> "127.0.0.1:" + clientPort(id)).collect(Collectors.joining(","));
   }
 
-  int clientPort(int id) {
+  public int clientPort(int id) {
     return ports.get(3 * id - 1);
   }
 
   /** The lines with this text that its present process has written. */
-  List<String> told(int id, String text) {
+  public List<String> told(int id, String text) {
     return process(id).output().stream().filter(line -> line.contains(text)).toList();
   }
 
-  ReplicaProcess process(int id) {
+  public ReplicaProcess process(int id) {
     return Optional.ofNullable(running.get(id)).orElseThrow();
   }
 
-  void start(int id) {
+  public void start(int id) {
     start(id, conf());
   }
 
   /** From now on they are started by a program that becomes the one that its last words name. */
-  void launchWith(String... arguments) {
+  public void launchWith(String... arguments) {
     launcher = List.of(arguments);
   }
 
-  void start(int id, Path configuration) {
+  public void start(int id, Path configuration) {
     List<String> program = new ArrayList<>(launcher);
     List<String> all = new ArrayList<>(List.of(options));
     if (id == abroad) {
@@ -242,17 +242,17 @@ final class Processes implements AutoCloseable {
   }
 
   /** From its next start on, the replica has these classes before those of this version. */
-  void upgrade(int id, Path classes) {
+  public void upgrade(int id, Path classes) {
     versions.put(id, classes);
   }
 
   /** From its next start on, the replica is of this version again. */
-  void downgrade(int id) {
+  public void downgrade(int id) {
     versions.remove(id);
   }
 
   /** Starts a replica that is no member yet, and only learns. */
-  void join(int id, Path configuration) {
+  public void join(int id, Path configuration) {
     List<String> before = launcher;
     launcher = List.of("env", "SYNOD_JOIN=true");
     start(id, configuration);
@@ -260,7 +260,7 @@ final class Processes implements AutoCloseable {
   }
 
   /** Whether a change of the members was made. */
-  boolean changes(int at, String... arguments) {
+  public boolean changes(int at, String... arguments) {
     try {
       List<String> all = new ArrayList<>(List.of("MEMBER"));
       all.addAll(List.of(arguments));
@@ -273,54 +273,54 @@ final class Processes implements AutoCloseable {
   }
 
   /** Host and ports, as a command names a new member. */
-  List<String> address(int id) {
+  public List<String> address(int id) {
     return List.of(
         "127.0.0.1", "" + ports.get(3 * id - 3), "" + ports.get(3 * id - 2), "" + clientPort(id));
   }
 
   /** All at once, as far as one process after the other can be. */
-  void killAllAtOnce() {
+  public void killAllAtOnce() {
     running.values().forEach(ReplicaProcess::close);
     running.values().forEach(ReplicaProcess::exitCode);
   }
 
-  Jedis connect(int id) {
+  public Jedis connect(int id) {
     var config =
         DefaultJedisClientConfig.builder().serverDefaultProtocol().timeoutMillis(PATIENCE_MS);
     password.ifPresent(config::password);
     return new Jedis("127.0.0.1", clientPort(id), config.build());
   }
 
-  String set(int id, String key, String value) {
+  public String set(int id, String key, String value) {
     try (Jedis jedis = connect(id)) {
       return jedis.set(key, value);
     }
   }
 
-  Optional<String> get(int id, String key) {
+  public Optional<String> get(int id, String key) {
     try (Jedis jedis = connect(id)) {
       return Optional.ofNullable(jedis.get(key));
     }
   }
 
   /** {@code SYNOD words...} at that replica. */
-  Object synod(int id, String... arguments) {
+  public Object synod(int id, String... arguments) {
     return call(id, "SYNOD", arguments);
   }
 
   /** Any command at that replica. */
-  Object call(int id, String name, String... arguments) {
+  public Object call(int id, String name, String... arguments) {
     try (Jedis jedis = connect(id)) {
       return jedis.sendCommand(() -> name.getBytes(UTF_8), arguments);
     }
   }
 
-  Status status(int id) {
+  public Status status(int id) {
     return StatusParser.parse(fields(id, "STATUS"));
   }
 
   /** An answer of {@code SYNOD} that consists of names and values. */
-  Map<String, String> fields(int id, String argument) {
+  public Map<String, String> fields(int id, String argument) {
     Map<String, String> fields = new LinkedHashMap<>();
     Iterator<?> answer = ((List<?>) synod(id, argument)).iterator();
     while (answer.hasNext()) {
@@ -341,7 +341,7 @@ final class Processes implements AutoCloseable {
   }
 
   /** Whether it takes clients and knows who leads. */
-  boolean serves(int id) {
+  public boolean serves(int id) {
     try {
       return status(id).leader().isPresent();
     } catch (JedisException notYet) {
@@ -349,7 +349,7 @@ final class Processes implements AutoCloseable {
     }
   }
 
-  void awaitServing(int id) {
+  public void awaitServing(int id) {
     Await.until(
         "replica " + id + " serves", () -> serves(id) || !process(id).isAlive(), this::lastLines);
     if (!process(id).isAlive()) {
@@ -358,12 +358,12 @@ final class Processes implements AutoCloseable {
   }
 
   /** Has it take over, and returns its answer. A replica serves for a while before it may lead. */
-  String lead(int id) {
+  public String lead(int id) {
     awaitVoting(id);
     return text(synod(id, "LEAD"));
   }
 
-  void awaitVoting(int id) {
+  public void awaitVoting(int id) {
     Await.until("replica " + id + " votes", () -> votes(id), this::lastLines);
   }
 
@@ -376,7 +376,7 @@ final class Processes implements AutoCloseable {
   }
 
   /** The one that all of these take for the leader, and that is among them. */
-  int awaitLeader(List<Integer> among) {
+  public int awaitLeader(List<Integer> among) {
     int[] leader = new int[1];
     Await.until(
         among + " have one leader",
@@ -390,7 +390,7 @@ final class Processes implements AutoCloseable {
     return leader[0];
   }
 
-  String lastLines() {
+  public String lastLines() {
     return running.values().stream()
         .map(ReplicaProcess::lastLines)
         .collect(Collectors.joining("\n"));

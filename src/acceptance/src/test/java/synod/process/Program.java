@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param output the file with all that it has said
  */
-record Program(Process process, Path output) implements AutoCloseable {
+public record Program(Process process, Path output) implements AutoCloseable {
   /**
    * Options for a JVM that lives for seconds. It does not verify classes: the JVM of the tests, the
    * one that makes the {@link ClassArchive}, and those of {@code LauncherIT} do.
@@ -30,7 +30,7 @@ record Program(Process process, Path output) implements AutoCloseable {
   private static final int LAST_LINES = 20;
 
   /** Runs a class with the class path of the tests. */
-  static Program start(Class<?> main, Path output, String... arguments) {
+  public static Program start(Class<?> main, Path output, String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -54,7 +54,7 @@ record Program(Process process, Path output) implements AutoCloseable {
     }
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     try {
       return Files.readAllLines(output);
     } catch (IOException e) {
@@ -62,7 +62,7 @@ record Program(Process process, Path output) implements AutoCloseable {
     }
   }
 
-  String lastLines() {
+  public String lastLines() {
     List<String> lines = lines();
     return output.getFileName()
         + ":\n  "
@@ -70,11 +70,11 @@ record Program(Process process, Path output) implements AutoCloseable {
   }
 
   /** SIGSTOP: it keeps its ports and connections and says nothing. */
-  void pause() {
+  public void pause() {
     signal("STOP", process);
   }
 
-  void resume() {
+  public void resume() {
     signal("CONT", process);
   }
 

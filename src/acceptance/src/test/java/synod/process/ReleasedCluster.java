@@ -18,7 +18,7 @@ import synod.fixtures.FreePorts;
 import synod.fixtures.Tools;
 
 /** What an earlier version has stored, under the launcher of this one. */
-final class ReleasedCluster {
+public final class ReleasedCluster {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
   private static final Path RELEASED = HOME.resolve("src/server/src/test/resources/released");
 
@@ -27,17 +27,17 @@ final class ReleasedCluster {
   private final List<Integer> ports = FreePorts.find(15);
 
   /** The directory stands for a checkout: it has {@code run} and the script. */
-  ReleasedCluster(Path directory) {
+  public ReleasedCluster(Path directory) {
     this.directory = directory;
     this.run = directory.resolve("run");
   }
 
-  Path run() {
+  public Path run() {
     return run;
   }
 
   /** Five replicas of commit d908e0a, with their configuration. */
-  void unpackD908e0a() throws IOException, InterruptedException {
+  public void unpackD908e0a() throws IOException, InterruptedException {
     Tools.need("mvn", "maven");
     Tools.need("xz", "xz-utils");
     Files.createDirectory(run);
@@ -57,7 +57,7 @@ final class ReleasedCluster {
   }
 
   /** A cluster of one replica, of commit 9c92186. */
-  void unpack9c92186() throws IOException {
+  public void unpack9c92186() throws IOException {
     Path data = run.resolve("data/1");
     try (InputStream file = Files.newInputStream(RELEASED.resolve("9c92186-ordinary.zip"));
         ZipInputStream zip = new ZipInputStream(file)) {
@@ -81,7 +81,7 @@ final class ReleasedCluster {
   }
 
   /** Configures replicas 1 to {@code count}, at most five, which have no data yet. */
-  void configure(int count) throws IOException {
+  public void configure(int count) throws IOException {
     StringBuilder text = new StringBuilder("replicas = [\n");
     for (int id = 1; id <= count; id++) {
       text.append(
@@ -97,14 +97,14 @@ final class ReleasedCluster {
   }
 
   /** Runs the launcher, and returns what it says. */
-  String launch(int exitCode, String... arguments) throws IOException, InterruptedException {
+  public String launch(int exitCode, String... arguments) throws IOException, InterruptedException {
     List<String> line = new ArrayList<>(List.of(HOME.resolve("run-cluster.sh").toString()));
     line.addAll(Arrays.asList(arguments));
     return execute(exitCode, line);
   }
 
   /** Runs a line as a user types it in the checkout. */
-  String type(String line) throws IOException, InterruptedException {
+  public String type(String line) throws IOException, InterruptedException {
     Path script = directory.resolve("run-cluster.sh");
     if (!Files.exists(script)) {
       Files.createSymbolicLink(script, HOME.resolve("run-cluster.sh"));
@@ -131,7 +131,7 @@ final class ReleasedCluster {
     return said;
   }
 
-  Jedis connect(int id) {
+  public Jedis connect(int id) {
     return new Jedis("127.0.0.1", ports.get(id + 9), 10_000);
   }
 }

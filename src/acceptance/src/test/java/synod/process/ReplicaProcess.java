@@ -15,7 +15,7 @@ import synod.tools.launcher.Forked;
  * One replica as a process of its own. Its output goes to a file, so that a test that fails can
  * tell the last lines.
  */
-final class ReplicaProcess implements AutoCloseable {
+public final class ReplicaProcess implements AutoCloseable {
   /** An option of the JVM: the file follows. */
   static final String MAKES_ARCHIVE = "-XX:ArchiveClassesAtExit=";
 
@@ -41,7 +41,7 @@ final class ReplicaProcess implements AutoCloseable {
   }
 
   /** With options of the JVM, which win over those that are given anyway. */
-  static ReplicaProcess start(Path conf, int id, Path data, String... options) {
+  public static ReplicaProcess start(Path conf, int id, Path data, String... options) {
     List<String> main = List.of("synod.Main", conf.toString(), Integer.toString(id));
     return start(conf, id, data, command(conf, id, List.of(options), main));
   }
@@ -56,7 +56,7 @@ final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Has a data directory made of a backup, by a process that ends by itself. */
-  static ReplicaProcess restore(Path conf, int id, Path data, List<String> arguments) {
+  public static ReplicaProcess restore(Path conf, int id, Path data, List<String> arguments) {
     List<String> main =
         new ArrayList<>(List.of(Forked.class.getName(), Forked.RESTORE.name(), conf.toString()));
     main.addAll(arguments);
@@ -128,37 +128,37 @@ final class ReplicaProcess implements AutoCloseable {
     process.getOutputStream().flush();
   }
 
-  long pid() {
+  public long pid() {
     return process.pid();
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     return process.isAlive();
   }
 
   /** As a power cut does to a process: it has no last word. */
-  void kill() {
+  public void kill() {
     process.destroyForcibly();
     exitCode();
   }
 
   /** SIGTERM, and the exit code that follows. */
-  int terminate() {
+  public int terminate() {
     process.destroy();
     return exitCode();
   }
 
   /** SIGSTOP: it keeps its ports and connections and says nothing. */
-  void pause() {
+  public void pause() {
     Program.signal("STOP", process);
   }
 
-  void resume() {
+  public void resume() {
     Program.signal("CONT", process);
   }
 
   /** Waits for the end that is to come by itself. */
-  int exitCode() {
+  public int exitCode() {
     try {
       if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
         throw new AssertionError("replica " + id + " does not end\n" + lastLines());
@@ -169,7 +169,7 @@ final class ReplicaProcess implements AutoCloseable {
     }
   }
 
-  String lastLines() {
+  public String lastLines() {
     List<String> lines = lines();
     return lines.stream()
         .skip(Math.max(0, lines.size() - LAST_LINES))
@@ -177,7 +177,7 @@ final class ReplicaProcess implements AutoCloseable {
   }
 
   /** What this process has said, line by line. */
-  List<String> output() {
+  public List<String> output() {
     return lines().stream().skip(linesBefore).toList();
   }
 

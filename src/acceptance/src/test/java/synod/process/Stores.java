@@ -10,13 +10,13 @@ import redis.clients.jedis.exceptions.JedisBusyException;
 import synod.diagnostics.Status;
 
 /** What all stores must show once the trouble is over. */
-final class Stores {
+public final class Stores {
   private static final int AT_ONCE = 500;
 
   private Stores() {}
 
   /** Reads every key through every replica. */
-  static void holdAll(Processes processes, Map<String, String> expected) {
+  public static void holdAll(Processes processes, Map<String, String> expected) {
     List<String> keys = new ArrayList<>(expected.keySet());
     for (int id : processes.ids()) {
       try (Jedis jedis = processes.connect(id)) {
@@ -49,7 +49,7 @@ final class Stores {
   }
 
   /** An idle leader goes on to fill slots, so the stores are compared when they are at the same. */
-  static void areEqual(Processes processes) {
+  public static void areEqual(Processes processes) {
     List<Status> seen = new ArrayList<>();
     Await.closely(
         "all stores at one slot",

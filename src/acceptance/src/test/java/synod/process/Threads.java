@@ -3,10 +3,10 @@ package synod.process;
 import java.util.List;
 
 /** Waits for threads that have been told to end. */
-final class Threads {
+public final class Threads {
   private Threads() {}
 
-  static void join(List<Thread> threads) {
+  public static void join(List<Thread> threads) {
     for (Thread thread : threads) {
       try {
         thread.join();

@@ -26,7 +26,7 @@ import synod.store.log.Outcome.NotDone;
  * time. Each put ends in one of three ways: acknowledged, unknown, or not done, with its connection
  * lost or about to be since the replica stops. Anything else is a failure.
  */
-final class Writers implements AutoCloseable {
+public final class Writers implements AutoCloseable {
   private static final int THREADS = 5;
 
   /** Without it, they take the processors from the replicas that a test waits for. */
@@ -45,12 +45,12 @@ final class Writers implements AutoCloseable {
   private final AtomicInteger lost = new AtomicInteger();
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
-  Writers(Processes processes, String name) {
+  public Writers(Processes processes, String name) {
     this(processes, name, processes.ids());
   }
 
   /** Through these replicas alone. */
-  Writers(Processes processes, String name, List<Integer> through) {
+  public Writers(Processes processes, String name, List<Integer> through) {
     this.processes = processes;
     this.through = through;
     for (int i = 0; i < THREADS; i++) {
@@ -103,18 +103,18 @@ final class Writers implements AutoCloseable {
   }
 
   /** Waits until more than so many further puts are acknowledged. */
-  void awaitMoreThan(int puts) {
+  public void awaitMoreThan(int puts) {
     long now = System.nanoTime();
     Await.until("puts go on", () -> successesSince(now) > puts, processes::lastLines);
   }
 
   /** How many were acknowledged since {@code moment}. */
-  int successesSince(long moment) {
+  public int successesSince(long moment) {
     return successes.tailSet(moment).size();
   }
 
   /** The longest time without a successful put, from the last one before {@code moment} on. */
-  long longestGapMsSince(long moment) {
+  public long longestGapMsSince(long moment) {
     Long before = successes.floor(moment);
     long last = before == null ? moment : before;
     long longest = 0;
@@ -126,15 +126,15 @@ final class Writers implements AutoCloseable {
   }
 
   /** Every acknowledged key, with its value. */
-  Map<String, String> acknowledged() {
+  public Map<String, String> acknowledged() {
     return acknowledged;
   }
 
-  int unknownOrLost() {
+  public int unknownOrLost() {
     return unknown.get() + lost.get();
   }
 
-  String summary() {
+  public String summary() {
     return String.format(
         Locale.ROOT,
         "%d puts acknowledged, %d unknown, %d connections lost or refused",
@@ -143,12 +143,12 @@ final class Writers implements AutoCloseable {
         lost.get());
   }
 
-  List<String> failures() {
+  public List<String> failures() {
     return failures;
   }
 
   /** Lets every put that is on its way come to its end. */
-  void end() {
+  public void end() {
     ending.set(true);
     Threads.join(threads);
   }

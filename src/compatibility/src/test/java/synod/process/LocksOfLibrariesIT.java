@@ -32,6 +32,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.integration.redis.util.RedisLockRegistry;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
+import synod.process.clients.HeldLocks;
 
 /**
  * The locks of several libraries, each in use by clients at all five replicas, while the leader is

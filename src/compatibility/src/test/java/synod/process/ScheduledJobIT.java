@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.examples.FencedStorage.Write;
 import synod.examples.ScheduledJob;
+import synod.process.clients.WatchedStorage;
 
 /** Three instances of a Spring Boot application have the same job. One of them does it. */
 @Tag("full")

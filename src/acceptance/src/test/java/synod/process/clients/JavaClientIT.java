@@ -1,0 +1,132 @@
+package synod.process.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import synod.client.HeldLock;
+import synod.client.SynodClient;
+import synod.client.SynodException;
+import synod.client.Value;
+import synod.client.WatchListener;
+import synod.process.Await;
+import synod.process.LeaderTrouble;
+import synod.process.Processes;
+import synod.process.Threads;
+
+/** Java clients go on while leaders are killed, pause and are cut off. */
+@Tag("full")
+final class JavaClientIT {
+  private static final Duration LEASE = Duration.ofSeconds(1);
+  private static final int CLIENTS = 3;
+  private static final int PATIENCE_SECONDS = 30;
+
+  private final AtomicBoolean isEnding = new AtomicBoolean();
+  private final AtomicLong added = new AtomicLong();
+  private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
+  private final HeldLocks held = new HeldLocks();
+
+  /** Each number exactly once, each change seen once and in order, and no lock held twice. */
+  @Test
+  void nothingIsLostOrDoneTwice(@TempDir Path directory) throws Exception {
+    List<Long> seen = Collections.synchronizedList(new ArrayList<>());
+    try (Processes processes = started(directory);
+        SynodClient watcher = client(processes)) {
+      watcher.put("sum", "0").join();
+      long start = watcher.get("sum").join().orElseThrow().version();
+      watcher.watch("sum", start, new Numbers(seen));
+
+      List<Thread> threads = new ArrayList<>();
+      for (int i = 0; i < CLIENTS; i++) {
+        threads.add(new Thread(() -> add(processes)));
+        threads.add(new Thread(() -> lock(processes)));
+      }
+      threads.forEach(Thread::start);
+      LeaderTrouble.make(processes, LEASE);
+      isEnding.set(true);
+      Threads.join(threads);
+
+      assertEquals(Long.toString(added.get()), watcher.get("sum").join().orElseThrow().text());
+      Await.until("all changes are seen", () -> seen.size() > added.get(), seen::toString);
+    }
+    assertEquals(LongStream.rangeClosed(0, added.get()).boxed().toList(), seen);
+    assertEquals(List.of(), failures);
+    assertEquals(List.of(), held.overlaps());
+    assertTrue(held.count("lock") > 100, "the lock was held " + held.count("lock") + " times");
+  }
+
+  private static Processes started(Path directory) {
+    Processes processes = new Processes();
+    processes.startThree(directory);
+    return processes;
+  }
+
+  private static SynodClient client(Processes processes) {
+    return SynodClient.connect(processes.addresses().split(",", -1));
+  }
+
+  private void add(Processes processes) {
+    try (SynodClient client = client(processes)) {
+      while (!isEnding.get()) {
+        client.increment("sum", 1).join();
+        added.incrementAndGet();
+      }
+    } catch (CompletionException e) {
+      failures.add(e.toString());
+    }
+  }
+
+  private void lock(Processes processes) {
+    try (SynodClient client = client(processes)) {
+      while (!isEnding.get()) {
+        HeldLock lock =
+            client.lock("lock", LEASE).acquire().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        long from = System.nanoTime();
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        long until = System.nanoTime();
+        if (lock.isHeld()) {
+          held.add(new HeldLocks.Held("lock", Thread.currentThread().getName(), from, until));
+        }
+        release(lock);
+      }
+    } catch (Exception e) {
+      failures.add(e.toString());
+    }
+  }
+
+  private static void release(HeldLock lock) {
+    try {
+      lock.release().join();
+    } catch (CompletionException e) {
+      if (!(e.getCause() instanceof SynodException)) {
+        throw e;
+      }
+    }
+  }
+
+  private record Numbers(List<Long> seen) implements WatchListener {
+    @Override
+    public void changed(String key, long version, Optional<Value> value) {
+      seen.add(Long.parseLong(value.orElseThrow().text()));
+    }
+
+    @Override
+    public void deleted(String key, long version) {
+      throw new AssertionError(key + " was deleted");
+    }
+  }
+}

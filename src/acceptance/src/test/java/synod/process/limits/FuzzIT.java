@@ -1,0 +1,141 @@
+package synod.process.limits;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import synod.Synod;
+import synod.client.SynodClient;
+import synod.config.BadSettings;
+import synod.fixtures.FreePorts;
+import synod.fixtures.FuzzTarget;
+import synod.fixtures.Stranger;
+
+/**
+ * Jazzer looks for inputs that a port or a script does not survive, guided by the code that they
+ * reach. It tries {@link FuzzTarget#runs} inputs with a fixed seed. With {@code -Dfuzz.seconds=600}
+ * it looks for ten minutes, with a fresh seed. An input that it finds belongs into {@code
+ * src/acceptance/src/test/resources/fuzz}, where FuzzInputsTest tries it again.
+ */
+@Tag("full")
+class FuzzIT {
+  private static final int SECONDS = Integer.getInteger("fuzz.seconds", 0);
+  private static final int HANG_SECONDS = 60;
+  private static final int MOST_MIB = 1500;
+  private static final int REPLICAS = 3;
+
+  @Test
+  void noInputHangsCrashesOrGrows(@TempDir Path directory)
+      throws IOException, InterruptedException, BadSettings, ReflectiveOperationException {
+    List<FuzzTarget> targets = List.of(FuzzTarget.values());
+    for (int i = 0; i < targets.size(); i += 2) {
+      Process first = start(targets.get(i), directory);
+      Process second = start(targets.get(i + 1), directory);
+      assertFoundNothing(targets.get(i), first, directory);
+      assertFoundNothing(targets.get(i + 1), second, directory);
+    }
+    theClusterServesWhileStrangersSend(directory);
+  }
+
+  private static Process start(FuzzTarget target, Path directory)
+      throws IOException, ReflectiveOperationException {
+    Path inputs = Files.createDirectories(directory.resolve(target.name()));
+    for (byte[] input : target.inputs()) {
+      Files.write(Files.createTempFile(inputs, "seed", ""), input);
+    }
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx512m",
+            // By default the optimizing compiler takes more time than the fuzzer. Hashes of
+            // passwords need it.
+            "-XX:Tier4InvocationThreshold=500000",
+            "-XX:Tier4MinInvocationThreshold=200000",
+            "-XX:Tier4CompileThreshold=1000000",
+            "-XX:Tier4BackEdgeThreshold=2000000",
+            "-XX:+UseSerialGC",
+            "-cp",
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+            "com.code_intelligence.jazzer.Jazzer",
+            "--target_class=" + target.className(),
+            "--instrumentation_includes=synod.**",
+            "--custom_hook_includes=synod.**",
+            // It takes the connection to the port for an attack.
+            "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.ServerSideRequestForgery",
+            "--reproducer_path=" + directory,
+            "-artifact_prefix=" + directory + "/" + target + "-",
+            SECONDS > 0 ? "-max_total_time=" + SECONDS : "-runs=" + target.runs(),
+            "-seed=" + (SECONDS > 0 ? 0 : 1),
+            "-timeout=" + HANG_SECONDS,
+            "-rss_limit_mb=" + MOST_MIB,
+            inputs.toString())
+        .directory(directory.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(directory.resolve(target + ".log").toFile())
+        .start();
+  }
+
+  private static void assertFoundNothing(FuzzTarget target, Process fuzzer, Path directory)
+      throws IOException, InterruptedException {
+    int exit = fuzzer.waitFor();
+    List<String> log = Files.readAllLines(directory.resolve(target + ".log"), UTF_8);
+    List<String> said = log.stream().filter(line -> !line.startsWith("INFO: ")).toList();
+    assertEquals(0, exit, () -> target + ": " + String.join("\n", said));
+    assertTrue(
+        said.stream().anyMatch(line -> line.contains("DONE")), () -> "no end: " + target + said);
+    System.out.println(target + ": " + said.get(said.size() - 1));
+  }
+
+  /** Sends all that has reached new code to the ports of replicas. */
+  private static void theClusterServesWhileStrangersSend(Path directory)
+      throws IOException, BadSettings {
+    List<Integer> ports = FreePorts.find(3 * REPLICAS);
+    Path configuration = configure(directory, ports);
+    List<Synod> replicas = new ArrayList<>();
+    try {
+      for (int id = 1; id <= REPLICAS; id++) {
+        replicas.add(Synod.start(configuration, id));
+      }
+      try (SynodClient client = SynodClient.connect("127.0.0.1:" + ports.get(2))) {
+        long count = 0;
+        for (FuzzTarget target : FuzzTarget.values()) {
+          for (byte[] input : FuzzTarget.read(directory.resolve(target.name()))) {
+            Stranger.send(ports.get((int) (count % REPLICAS) * 3 + target.port()), input);
+            count++;
+            client.increment("synod:fuzz", 1).join();
+          }
+        }
+        assertTrue(count > 100, "few inputs: " + count);
+      }
+    } finally {
+      replicas.forEach(Synod::close);
+    }
+  }
+
+  private static Path configure(Path directory, List<Integer> ports) throws IOException {
+    String members =
+        IntStream.range(0, REPLICAS)
+            .mapToObj(
+                i ->
+                    String.format(
+                        Locale.ROOT,
+                        "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d,"
+                            + " client-port = %d }",
+                        i + 1,
+                        ports.get(3 * i),
+                        ports.get(3 * i + 1),
+                        ports.get(3 * i + 2)))
+            .collect(Collectors.joining("\n", "replicas = [\n", "\n]\nstore.data = data\n"));
+    return Files.writeString(directory.resolve("synod.conf"), members);
+  }
+}

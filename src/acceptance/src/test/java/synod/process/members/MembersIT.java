@@ -1,0 +1,104 @@
+package synod.process.members;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import synod.diagnostics.RoleName;
+import synod.process.Await;
+import synod.process.Away;
+import synod.process.Processes;
+import synod.process.Writers;
+
+/** Processes whose members change while clients write. */
+@Tag("full")
+class MembersIT {
+  private static final int ENOUGH = 50;
+
+  /**
+   * An election takes longer. A change that needed one would need it each time, whereas a busy
+   * machine delays single changes. So this bounds the median.
+   */
+  private static final long USUAL_GAP_MS = 1_000;
+
+  private static final long LONGEST_GAP_MS = 5_000;
+
+  @Test
+  void threeBecomeFiveAndThreeAgain(@TempDir Path directory) {
+    try (Processes processes = new Processes()) {
+      processes.startOnly(directory, List.of(1, 2, 3));
+      Path all = processes.configure("all", Processes.ALL, "");
+      try (Writers writers = new Writers(processes, "grow", List.of(1))) {
+        writers.awaitMoreThan(ENOUGH);
+        for (int newcomer : List.of(4, 5)) {
+          processes.join(newcomer, all);
+          List<String> add = new ArrayList<>(List.of("ADD", "" + newcomer));
+          add.addAll(processes.address(newcomer));
+          Await.until(
+              newcomer + " is added",
+              () -> processes.changes(1, add.toArray(String[]::new)),
+              processes::lastLines);
+        }
+        writers.awaitMoreThan(ENOUGH);
+
+        // A newcomer votes only when it has applied its own addition. Before, no quorum would stay.
+        List.of(4, 5).forEach(processes::awaitVoting);
+        processes.process(2).kill();
+        processes.process(3).kill();
+        writers.awaitMoreThan(ENOUGH);
+        assertTrue(processes.changes(1, "REMOVE", "2", "3"));
+        writers.awaitMoreThan(ENOUGH);
+
+        writers.end();
+        assertEquals(List.of(), writers.failures());
+        assertEquals(
+            0, writers.unknownOrLost(), () -> writers.summary() + "\n" + processes.lastLines());
+        writers
+            .acknowledged()
+            .forEach((key, value) -> assertEquals(value, processes.get(4, key).orElse("")));
+      }
+    }
+  }
+
+  /** An empty directory stands for a new machine. */
+  @Test
+  void fiveMachinesAreReplacedInTurn(@TempDir Path directory) {
+    try (Processes processes = new Processes()) {
+      processes.startIn(directory);
+      Away away = new Away(processes);
+      try (Writers writers = new Writers(processes, "replace")) {
+        writers.awaitMoreThan(ENOUGH);
+        List<Long> gaps = new ArrayList<>();
+        for (int id : Processes.ALL) {
+          away.wipe(id);
+          processes.start(id);
+          away.untilBack(id);
+          writers.awaitMoreThan(ENOUGH);
+          long began = System.nanoTime();
+          Await.until(
+              id + " answers another member, which replaces it",
+              () -> processes.changes(id % 5 + 1, "REPLACE", "" + id),
+              processes::lastLines);
+          Await.until(
+              id + " votes on its new disk",
+              () -> away.state(id, RoleName.ACCEPTOR).equals("voting"),
+              processes::lastLines);
+          writers.awaitMoreThan(ENOUGH);
+          long gap = writers.longestGapMsSince(began);
+          System.out.println("replica " + id + " replaced, longest gap " + gap + " ms");
+          assertTrue(
+              gap < LONGEST_GAP_MS, () -> "a gap of " + gap + " ms\n" + processes.lastLines());
+          gaps.add(gap);
+        }
+        long median = gaps.stream().sorted().toList().get(gaps.size() / 2);
+        assertTrue(median < USUAL_GAP_MS, () -> "gaps of " + gaps + "\n" + processes.lastLines());
+        away.endEqual(writers);
+      }
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package synod.process.versions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.lang.module.ModuleFinder;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import synod.fixtures.FreePorts;
+import synod.fixtures.Tools;
+
+/** What {@code mvn deploy} gives to other projects. */
+@Tag("full")
+class ArtifactsIT {
+  private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
+  private static final Path PROJECTS = HOME.resolve("src/acceptance/src/test/resources");
+  private static final String DEPENDENCIES =
+      "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+
+  /** These JVMs end before the optimizing compiler pays off. */
+  private static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
+
+  @TempDir private static Path directory = Path.of("");
+  private static Path repository = Path.of("");
+  private static Path deployed = Path.of("");
+
+  /** Uses a local repository with what the real one has, but for Synod. */
+  @BeforeAll
+  static void deploy() throws Exception {
+    Tools.need("mvn", "maven");
+    repository = Files.createDirectory(directory.resolve("repository"));
+    deployed = directory.resolve("deployed");
+    try (Stream<Path> groups = Files.list(localRepository())) {
+      for (Path group : groups.filter(each -> !each.endsWith("synod")).toList()) {
+        Files.createSymbolicLink(repository.resolve(group.getFileName()), group);
+      }
+    }
+    // Without the module dist, which would replace the jars that other tests are running.
+    maven(
+        HOME,
+        List.of(
+            "deploy",
+            "-Pquick",
+            "-DadditionalJOption=-J" + ONE_COMPILER,
+            "--projects=src/pekko,src/testing,src/simulator",
+            "--also-make",
+            "-DaltDeploymentRepository=directory::" + deployed.toUri()));
+    // The applications must find Synod in the deployed directory.
+    Files.move(repository.resolve("synod"), directory.resolve("installed"));
+  }
+
+  /** Before JUnit deletes the directory, and warns of each link. */
+  @AfterAll
+  static void removeLinks() throws IOException {
+    try (Stream<Path> groups = Files.list(repository)) {
+      for (Path group : groups.filter(Files::isSymbolicLink).toList()) {
+        Files.delete(group);
+      }
+    }
+  }
+
+  private static Path localRepository() throws URISyntaxException {
+    Path jar = Path.of(Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    return Stream.iterate(jar, Path::getParent)
+        .filter(each -> each.endsWith("org"))
+        .findFirst()
+        .orElseThrow()
+        .resolveSibling("");
+  }
+
+  private static void maven(Path project, List<String> arguments)
+      throws IOException, InterruptedException {
+    Path output = directory.resolve("output");
+    List<String> command =
+        new ArrayList<>(List.of("mvn", "-B", "-q", "-Dmaven.repo.local=" + repository));
+    command.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().merge("MAVEN_OPTS", ONE_COMPILER, (given, own) -> given + " " + own);
+    Process process =
+        builder
+            .directory(project.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    boolean hasEnded = process.waitFor(5, TimeUnit.MINUTES);
+    process.destroyForcibly();
+    assertEquals("0", hasEnded ? "" + process.exitValue() : "", () -> read(output));
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private static Set<String> names(Path libraries) throws IOException {
+    try (Stream<Path> files = Files.list(libraries)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith(".jar"))
+          .collect(Collectors.toCollection(TreeSet::new));
+    }
+  }
+
+  private static String version() {
+    Matcher version =
+        Pattern.compile("<version>(.*)</version>").matcher(read(HOME.resolve("pom.xml")));
+    return version.results().findFirst().orElseThrow().group(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "synod, synod",
+    "synod-client, synod.client",
+    "synod-testing, synod.testing",
+    "synod-pekko, synod.pekko",
+    "synod-core, synod.core",
+    "synod-tools, synod.tools",
+    "synod-sim, synod.simulator"
+  })
+  void anArtifactHasSourcesJavadocAndAModuleName(String artifact, String module)
+      throws IOException {
+    Path files = deployed.resolve(Path.of("synod", artifact, version()));
+    String name = artifact + "-" + version();
+
+    assertEquals(
+        List.of(module),
+        ModuleFinder.of(files.resolve(name + ".jar")).findAll().stream()
+            .map(found -> found.descriptor().name())
+            .toList());
+    assertTrue(has(files.resolve(name + "-sources.jar"), ".java"));
+    assertTrue(has(files.resolve(name + "-javadoc.jar"), "package-summary.html"));
+  }
+
+  private static boolean has(Path jar, String suffix) throws IOException {
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      return zip.stream().anyMatch(entry -> entry.getName().endsWith(suffix));
+    }
+  }
+
+  @Test
+  void anApplicationGetsOneJarAndAStoreForItsTests() throws Exception {
+    Path application = build("application", "shop.OrdersTest");
+
+    assertEquals(
+        Set.of("synod-client-" + version() + ".jar"), names(application.resolve("libraries")));
+  }
+
+  /** All but the libraries that only the server's own process uses. */
+  @Test
+  void anApplicationRunsAReplicaWithTheLibrariesOfTheServer() throws Exception {
+    List<Integer> ports = FreePorts.find(3);
+    Path application =
+        build(
+            "embedding",
+            "shop.ReplicaTest",
+            "-Dartery.port=" + ports.get(0),
+            "-Dlink.port=" + ports.get(1),
+            "-Dclient.port=" + ports.get(2));
+
+    Set<String> expected = names(HOME.resolve("target/lib"));
+    expected.removeIf(name -> name.matches("(logback|jline).*"));
+    Stream.of("synod", "synod-core", "synod-client")
+        .forEach(artifact -> expected.add(artifact + "-" + version() + ".jar"));
+    assertEquals(expected, names(application.resolve("libraries")));
+  }
+
+  /** Runs the one test of a project, and copies its libraries. */
+  private static Path build(String project, String test, String... options) throws Exception {
+    Path copy = directory.resolve(project);
+    copy(PROJECTS.resolve(project), copy);
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "test",
+                "-DargLine=" + ONE_COMPILER,
+                DEPENDENCIES,
+                "-DincludeScope=runtime",
+                "-DoutputDirectory=libraries",
+                "-Dsynod.version=" + version(),
+                "-Dsynod.repository=" + deployed.toUri()));
+    arguments.addAll(List.of(options));
+    maven(copy, arguments);
+    String report = read(copy.resolve("target/surefire-reports/" + test + ".txt"));
+    assertTrue(report.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), report);
+    return copy;
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+}
