@@ -12,11 +12,11 @@ import org.rocksdb.WALRecoveryMode;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.store.tables.Tables;
-import synod.tools.migrate.Database;
 import synod.tools.migrate.Migration;
+import synod.tools.migrate.OldDatabase;
 
 /** Runs {@link Migration} with RocksDB, which {@code src/migrate/pom.xml} fetches. */
-final class RocksTables implements Database {
+final class RocksTables implements OldDatabase {
   private final Path path;
   private final List<String> names;
   private final List<ColumnFamilyHandle> families = new ArrayList<>();

@@ -39,7 +39,7 @@ public final class Clients implements AutoCloseable {
   /** All connections go to the first port, as long as a replica has room for them. */
   public Clients(List<Integer> ports, long openFiles) throws IOException {
     this.ports = ports;
-    this.perPort = Sizes.limit("clients.max-connections") - 100;
+    this.perPort = HabitSizes.limit("clients.max-connections") - 100;
     this.openFiles = openFiles;
   }
 

@@ -4,7 +4,7 @@ import static synod.server.RawClient.frame;
 
 import java.io.IOException;
 import java.util.List;
-import synod.habits.Sizes.Shape;
+import synod.habits.HabitSizes.Shape;
 import synod.server.RawClient;
 
 /** Many clients at once, and clients that read late. */
@@ -15,7 +15,7 @@ final class Crowds {
   private Crowds() {}
 
   /** One large message and some small ones are published before the first subscriber reads. */
-  static void fanOut(Clients clients, Sizes sizes) throws IOException {
+  static void fanOut(Clients clients, HabitSizes sizes) throws IOException {
     Shape subscribers = sizes.shape(1000, 64 << 10).withAtMost(clients.most());
     RawClient publisher = clients.connect();
     List<RawClient> all = clients.connect(subscribers.count());
@@ -35,7 +35,7 @@ final class Crowds {
    * All clients log in before the first one has its answer, as after a restart. Their replica has
    * not seen the password yet. More clients than Valkey takes at once come in waves.
    */
-  static void logins(Clients clients, Sizes sizes) throws IOException {
+  static void logins(Clients clients, HabitSizes sizes) throws IOException {
     for (int left = sizes.scaled(3000); left > 0; left -= clients.most()) {
       String password = "secret" + sizes.below(Integer.MAX_VALUE);
       String[] user = {"ACL", "SETUSER", "app", "reset", "on", ">" + password, "~*", "+@all"};
@@ -56,7 +56,7 @@ final class Crowds {
   }
 
   /** Workers take large jobs at the same moment, and then one takes many in a pipeline. */
-  static void largeJobs(Clients clients, Sizes sizes) throws IOException {
+  static void largeJobs(Clients clients, HabitSizes sizes) throws IOException {
     Shape jobs = sizes.shape(80, 1_000_000);
     String job = sizes.value(jobs.size());
     RawClient producer = clients.connect();
@@ -75,7 +75,7 @@ final class Crowds {
   }
 
   /** Replies and messages wait unread while another client works, and are then read in turns. */
-  static void slowReaders(Clients clients, Sizes sizes) throws IOException {
+  static void slowReaders(Clients clients, HabitSizes sizes) throws IOException {
     Shape readers = sizes.shape(20, 200_000);
     Shape messages = sizes.shape(500, 10_000);
     int published = Math.min(messages.count(), MOST_UNREAD / (messages.size() + 100));

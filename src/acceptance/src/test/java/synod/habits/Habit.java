@@ -11,14 +11,14 @@ public enum Habit {
   FAN_OUT(Crowds::fanOut),
   STORM_OF_LOGINS(Crowds::logins),
   SLOW_READERS(Crowds::slowReaders),
-  SCANS_UNDER_CHANGE(Changes::scans),
-  SMALL_CHANGES_OF_LARGE_VALUES(Changes::largeValues),
+  SCANS_UNDER_CHANGE(ChangingData::scans),
+  SMALL_CHANGES_OF_LARGE_VALUES(ChangingData::largeValues),
   LARGE_JOBS(Crowds::largeJobs);
 
   private final Program program;
 
   private interface Program {
-    void run(Clients clients, Sizes sizes) throws IOException;
+    void run(Clients clients, HabitSizes sizes) throws IOException;
   }
 
   Habit(Program program) {
@@ -26,7 +26,7 @@ public enum Habit {
   }
 
   /** The server must be empty. */
-  public void run(Clients clients, Sizes sizes) throws IOException {
+  public void run(Clients clients, HabitSizes sizes) throws IOException {
     program.run(clients, sizes);
   }
 }

@@ -4,7 +4,7 @@ import static synod.server.RawClient.frame;
 
 import java.io.IOException;
 import java.util.List;
-import synod.habits.Sizes.Shape;
+import synod.habits.HabitSizes.Shape;
 import synod.server.RawClient;
 
 /** Pipelines as most libraries send them: all requests first, and only then the first read. */
@@ -13,7 +13,7 @@ final class Pipelines {
 
   private Pipelines() {}
 
-  static void writesAndReads(Clients clients, Sizes sizes) throws IOException {
+  static void writesAndReads(Clients clients, HabitSizes sizes) throws IOException {
     Shape values = sizes.shape(100, 100_000);
     RawClient client = clients.connect();
 
@@ -23,9 +23,10 @@ final class Pipelines {
   }
 
   /** The pipeline of redis-py is a transaction, unless the program says otherwise. */
-  static void transaction(Clients clients, Sizes sizes) throws IOException {
+  static void transaction(Clients clients, HabitSizes sizes) throws IOException {
     Shape values = sizes.shape(100, 100_000);
-    int room = Math.min(Sizes.limit("links.max-message"), Sizes.limit("commands.max-reply"));
+    int room =
+        Math.min(HabitSizes.limit("links.max-message"), HabitSizes.limit("commands.max-reply"));
     int count = Math.min(values.count(), room / (values.size() + 1000));
     RawClient client = clients.connect().call("MULTI");
 
@@ -38,7 +39,7 @@ final class Pipelines {
     Clients.send(client, count, i -> frame("SET", "k" + i, i + value) + frame("GET", "k" + i));
   }
 
-  static void reads(Clients clients, Sizes sizes) throws IOException {
+  static void reads(Clients clients, HabitSizes sizes) throws IOException {
     Shape values = sizes.shape(100_000, 1000);
     RawClient client = clients.connect();
     Clients.send(client, KEYS, i -> frame("SET", "k" + i, sizes.value(values.size())));
@@ -50,7 +51,7 @@ final class Pipelines {
   }
 
   /** Several programs load data at once, each into its own keys. */
-  static void smallCommands(Clients clients, Sizes sizes) throws IOException {
+  static void smallCommands(Clients clients, HabitSizes sizes) throws IOException {
     Shape programs = sizes.shape(8, 5000);
     List<RawClient> all = clients.connect(programs.count());
 
@@ -62,7 +63,7 @@ final class Pipelines {
     clients.readEach(all, programs.size());
   }
 
-  private static String smallCommand(String prefix, Sizes sizes) {
+  private static String smallCommand(String prefix, HabitSizes sizes) {
     String item = "item" + sizes.below(1000);
     return switch (sizes.below(10)) {
       case 0 -> frame("INCR", prefix + item);

@@ -26,7 +26,7 @@ class ClientsSpecTest {
   @ParameterizedTest
   @CsvSource({"Reads, 150000", "Sessions, 13000"})
   void allHolds(String module, long atLeast) throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).fast().run(Model.of(module), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).fast().run(SpecModel.of(module), MOST_SECONDS);
 
     report.print("holds");
     assertTrue(report.isSound(), report::tail);
@@ -49,7 +49,7 @@ class ClientsSpecTest {
   })
   void eachBugBreaksSomething(String module, String bug, String violated)
       throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(Model.of(module).withBug(bug), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(SpecModel.of(module).withBug(bug), MOST_SECONDS);
 
     report.print(violated + " after " + report.states().size());
     assertEquals(Optional.of(violated), report.violated(), report::tail);

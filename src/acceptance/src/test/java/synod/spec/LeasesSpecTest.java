@@ -27,12 +27,12 @@ class LeasesSpecTest {
   }
 
   /** A lease lasts for one tick. */
-  private static Model oneTick() throws IOException {
-    return Model.of("Leases").with("Use", 1).with("Grant", 2);
+  private static SpecModel oneTick() throws IOException {
+    return SpecModel.of("Leases").with("Use", 1).with("Grant", 2);
   }
 
   /** The holder has a ballot below it and one above it. One promise is a quorum. */
-  private static Model threeBallots() throws IOException {
+  private static SpecModel threeBallots() throws IOException {
     return oneTick()
         .with("Acceptor", "{a1, a2}")
         .with("Quorum1", 1)
@@ -42,17 +42,17 @@ class LeasesSpecTest {
         .named("three ballots");
   }
 
-  private static Arguments of(Model model, Object expected) {
+  private static Arguments of(SpecModel model, Object expected) {
     return Arguments.of(Named.of(model.name(), model), expected);
   }
 
   static Stream<Arguments> models() throws IOException {
-    return Stream.of(of(Model.of("Leases"), 20_000), of(threeBallots(), 20_000));
+    return Stream.of(of(SpecModel.of("Leases"), 20_000), of(threeBallots(), 20_000));
   }
 
   @ParameterizedTest
   @MethodSource("models")
-  void noHigherBallotLeadsDuringALease(Model model, int atLeast)
+  void noHigherBallotLeadsDuringALease(SpecModel model, int atLeast)
       throws IOException, InterruptedException {
     Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
 
@@ -62,22 +62,22 @@ class LeasesSpecTest {
   }
 
   static Stream<Arguments> bugs() throws IOException {
-    Model noRestart = oneTick().with("Restarts", 0);
-    Model noConfirmations = Model.of("Reads").with("Confirmations", 0);
+    SpecModel noRestart = oneTick().with("Restarts", 0);
+    SpecModel noConfirmations = SpecModel.of("Reads").with("Confirmations", 0);
     return Stream.of(
         of(noRestart.withBug("countedFromTheAnswer"), "Exclusive"),
         of(oneTick().withBug("acceptorForgets"), "Exclusive"),
         of(noRestart.withBug("keptAtHandover"), "Exclusive"),
         of(noRestart.withBug("keptAtOwnPrepare"), "Exclusive"),
         of(threeBallots().withBug("releasedByAnyBallot"), "Exclusive"),
-        of(Model.of("Leases").withBug("driftBeyondTheBound"), "Exclusive"),
+        of(SpecModel.of("Leases").withBug("driftBeyondTheBound"), "Exclusive"),
         of(noConfirmations.withBug("leaseOutlivesItsBallot"), "Linearizable"),
         of(noConfirmations.withBug("leaseBeforeNoOp"), "Linearizable"));
   }
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void eachBugBreaksSomething(Model model, String violated)
+  void eachBugBreaksSomething(SpecModel model, String violated)
       throws IOException, InterruptedException {
     Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
 

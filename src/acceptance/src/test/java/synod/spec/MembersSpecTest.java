@@ -72,7 +72,7 @@ class MembersSpecTest {
   @Tag("soak")
   @Test
   void allHoldsWhenTwoDisksAreLost() throws IOException, InterruptedException {
-    Model model = changing("Replace", "{1, 11}", 2, 2);
+    SpecModel model = changing("Replace", "{1, 11}", 2, 2);
 
     holds(model.also("CONSTRAINT ChangesFirst").also("SYMMETRY Symmetry"), 570_000);
   }
@@ -86,7 +86,7 @@ class MembersSpecTest {
   @Tag("soak")
   @Test
   void nothingBreaksInRandomWalks() throws IOException, InterruptedException {
-    Model model = changing("Walk", "{1, 2, 3, 11, 12, 13, 21, 22, 23, 31}", 5, 2);
+    SpecModel model = changing("Walk", "{1, 2, 3, 11, 12, 13, 21, 22, 23, 31}", 5, 2);
 
     Tlc.Report report = new Tlc(directory).walking(120).run(model, MOST_SECONDS);
 
@@ -100,9 +100,9 @@ class MembersSpecTest {
     assertTrue(report.checked() >= Tlc.ENOUGH_CHECKED, report::tail);
   }
 
-  private static Model changing(String change, String ballots, int slots, int lost)
+  private static SpecModel changing(String change, String ballots, int slots, int lost)
       throws IOException {
-    return Model.of("Members")
+    return SpecModel.of("Members")
         .named(change)
         .with("Confs", change)
         .with("Ballots", ballots)
@@ -110,7 +110,7 @@ class MembersSpecTest {
         .with("MostLost", lost);
   }
 
-  private void holds(Model model, long atLeast) throws IOException, InterruptedException {
+  private void holds(SpecModel model, long atLeast) throws IOException, InterruptedException {
     Tlc.Report report = new Tlc(directory).fast().run(model, MOST_SECONDS);
 
     report.print("holds");
@@ -119,7 +119,7 @@ class MembersSpecTest {
   }
 
   /** Without the other properties, of which one may be violated sooner. */
-  private void violates(String property, Model model) throws IOException, InterruptedException {
+  private void violates(String property, SpecModel model) throws IOException, InterruptedException {
     Tlc.Report report = new Tlc(directory).run(model.checking(property), MOST_SECONDS);
 
     report.print(property + " after " + report.states().size());

@@ -37,8 +37,8 @@ class SynodSpecTest {
   void allHoldsOfThree(
       String name, int slots, int ballots, int crashes, String truncating, long atLeast)
       throws IOException, InterruptedException {
-    Model model =
-        Model.of("MCSynod")
+    SpecModel model =
+        SpecModel.of("MCSynod")
             .named(name)
             .with("Slots", slots)
             .with("Ballots", ballots)
@@ -55,8 +55,8 @@ class SynodSpecTest {
   /** Each pair of quorums meets, and none is a majority of its phase. */
   @Test
   void allHoldsOfFlexibleQuorums() throws IOException, InterruptedException {
-    Model model =
-        Model.of("MCSynod")
+    SpecModel model =
+        SpecModel.of("MCSynod")
             .named("quorums of 3 and 1")
             .with("Quorum1", 3)
             .with("Quorum2", 1)
@@ -93,8 +93,8 @@ class SynodSpecTest {
     assertEquals(Optional.of(violated), report.violated(), report::tail);
   }
 
-  private static Model ofFive() throws IOException {
-    return Model.of("MCSynod")
+  private static SpecModel ofFive() throws IOException {
+    return SpecModel.of("MCSynod")
         .with("Replica", "{1, 2, 3, 4, 5}")
         .with("Crashing", "{1, 2, 3, 4, 5}")
         .with("Candidates", "{1, 2, 3}")
@@ -107,7 +107,7 @@ class SynodSpecTest {
         .with("Quorum2", 3);
   }
 
-  private Tlc.Report walks(Model model) throws IOException, InterruptedException {
+  private Tlc.Report walks(SpecModel model) throws IOException, InterruptedException {
     return new Tlc(directory).walking(150).run(model, MOST_SECONDS);
   }
 
@@ -126,8 +126,8 @@ class SynodSpecTest {
   void eachBugBreaksSomething(
       String bug, int ballots, int crashes, String truncating, String violated)
       throws IOException, InterruptedException {
-    Model model =
-        Model.of("MCSynod")
+    SpecModel model =
+        SpecModel.of("MCSynod")
             .withBug(bug)
             .with("Ballots", ballots)
             .with("MaxCrashes", crashes)
@@ -150,7 +150,7 @@ class SynodSpecTest {
         "ballotReused"
       })
   void eachEndsAgreement(String bug) throws IOException, InterruptedException {
-    Model model = Model.of("MCSynod").withBug(bug).checking("Agreement");
+    SpecModel model = SpecModel.of("MCSynod").withBug(bug).checking("Agreement");
 
     Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
 
@@ -160,8 +160,8 @@ class SynodSpecTest {
 
   @Test
   void quorumsThatDoNotMeetBreakAgreement() throws IOException, InterruptedException {
-    Model model =
-        Model.of("MCSynod")
+    SpecModel model =
+        SpecModel.of("MCSynod")
             .named("quorums of 2 and 1")
             .with("Quorum2", 1)
             .with("MaxCrashes", 0)

@@ -26,7 +26,7 @@ class TimeSpecTest {
 
   @Test
   void noKeyEndsEarly() throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(Model.of("Time"), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(SpecModel.of("Time"), MOST_SECONDS);
 
     report.print("holds");
     assertTrue(report.isSound(), report::tail);
@@ -35,7 +35,7 @@ class TimeSpecTest {
 
   @Test
   void theTimeCanKeepUpAcrossLeaders() throws IOException, InterruptedException {
-    Model model = Model.of("Time").checking("AlwaysLate");
+    SpecModel model = SpecModel.of("Time").checking("AlwaysLate");
 
     Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
 
@@ -52,7 +52,7 @@ class TimeSpecTest {
         "noMargin"
       })
   void eachBugEndsAKeyEarly(String bug) throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(Model.of("Time").withBug(bug), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(SpecModel.of("Time").withBug(bug), MOST_SECONDS);
 
     report.print("NeverEarly after " + report.states().size());
     assertEquals(Optional.of("NeverEarly"), report.violated(), report::tail);

@@ -61,7 +61,7 @@ final class Tlc {
   }
 
   /** What it printed, and whether it came to its end in time. */
-  record Report(Model model, String output, boolean ended, double seconds) {
+  record Report(SpecModel model, String output, boolean ended, double seconds) {
     long generated() {
       return number(STATES, 1);
     }
@@ -120,7 +120,7 @@ final class Tlc {
     }
   }
 
-  Report run(Model model, long limitSeconds) throws IOException, InterruptedException {
+  Report run(SpecModel model, long limitSeconds) throws IOException, InterruptedException {
     model.layOut(directory);
     File log = directory.resolve("log").toFile();
     long begun = System.nanoTime();
@@ -160,7 +160,7 @@ final class Tlc {
             .anyMatch(found -> Long.parseLong(found.group(1)) >= ENOUGH_CHECKED);
   }
 
-  private List<String> command(Model model) throws IOException {
+  private List<String> command(SpecModel model) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // TLC clears a fourth of the heap for fingerprints before it begins.

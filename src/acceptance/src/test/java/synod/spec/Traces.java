@@ -37,7 +37,7 @@ final class Traces {
   static Traces check(Path directory, List<SpecTrace> traces)
       throws IOException, InterruptedException {
     Files.writeString(directory.resolve("TraceData.tla"), data(traces), UTF_8);
-    Model model = Model.of("Trace").named(traces.get(0).group());
+    SpecModel model = SpecModel.of("Trace").named(traces.get(0).group());
     return new Traces(traces, new Tlc(directory).run(model, MOST_SECONDS));
   }
 

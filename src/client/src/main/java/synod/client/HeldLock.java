@@ -86,7 +86,7 @@ public final class HeldLock implements AutoCloseable {
       stop();
       client.holdsNoLonger(this);
     }
-    Request request =
+    PendingRequest request =
         sender.urgent(
             grant.settings().patience(), "SYNOD", "UNLOCK", grant.settings().name(), grant.owner());
     return client.result(request.reply, reply -> reply.equals(1L));
@@ -140,7 +140,7 @@ public final class HeldLock implements AutoCloseable {
   private void renew() {
     Lock.Settings settings = grant.settings();
     long ms = settings.timeToLive().toMillis();
-    Request request =
+    PendingRequest request =
         sender.urgent(
             settings.patience(), "SYNOD", "RENEW", settings.name(), grant.owner(), "PX", ms);
     request.reply.whenComplete((token, failure) -> answered(request.firstSent, token));

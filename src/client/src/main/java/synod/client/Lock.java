@@ -99,13 +99,15 @@ public final class Lock {
    * cancel the future.
    */
   public CompletableFuture<HeldLock> acquire() {
-    return new Waiter(client, this::attempt, listener -> client.watchKey(name(), listener)).begin();
+    return new LockWaiter(client, this::attempt, listener -> client.watchKey(name(), listener))
+        .begin();
   }
 
-  CompletableFuture<Waiter.Answer> attempt() {
+  CompletableFuture<LockWaiter.Answer> attempt() {
     String owner = settings.owner() + "#" + UUID.randomUUID();
     long ms = settings.timeToLive().toMillis();
-    Request request = sender.urgent(settings.patience(), "SYNOD", "LOCK", name(), owner, "PX", ms);
+    PendingRequest request =
+        sender.urgent(settings.patience(), "SYNOD", "LOCK", name(), owner, "PX", ms);
     request.reply.whenComplete(
         (reply, failure) -> {
           if (failure instanceof UnknownOutcomeException) {
@@ -115,14 +117,14 @@ public final class Lock {
     return request.reply.thenApply(reply -> answer(owner, request.firstSent, reply));
   }
 
-  private Waiter.Answer answer(String owner, long sentAt, Object reply) {
+  private LockWaiter.Answer answer(String owner, long sentAt, Object reply) {
     if (reply instanceof Long token) {
       HeldLock held =
           new HeldLock(client, sender, timer, new HeldLock.Grant(settings, owner, token));
       held.begin(sentAt);
-      return new Waiter.Answer(Optional.of(held), 0);
+      return new LockWaiter.Answer(Optional.of(held), 0);
     }
-    return new Waiter.Answer(Optional.empty(), (Long) ((List<?>) reply).get(1));
+    return new LockWaiter.Answer(Optional.empty(), (Long) ((List<?>) reply).get(1));
   }
 
   /**

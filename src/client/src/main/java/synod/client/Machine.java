@@ -23,9 +23,11 @@ interface Machine {
    * @param silenceMs the replica has failed if it says nothing for so long in the middle of
    *     something
    */
-  Connection connect(String replica, Access access, int silenceMs) throws IOException;
+  ReplicaConnection connect(String replica, Access access, int silenceMs) throws IOException;
 
-  /** A thread for a task that blocks only in {@link #pause} and in {@link Connection#read}. */
+  /**
+   * A thread for a task that blocks only in {@link #pause} and in {@link ReplicaConnection#read}.
+   */
   Thread thread(Runnable task);
 
   void pause(int ms);

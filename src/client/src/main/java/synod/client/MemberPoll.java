@@ -7,14 +7,14 @@ import java.util.concurrent.TimeUnit;
 
 /** Asks the connected replica for the members now and then, and keeps the addresses current. */
 final class MemberPoll {
-  static final List<byte[]> QUESTION = Request.arguments("SYNOD", "MEMBERS");
+  static final List<byte[]> QUESTION = PendingRequest.arguments("SYNOD", "MEMBERS");
 
   /** Members that leave may be switched off soon after the change. */
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Addresses addresses;
   private final Machine machine;
-  private Request last = Request.internal();
+  private PendingRequest last = PendingRequest.internal();
 
   /** Replicas of older versions do not know the question. */
   private boolean isKnown;
@@ -29,14 +29,14 @@ final class MemberPoll {
   }
 
   /** The next question, which the caller sends at once. */
-  Request ask(long now) {
-    last = new Request(QUESTION, false, Long.MAX_VALUE);
+  PendingRequest ask(long now) {
+    last = new PendingRequest(QUESTION, false, Long.MAX_VALUE);
     last.sentAt = now;
     last.isOnWire = true;
     return last;
   }
 
-  boolean isQuestion(Request request) {
+  boolean isQuestion(PendingRequest request) {
     return request == last;
   }
 

@@ -16,7 +16,7 @@ final class OpenRequests {
   private final long timeout;
 
   /** In the order of their arrival, and thus of their deadlines. */
-  private final Set<Request> open = new LinkedHashSet<>();
+  private final Set<PendingRequest> open = new LinkedHashSet<>();
 
   /** What is to be done outside of all locks: completing futures, which runs foreign code. */
   private final Queue<Runnable> outcomes = new ConcurrentLinkedQueue<>();
@@ -29,21 +29,21 @@ final class OpenRequests {
   }
 
   /** A copy, so that the caller may end some of them. */
-  List<Request> all() {
+  List<PendingRequest> all() {
     return List.copyOf(open);
   }
 
-  void add(Request request) {
+  void add(PendingRequest request) {
     open.add(request);
   }
 
-  boolean contains(Request request) {
+  boolean contains(PendingRequest request) {
     return open.contains(request);
   }
 
   /** The lowest number of a command without an outcome, or else {@code last}. */
   long lowestNumber(long last) {
-    for (Request request : open) {
+    for (PendingRequest request : open) {
       if (request.isCommand && request.number > 0) {
         return request.number;
       }
@@ -53,7 +53,7 @@ final class OpenRequests {
 
   // ---------------------------------------------------------------- outcomes
 
-  void end(Request request, Object reply) {
+  void end(PendingRequest request, Object reply) {
     open.remove(request);
     if (reply instanceof Failure failure) {
       outcomes.add(() -> request.reply.completeExceptionally(exception(request, failure)));
@@ -66,7 +66,7 @@ final class OpenRequests {
    * The session forgets answers that are large or old, also those of commands that were done. A
    * client that may not use sessions any more does not learn what became of an earlier copy.
    */
-  private static SynodException exception(Request request, Failure failure) {
+  private static SynodException exception(PendingRequest request, Failure failure) {
     // A denial of the carried command is in the log, and final.
     boolean mayNotAsk =
         failure.is(ErrorCode.NOAUTH)
@@ -84,7 +84,7 @@ final class OpenRequests {
     problem = text;
   }
 
-  void fail(Request request, String reason) {
+  void fail(PendingRequest request, String reason) {
     open.remove(request);
     String message = reason + "; " + problem;
     SynodException outcome =
@@ -103,7 +103,7 @@ final class OpenRequests {
     long allowed = Math.min(timeout, reachable);
     String reason =
         reachable == Long.MAX_VALUE ? "no answer within " : "no replica can be reached within ";
-    for (Request request : all()) {
+    for (PendingRequest request : all()) {
       if (now - (request.deadline - timeout) < allowed) {
         return;
       }

@@ -52,9 +52,9 @@ final class RequestSender implements AutoCloseable {
   private final OpenRequests open;
 
   /** The requests whose replies are still to come on this connection, in order. */
-  private final Deque<Request> onWire = new ArrayDeque<>();
+  private final Deque<PendingRequest> onWire = new ArrayDeque<>();
 
-  private Optional<Connection> connection = Optional.empty();
+  private Optional<ReplicaConnection> connection = Optional.empty();
   private long session;
   private long lastNumber;
   private long lastReply;
@@ -89,22 +89,24 @@ final class RequestSender implements AutoCloseable {
 
   // ---------------------------------------------------------------- sending
 
-  Request command(Object... arguments) {
+  PendingRequest command(Object... arguments) {
     return submit(true, Long.MAX_VALUE, arguments);
   }
 
   /** A command for which a replica has no more than this time, if that is less than usual. */
-  Request urgent(Duration patience, Object... arguments) {
+  PendingRequest urgent(Duration patience, Object... arguments) {
     return submit(true, patience.toNanos(), arguments);
   }
 
-  Request query(Object... arguments) {
+  PendingRequest query(Object... arguments) {
     return submit(false, Long.MAX_VALUE, arguments);
   }
 
-  private synchronized Request submit(boolean isCommand, long patience, Object... arguments) {
+  private synchronized PendingRequest submit(
+      boolean isCommand, long patience, Object... arguments) {
     long deadline = machine.monotonicTime() + settings.timeout().toNanos();
-    Request request = new Request(Request.arguments(arguments), isCommand, deadline);
+    PendingRequest request =
+        new PendingRequest(PendingRequest.arguments(arguments), isCommand, deadline);
     request.patience = patience;
     if (isClosed) {
       request.reply.completeExceptionally(new NotDoneException("the client is closed"));
@@ -115,12 +117,12 @@ final class RequestSender implements AutoCloseable {
     return request;
   }
 
-  private void send(Request request, Connection socket) {
+  private void send(PendingRequest request, ReplicaConnection socket) {
     List<byte[]> arguments = request.arguments;
     if (request.isCommand) {
       request.number = request.number == 0 ? ++lastNumber : request.number;
       arguments =
-          Request.arguments(
+          PendingRequest.arguments(
               "SYNOD", "DO", session, request.number, "ACKED", open.lowestNumber(lastNumber));
       arguments.addAll(request.arguments);
     }
@@ -132,7 +134,7 @@ final class RequestSender implements AutoCloseable {
     send(arguments, socket);
   }
 
-  private void send(List<byte[]> arguments, Connection socket) {
+  private void send(List<byte[]> arguments, ReplicaConnection socket) {
     lastSent = machine.monotonicTime();
     socket.send(arguments);
   }
@@ -152,7 +154,7 @@ final class RequestSender implements AutoCloseable {
     connection.ifPresent(socket -> sendInternal(watches.request(entry), socket));
   }
 
-  private void sendInternal(Request request, Connection socket) {
+  private void sendInternal(PendingRequest request, ReplicaConnection socket) {
     request.sentAt = machine.monotonicTime();
     onWire.add(request);
     send(request.arguments, socket);
@@ -166,7 +168,8 @@ final class RequestSender implements AutoCloseable {
       replica = addresses.next();
       long begun = machine.monotonicTime();
       int silenceMs = (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(patience()));
-      try (Connection socket = machine.connect(replica, settings.accessInEffect(), silenceMs)) {
+      try (ReplicaConnection socket =
+          machine.connect(replica, settings.accessInEffect(), silenceMs)) {
         begin(socket, begun);
         read(socket);
       } catch (ConnectException | UnknownHostException e) {
@@ -190,8 +193,8 @@ final class RequestSender implements AutoCloseable {
   }
 
   /** {@code begun}: when the client began to connect. */
-  private void begin(Connection socket, long begun) throws IOException {
-    socket.send(Request.arguments("HELLO", 3));
+  private void begin(ReplicaConnection socket, long begun) throws IOException {
+    socket.send(PendingRequest.arguments("HELLO", 3));
     socket.send(MemberPoll.QUESTION);
     answer(socket, begun);
     members.learn(answer(socket, begun), replica);
@@ -224,12 +227,13 @@ final class RequestSender implements AutoCloseable {
     }
   }
 
-  private Object call(Connection socket, long begun, Object... arguments) throws IOException {
-    socket.send(Request.arguments(arguments));
+  private Object call(ReplicaConnection socket, long begun, Object... arguments)
+      throws IOException {
+    socket.send(PendingRequest.arguments(arguments));
     return answer(socket, begun);
   }
 
-  private Object answer(Connection socket, long begun) throws IOException {
+  private Object answer(ReplicaConnection socket, long begun) throws IOException {
     while (machine.monotonicTime() - begun < patience()) {
       try {
         return socket.read(POLL_MS);
@@ -266,7 +270,7 @@ final class RequestSender implements AutoCloseable {
   /** Without the session nobody can tell whether a command that was sent has taken effect. */
   private synchronized void forgetSession() {
     session = 0;
-    for (Request request : open.all()) {
+    for (PendingRequest request : open.all()) {
       if (request.isCommand && request.timesSent > 0) {
         open.fail(request, "the session has ended");
       }
@@ -276,7 +280,7 @@ final class RequestSender implements AutoCloseable {
 
   // ---------------------------------------------------------------- replies
 
-  private void read(Connection socket) throws IOException {
+  private void read(ReplicaConnection socket) throws IOException {
     while (!isFinished()) {
       try {
         Object reply = socket.read(POLL_MS);
@@ -288,24 +292,24 @@ final class RequestSender implements AutoCloseable {
     }
   }
 
-  private synchronized void check(Connection socket) throws IOException {
+  private synchronized void check(ReplicaConnection socket) throws IOException {
     long now = machine.monotonicTime();
     expire();
     if (onWire.stream().anyMatch(this::isOverdue)) {
       throw new IOException("it does not answer");
     }
-    for (Request request : open.all()) {
+    for (PendingRequest request : open.all()) {
       if (!request.isOnWire && request.notBefore.filter(time -> now - time < 0).isEmpty()) {
         send(request, socket);
       }
     }
     if (now - lastSent > KEEP_ALIVE_NANOS) {
-      sendInternal(Request.internal("SYNOD", "SESSION", "RESUME", session), socket);
+      sendInternal(PendingRequest.internal("SYNOD", "SESSION", "RESUME", session), socket);
     }
     askForMembers(now, socket);
   }
 
-  private boolean isOverdue(Request request) {
+  private boolean isOverdue(PendingRequest request) {
     long now = machine.monotonicTime();
     return Math.min(now - lastReply, now - request.sentAt) > stretched(request.patience);
   }
@@ -318,7 +322,7 @@ final class RequestSender implements AutoCloseable {
     synchronized (this) {
       lastReply = machine.monotonicTime();
       failures = 0;
-      Request request = onWire.poll();
+      PendingRequest request = onWire.poll();
       if (request == null) {
         throw new IOException("a reply without a request: " + reply);
       }
@@ -341,7 +345,7 @@ final class RequestSender implements AutoCloseable {
   }
 
   /** This does not keep the session alive, so it does not count as {@link #lastSent}. */
-  private void askForMembers(long now, Connection socket) {
+  private void askForMembers(long now, ReplicaConnection socket) {
     if (members.isDue(now)) {
       onWire.add(members.ask(now));
       socket.send(MemberPoll.QUESTION);
@@ -351,7 +355,7 @@ final class RequestSender implements AutoCloseable {
   // ---------------------------------------------------------------- failures
 
   /** Whether the same request has to be sent again. */
-  private boolean isRetried(Request request, Failure failure) throws IOException {
+  private boolean isRetried(PendingRequest request, Failure failure) throws IOException {
     if (failure.is(ErrorCode.EXPIRED)) {
       request.timesSent--;
       forgetSession();
@@ -378,7 +382,8 @@ final class RequestSender implements AutoCloseable {
       isClosed = true;
       open.all().forEach(request -> open.fail(request, "the client is closed"));
       connection.ifPresent(
-          socket -> sendInternal(Request.internal("SYNOD", "SESSION", "CLOSE", session), socket));
+          socket ->
+              sendInternal(PendingRequest.internal("SYNOD", "SESSION", "CLOSE", session), socket));
     }
     open.settle();
     try {

@@ -22,7 +22,7 @@ import synod.client.resp.RespWriter;
  * <p>Another thread writes. A server may stop reading until its replies are read, so the thread
  * that reads them must never wait for a write.
  */
-final class RespSocket implements Connection {
+final class RespSocket implements ReplicaConnection {
   static final Object NIL = Optional.empty();
 
   private static final int CONNECT_MS = 1000;

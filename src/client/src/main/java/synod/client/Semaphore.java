@@ -43,10 +43,11 @@ public final class Semaphore {
    * future.
    */
   public CompletableFuture<HeldLock> acquire() {
-    return new Waiter(client, this::attempt, listener -> client.watch(prefix, listener)).begin();
+    return new LockWaiter(client, this::attempt, listener -> client.watch(prefix, listener))
+        .begin();
   }
 
-  private CompletableFuture<Waiter.Answer> attempt() {
+  private CompletableFuture<LockWaiter.Answer> attempt() {
     List<Object> request = new ArrayList<>(List.of("MGET"));
     permits.forEach(permit -> request.add(permit.name()));
     return sender
@@ -68,10 +69,10 @@ public final class Semaphore {
   }
 
   /** Another client may be faster, so it tries one after the other. */
-  private CompletableFuture<Waiter.Answer> attempt(Queue<Lock> free) {
+  private CompletableFuture<LockWaiter.Answer> attempt(Queue<Lock> free) {
     if (free.isEmpty()) {
       long waitMs = permits.get(0).timeToLive().toMillis();
-      return CompletableFuture.completedFuture(new Waiter.Answer(Optional.empty(), waitMs));
+      return CompletableFuture.completedFuture(new LockWaiter.Answer(Optional.empty(), waitMs));
     }
     return free.remove()
         .attempt()

@@ -84,7 +84,7 @@ public final class SynodClient implements AutoCloseable {
     return new SynodClient(settings, new ThisMachine(clock));
   }
 
-  private <T> CompletableFuture<T> result(Request request, Function<Object, T> conversion) {
+  private <T> CompletableFuture<T> result(PendingRequest request, Function<Object, T> conversion) {
     return result(request.reply, conversion);
   }
 
@@ -219,14 +219,16 @@ public final class SynodClient implements AutoCloseable {
   }
 
   /** What the application gets for one attempt to take a lock. Nobody else releases it for him. */
-  CompletableFuture<Optional<HeldLock>> outcome(CompletableFuture<Waiter.Answer> attempt) {
+  CompletableFuture<Optional<HeldLock>> outcome(CompletableFuture<LockWaiter.Answer> attempt) {
     LockFuture<Optional<HeldLock>> result = new LockFuture<>(Function.identity());
     attempt.whenComplete((answer, failure) -> callBack(() -> complete(result, answer, failure)));
     return result;
   }
 
   private void complete(
-      LockFuture<Optional<HeldLock>> result, Waiter.@Nullable Answer answer, Throwable failure) {
+      LockFuture<Optional<HeldLock>> result,
+      LockWaiter.@Nullable Answer answer,
+      Throwable failure) {
     if (answer == null) {
       result.completeExceptionally(failure);
       return;

@@ -41,7 +41,8 @@ final class ThisMachine implements Machine {
   }
 
   @Override
-  public Connection connect(String replica, Access access, int silenceMs) throws IOException {
+  public ReplicaConnection connect(String replica, Access access, int silenceMs)
+      throws IOException {
     return new RespSocket(ClientSettings.address(replica), access, silenceMs);
   }
 

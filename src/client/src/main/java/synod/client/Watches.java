@@ -53,21 +53,21 @@ final class Watches {
       this.listener = listener;
     }
 
-    private Request request() {
+    private PendingRequest request() {
       List<Object> arguments = new ArrayList<>(List.of("SYNOD", "WATCH"));
       arguments.addAll(isPrefix ? List.of("PREFIX", key) : List.of(key));
       arguments.addAll(version > 0 && !isBehind ? List.of("FROM", version) : List.of());
       isConfirmed = false;
-      Request request = Request.internal(arguments.toArray());
+      PendingRequest request = PendingRequest.internal(arguments.toArray());
       request.watch = Optional.of(this);
       return request;
     }
 
     /** The request to end all watches of these keys. */
-    Request end() {
+    PendingRequest end() {
       return isPrefix
-          ? Request.internal("SYNOD", "UNWATCH", "PREFIX", key)
-          : Request.internal("SYNOD", "UNWATCH", key);
+          ? PendingRequest.internal("SYNOD", "UNWATCH", "PREFIX", key)
+          : PendingRequest.internal("SYNOD", "UNWATCH", key);
     }
 
     private boolean covers(String other) {
@@ -103,7 +103,7 @@ final class Watches {
     return entry.version;
   }
 
-  synchronized Request request(Entry entry) {
+  synchronized PendingRequest request(Entry entry) {
     return entry.request();
   }
 

@@ -99,7 +99,7 @@ final class ScriptedStore {
 
   // ---------------------------------------------------------------- connections
 
-  Connection connect(SimulatedMachine machine, String replica) throws ConnectException {
+  ReplicaConnection connect(SimulatedMachine machine, String replica) throws ConnectException {
     if (gone.contains(replica)) {
       throw new ConnectException("connection refused");
     }
@@ -108,7 +108,7 @@ final class ScriptedStore {
   }
 
   /** Both directions keep the order. */
-  private final class Link implements Connection {
+  private final class Link implements ReplicaConnection {
     private final SimulatedMachine machine;
     private final String replica;
     private final Deque<Object> arrived = new ArrayDeque<>();

@@ -87,7 +87,8 @@ final class SimulatedMachine implements Machine {
   }
 
   @Override
-  public Connection connect(String replica, Access access, int silenceMs) throws IOException {
+  public ReplicaConnection connect(String replica, Access access, int silenceMs)
+      throws IOException {
     return store.connect(this, replica);
   }
 

@@ -117,7 +117,7 @@ final class ApplicationsIT {
   }
 
   private void redisson(Use<RedissonClient> use) throws Exception {
-    RedissonClient client = Libraries.redisson(processes.clientPort(REPLICA));
+    RedissonClient client = LibraryClients.redisson(processes.clientPort(REPLICA));
     try {
       use.by(client);
     } finally {
@@ -188,7 +188,7 @@ final class ApplicationsIT {
   // ---------------------------------------------------------------- Spring
 
   private void spring(Use<LettuceConnectionFactory> use) throws Exception {
-    LettuceConnectionFactory factory = Libraries.spring(processes.clientPort(REPLICA));
+    LettuceConnectionFactory factory = LibraryClients.spring(processes.clientPort(REPLICA));
     try {
       use.by(factory);
     } finally {

@@ -129,13 +129,13 @@ final class LocksOfLibrariesIT {
 
   private Map<String, LockClient> locks(int replica, String name, List<AutoCloseable> open) {
     Map<String, LockClient> locks = new LinkedHashMap<>();
-    RedissonClient redisson = Libraries.redisson(processes.clientPort(replica));
+    RedissonClient redisson = LibraryClients.redisson(processes.clientPort(replica));
     open.add(redisson::shutdown);
     locks.put("redisson", asked -> redissonLock(redisson.getLock("redisson")));
     locks.put(
         "redisson-fenced", asked -> fencedLock(redisson.getFencedLock("redisson-fenced"), asked));
 
-    LettuceConnectionFactory spring = Libraries.spring(processes.clientPort(replica));
+    LettuceConnectionFactory spring = LibraryClients.spring(processes.clientPort(replica));
     open.add(spring::destroy);
     RedisLockRegistry registry = new RedisLockRegistry(spring, "spring", LEASE.toMillis());
     locks.put("spring", asked -> springLock(registry.obtain("lock")));

@@ -68,7 +68,7 @@ final class StreamsOfLibrariesIT {
 
   @Test
   void aListenerOfSpringGetsAnEntryOfItsGroup() throws Exception {
-    LettuceConnectionFactory factory = Libraries.spring(store.port(1));
+    LettuceConnectionFactory factory = LibraryClients.spring(store.port(1));
     var got = new CompletableFuture<MapRecord<String, String, String>>();
     var options =
         StreamMessageListenerContainerOptions.builder().errorHandler(got::completeExceptionally);
@@ -99,7 +99,7 @@ final class StreamsOfLibrariesIT {
 
   @Test
   void redissonWaitsForAStreamAndForAQueue() throws Exception {
-    RedissonClient client = Libraries.redisson(store.port(1));
+    RedissonClient client = LibraryClients.redisson(store.port(1));
     try {
       RStream<String, String> stream = client.getStream("jobs");
       stream.createGroup(StreamCreateGroupArgs.name("workers").makeStream());

@@ -19,8 +19,8 @@ final class SubscribersIT {
   void redissonFindsItsPeersAtAllReplicasThatLive(@TempDir Path directory) throws Exception {
     try (Processes processes = new Processes()) {
       processes.startOnly(directory, List.of(1, 2, 3));
-      RedissonClient first = Libraries.redisson(processes.clientPort(1));
-      RedissonClient second = Libraries.redisson(processes.clientPort(2));
+      RedissonClient first = LibraryClients.redisson(processes.clientPort(1));
+      RedissonClient second = LibraryClients.redisson(processes.clientPort(2));
       try {
         RLongAdder here = first.getLongAdder("sum");
         here.add(1);

@@ -4,17 +4,17 @@ import java.util.EnumSet;
 import java.util.Set;
 import synod.base.Bytes;
 import synod.commands.Glob;
-import synod.commands.usage.Access;
+import synod.commands.usage.KeyAccess;
 
 /**
  * A pattern of keys and what a user may do with them: {@code ~x*} reads and writes, {@code %R~x*}
  * reads, {@code %W~x*} writes.
  */
-record KeyPattern(String glob, Set<Access> access) {
+record KeyPattern(String glob, Set<KeyAccess> access) {
   static final String ANY = "*";
-  static final KeyPattern ALL = new KeyPattern(ANY, EnumSet.allOf(Access.class));
+  static final KeyPattern ALL = new KeyPattern(ANY, EnumSet.allOf(KeyAccess.class));
 
-  boolean allows(Bytes key, Set<Access> needed) {
+  boolean allows(Bytes key, Set<KeyAccess> needed) {
     return access.containsAll(needed) && matches(glob, key);
   }
 
@@ -27,6 +27,6 @@ record KeyPattern(String glob, Set<Access> access) {
     if (access.size() == 2) {
       return "~" + glob;
     }
-    return (access.contains(Access.READ) ? "%R~" : "%W~") + glob;
+    return (access.contains(KeyAccess.READ) ? "%R~" : "%W~") + glob;
   }
 }

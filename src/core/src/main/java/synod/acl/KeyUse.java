@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Set;
 import synod.base.Bytes;
 import synod.commands.Arguments;
-import synod.commands.usage.Access;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Usage;
 
 /** A key in a request, and what the command does with it, as Redis 7 sees it. */
-record KeyUse(Bytes key, Set<Access> access) {
+record KeyUse(Bytes key, Set<KeyAccess> access) {
   static List<KeyUse> of(Usage usage, Arguments arguments) {
     List<KeyUse> all = new ArrayList<>();
     for (Bytes key : usage.keys().of(arguments)) {

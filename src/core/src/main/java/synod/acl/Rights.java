@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.acl.Selector.Denied;
 import synod.base.Bytes;
-import synod.commands.usage.Access;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Usage;
 
 /**
@@ -94,7 +94,7 @@ public record Rights(Selector main, List<Selector> others) {
   }
 
   private static Predicate<Selector> reads(Bytes key) {
-    return selector -> selector.allows(new KeyUse(key, EnumSet.of(Access.READ)));
+    return selector -> selector.allows(new KeyUse(key, EnumSet.of(KeyAccess.READ)));
   }
 
   @Override

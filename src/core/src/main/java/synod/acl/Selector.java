@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import synod.acl.Denial.Reason;
 import synod.base.Bytes;
 import synod.commands.Arguments;
-import synod.commands.usage.Access;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Usage;
 
 /** Commands, with the keys, channels and databases that they may use. */
@@ -54,7 +54,7 @@ public record Selector(
   boolean allowsReadOfAll() {
     return keys.stream()
         .anyMatch(
-            each -> each.glob().equals(KeyPattern.ANY) && each.access().contains(Access.READ));
+            each -> each.glob().equals(KeyPattern.ANY) && each.access().contains(KeyAccess.READ));
   }
 
   // ---------------------------------------------------------------- requests

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import synod.commands.usage.Access;
+import synod.commands.usage.KeyAccess;
 
 /** The rules of {@code ACL SETUSER} that change a {@link Selector}. */
 final class SelectorRules {
@@ -60,7 +60,7 @@ final class SelectorRules {
       case '+', '-' ->
           selector.with(
               selector.commands().with(rule.charAt(0) == '+', rest.toLowerCase(Locale.ROOT)));
-      case '~' -> addKeys(new KeyPattern(rest, EnumSet.allOf(Access.class)));
+      case '~' -> addKeys(new KeyPattern(rest, EnumSet.allOf(KeyAccess.class)));
       case '%' -> addKeys(limitedPattern(rule));
       case '&' -> addChannels(rest);
       default -> throw error(shown, "Syntax error");
@@ -72,9 +72,9 @@ final class SelectorRules {
     if (!parts.matches()) {
       throw error(shown, "Syntax error");
     }
-    Set<Access> access = EnumSet.noneOf(Access.class);
+    Set<KeyAccess> access = EnumSet.noneOf(KeyAccess.class);
     for (char letter : parts.group(1).toUpperCase(Locale.ROOT).toCharArray()) {
-      if (!access.add(letter == 'R' ? Access.READ : Access.WRITE)) {
+      if (!access.add(letter == 'R' ? KeyAccess.READ : KeyAccess.WRITE)) {
         throw error(shown, "Syntax error");
       }
     }
@@ -109,7 +109,7 @@ final class SelectorRules {
     List<String> globs = selector.keys().stream().map(KeyPattern::glob).distinct().toList();
     List<KeyPattern> joined = new ArrayList<>();
     for (String glob : globs) {
-      Set<Access> access = EnumSet.noneOf(Access.class);
+      Set<KeyAccess> access = EnumSet.noneOf(KeyAccess.class);
       selector.keys().stream()
           .filter(pattern -> pattern.glob().equals(glob))
           .forEach(pattern -> access.addAll(pattern.access()));

@@ -181,7 +181,7 @@ public final class Coroutine implements Lua.Numbered {
   // ---------------------------------------------------------------- calls
 
   /** Begins a call. {@code isTail}: it takes the place of the function that has made it. */
-  Object call(Call.Pending call, boolean isTail) {
+  Object call(FunctionCall.Pending call, boolean isTail) {
     Object function = call.function;
     Object[] arguments = call.arguments;
     if (Metamethods.handler(run, function, Metamethods.Event.CALL) instanceof LuaFunction handler) {
@@ -216,8 +216,8 @@ public final class Coroutine implements Lua.Numbered {
     return new Walk(function.frame(run, arguments), this).start(code.body);
   }
 
-  /** Waits for a function, as {@link Call#evalAll} does. */
-  private record Site(Call call) implements Next {
+  /** Waits for a function, as {@link FunctionCall#evalAll} does. */
+  private record Site(FunctionCall call) implements Next {
     @Override
     public Object with(Object results) {
       return results;
@@ -240,7 +240,7 @@ public final class Coroutine implements Lua.Numbered {
     @Override
     public Object with(Object result) {
       calls--;
-      if (result instanceof Call.Pending next) {
+      if (result instanceof FunctionCall.Pending next) {
         return call(next, true);
       }
       return result == Walk.PROCEED ? Lua.NONE : result;

@@ -237,7 +237,9 @@ abstract class ExpressionParser extends TokenReader {
           advance();
           Token name = expect(Lexer.NAME);
           Position position = position(name.line());
-          left = call(new Call.Method(left, new Constant(name.value()), name.text(), position));
+          left =
+              call(
+                  new FunctionCall.Method(left, new Constant(name.value()), name.text(), position));
         }
         case "(", "{", Lexer.STRING -> left = call(left);
         default -> {
@@ -272,7 +274,7 @@ abstract class ExpressionParser extends TokenReader {
         : new Variable.Global(name.text(), (Bytes) name.value(), position(name.line()));
   }
 
-  private Call call(Expression callee) {
+  private FunctionCall call(Expression callee) {
     Token first = token;
     Expression[] arguments = Expression.NO_EXPRESSIONS;
     if (first.is(Lexer.STRING)) {
@@ -291,6 +293,6 @@ abstract class ExpressionParser extends TokenReader {
       }
       expect(")", "(", first.line());
     }
-    return built(new Call(callee, arguments, position(first.line())));
+    return built(new FunctionCall(callee, arguments, position(first.line())));
   }
 }

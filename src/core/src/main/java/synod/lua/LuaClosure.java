@@ -47,7 +47,7 @@ public final class LuaClosure implements LuaFunction {
       } finally {
         run.leave(frames);
       }
-      if (!(result instanceof Call.Pending next)) {
+      if (!(result instanceof FunctionCall.Pending next)) {
         return result == null ? Lua.NONE : result;
       }
       if (!(next.function instanceof LuaClosure following)) {

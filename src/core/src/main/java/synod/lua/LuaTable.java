@@ -26,7 +26,7 @@ public final class LuaTable {
 
   private int top;
 
-  private Entries entries = Entries.NONE;
+  private TableEntries entries = TableEntries.NONE;
 
   /** The entries are those of the origin, and are copied before their first change. */
   private boolean sharesEntries;
@@ -143,7 +143,7 @@ public final class LuaTable {
 
   private void setEntry(Object key, Object value) {
     if (sharesEntries) {
-      entries = new Entries(entries);
+      entries = new TableEntries(entries);
       sharesEntries = false;
     }
     int hash = hash(key);
@@ -237,7 +237,7 @@ public final class LuaTable {
         (length == list.length ? 0 : (long) budget.prices().scripts().itemBytes() * length)
             + (long) budget.prices().scripts().entryBytes() * room);
     @Nullable Object[] oldList = list;
-    Entries oldEntries = entries;
+    TableEntries oldEntries = entries;
     if (length != list.length) {
       list = new @Nullable Object[length];
       listed = 0;
@@ -249,7 +249,7 @@ public final class LuaTable {
         }
       }
     }
-    entries = room == 0 ? Entries.NONE : new Entries(room);
+    entries = room == 0 ? TableEntries.NONE : new TableEntries(room);
     for (int index = length; index < oldList.length; index++) {
       Object value = oldList[index];
       if (value != null) {

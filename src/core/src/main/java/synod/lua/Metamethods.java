@@ -120,7 +120,7 @@ public final class Metamethods {
 
   /**
    * Calls a function, or a value whose metatable says how. All calls go through here but those that
-   * a {@link Call} makes itself.
+   * a {@link FunctionCall} makes itself.
    */
   public static Object call(LuaRun run, Object callee, Object[] arguments, Expression source) {
     run.step(FRAMES);

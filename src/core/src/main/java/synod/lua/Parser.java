@@ -252,7 +252,7 @@ final class Parser extends ExpressionParser {
 
   private Statement callOrAssignment() {
     Expression first = suffixed();
-    if (first instanceof Call call) {
+    if (first instanceof FunctionCall call) {
       return new Statement.CallStatement(call);
     }
     List<Variable> variables = new ArrayList<>(List.of(assignable(first)));

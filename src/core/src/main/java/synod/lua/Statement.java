@@ -154,9 +154,9 @@ abstract class Statement extends Node {
   }
 
   static final class CallStatement extends Statement {
-    private final Call call;
+    private final FunctionCall call;
 
-    CallStatement(Call call) {
+    CallStatement(FunctionCall call) {
       super(call);
       this.call = call;
     }
@@ -225,14 +225,16 @@ abstract class Statement extends Node {
     @Override
     Object execute(Frame frame) {
       if (values.length == 1) {
-        return values[0] instanceof Call call ? call.prepare(frame) : values[0].evalAll(frame);
+        return values[0] instanceof FunctionCall call
+            ? call.prepare(frame)
+            : values[0].evalAll(frame);
       }
       return Expression.list(frame, values, 0);
     }
 
     @Override
     Object walk(Walk walk) {
-      return values.length == 1 && values[0] instanceof Call call
+      return values.length == 1 && values[0] instanceof FunctionCall call
           ? call.prepare(walk, pending -> pending)
           : super.walk(walk);
     }

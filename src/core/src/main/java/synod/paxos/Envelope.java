@@ -8,7 +8,7 @@ package synod.paxos;
  * @param members the {@link Epoch#mark} of the epoch in which the sender is; 0 within a replica
  */
 public record Envelope<M extends Message>(
-    ReplicaId from, ReplicaId to, long cluster, long members, M message) implements Input<M> {
+    ReplicaId from, ReplicaId to, long cluster, long members, M message) implements RoleInput<M> {
   public Envelope(ReplicaId from, ReplicaId to, M message) {
     this(from, to, 0, 0, message);
   }

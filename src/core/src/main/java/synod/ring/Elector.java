@@ -14,7 +14,7 @@ import synod.paxos.proposer.BusyReplicas;
 import synod.paxos.time.LogClock;
 
 /**
- * Knows the leader, and holds an {@link Election} when there is none.
+ * Knows the leader, and holds an {@link RingElection} when there is none.
  *
  * <p>Its {@link ElectorState} is not durable: the leader's ballot ({@link Leadership}), how long
  * the leader has been silent ({@link SuspectTimer}), the replicas within reach ({@link
@@ -30,7 +30,7 @@ import synod.paxos.time.LogClock;
  */
 public final class Elector implements Role<Message.ToElector> {
   private final ElectorState state;
-  private final Election election;
+  private final RingElection election;
   private final LeadershipRequest request;
   private final boolean leadsAtOnce;
   private BusyReplicas busy = BusyReplicas.NONE;
@@ -53,7 +53,7 @@ public final class Elector implements Role<Message.ToElector> {
 
   public Elector(Origin origin, Ring ring, ElectorSettings settings, RandomGenerator random) {
     this.state = new ElectorState(origin, ring, settings, random);
-    this.election = new Election(state, settings.lap());
+    this.election = new RingElection(state, settings.lap());
     this.request = new LeadershipRequest(state);
     this.leadsAtOnce = origin.leads();
   }

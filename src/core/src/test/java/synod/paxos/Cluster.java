@@ -15,11 +15,11 @@ import synod.paxos.proposer.ProposerSettings.Timing;
  * Processes, a clock, and a network that is driven message by message: a message stays in {@link
  * #flying} until the test delivers, duplicates or drops it.
  */
-final class Cluster implements Node.World {
+final class Cluster implements ClusterNode.World {
   static final long TICK = 10;
   static final Timing TIMING = new Timing(100, 50, 500);
 
-  private final List<Node> processes;
+  private final List<ClusterNode> processes;
   private final List<Envelope<?>> flying = new ArrayList<>();
   private final Set<String> cuts = new LinkedHashSet<>();
   private final Watcher watcher;
@@ -27,11 +27,11 @@ final class Cluster implements Node.World {
 
   /** Sees all that leaves a role and all that happens, after it is on disk. */
   interface Watcher {
-    void sent(Node from, Envelope<?> envelope);
+    void sent(ClusterNode from, Envelope<?> envelope);
 
-    void happened(Node at, Event event);
+    void happened(ClusterNode at, Event event);
 
-    void applied(Node at, long slot, Batch batch);
+    void applied(ClusterNode at, long slot, Batch batch);
   }
 
   Cluster(int replicas, Quorums quorums, Sizes sizes, Watcher watcher) {
@@ -41,8 +41,8 @@ final class Cluster implements Node.World {
   Cluster(ProposerSettings settings, Watcher watcher) {
     this.watcher = watcher;
     List<ReplicaId> ids = settings.replicas();
-    this.processes = ids.stream().map(id -> new Node(id, settings, this)).toList();
-    processes.forEach(Node::start);
+    this.processes = ids.stream().map(id -> new ClusterNode(id, settings, this)).toList();
+    processes.forEach(ClusterNode::start);
   }
 
   static ProposerSettings settings(int replicas, Quorums quorums, Sizes sizes) {
@@ -50,11 +50,11 @@ final class Cluster implements Node.World {
     return new ProposerSettings(ids, quorums, TIMING, sizes);
   }
 
-  List<Node> processes() {
+  List<ClusterNode> processes() {
     return processes;
   }
 
-  Node process(ReplicaId id) {
+  ClusterNode process(ReplicaId id) {
     return processes.get(id.number() - 1);
   }
 
@@ -70,7 +70,7 @@ final class Cluster implements Node.World {
   // ---------------------------------------------------------------- faults and time
 
   void deliver(Envelope<?> envelope) {
-    Node to = process(envelope.to());
+    ClusterNode to = process(envelope.to());
     if (to.isUp()) {
       to.receive(envelope);
     }
@@ -90,7 +90,7 @@ final class Cluster implements Node.World {
   /** Lets a tick's time pass. */
   void tick() {
     now += TICK;
-    ups().forEach(Node::tick);
+    ups().forEach(ClusterNode::tick);
   }
 
   /** Lets time pass, each message that fits arriving within the tick in which it was sent. */
@@ -107,16 +107,16 @@ final class Cluster implements Node.World {
     }
   }
 
-  List<Node> ups() {
-    return processes.stream().filter(Node::isUp).toList();
+  List<ClusterNode> ups() {
+    return processes.stream().filter(ClusterNode::isUp).toList();
   }
 
   /** From the elector's place: this replica should lead. */
-  void lead(Node process) {
+  void lead(ClusterNode process) {
     tell(process, new Message.Lead(0, process.machine().applied()));
   }
 
-  void tell(Node process, Message message) {
+  void tell(ClusterNode process, Message message) {
     process.receive(new Envelope<>(process.id(), process.id(), message));
   }
 
@@ -131,7 +131,7 @@ final class Cluster implements Node.World {
   // ---------------------------------------------------------------- callbacks of the processes
 
   @Override
-  public void post(Node from, Envelope<?> envelope) {
+  public void post(ClusterNode from, Envelope<?> envelope) {
     watcher.sent(from, envelope);
     boolean toRole =
         envelope.message() instanceof Message.ToAcceptor
@@ -145,12 +145,12 @@ final class Cluster implements Node.World {
   }
 
   @Override
-  public void happened(Node at, Event event) {
+  public void happened(ClusterNode at, Event event) {
     watcher.happened(at, event);
   }
 
   @Override
-  public void applied(Node at, long slot, Batch batch) {
+  public void applied(ClusterNode at, long slot, Batch batch) {
     watcher.applied(at, slot, batch);
   }
 }

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
-import synod.paxos.Node.RoleKind;
+import synod.paxos.ClusterNode.RoleKind;
 import synod.paxos.proposer.ProposerSettings.Sizes;
 
 /**
@@ -64,7 +64,7 @@ class PaxosSeedsTest {
   private static final class Chaos {
     private final SplittableRandom random;
     private final Quorums quorums;
-    private final Checker checker;
+    private final ClusterChecker checker;
     private final Cluster cluster;
     private final StringBuilder story = new StringBuilder();
     private int commands;
@@ -74,7 +74,7 @@ class PaxosSeedsTest {
       random = new SplittableRandom(seed);
       int replicas = 3 + 2 * random.nextInt(2);
       quorums = quorums(replicas);
-      checker = new Checker(quorums);
+      checker = new ClusterChecker(quorums);
       cluster = new Cluster(replicas, quorums, new Sizes(1 + random.nextInt(4), 4, 16), checker);
     }
 
@@ -106,7 +106,7 @@ class PaxosSeedsTest {
       }
     }
 
-    private Node any() {
+    private ClusterNode any() {
       return cluster.processes().get(random.nextInt(cluster.processes().size()));
     }
 
@@ -126,21 +126,21 @@ class PaxosSeedsTest {
       }
     }
 
-    private void submit(Node at) {
+    private void submit(ClusterNode at) {
       Bytes command = Bytes.utf8("c" + commands++);
       if (at.isUp()) {
         cluster.tell(at, new Message.Submit(command));
       }
     }
 
-    private void read(Node at) {
+    private void read(ClusterNode at) {
       if (at.isUp()) {
         checker.reads(++readIds);
         cluster.tell(at, new Message.Read(readIds));
       }
     }
 
-    private void disk(Node at) {
+    private void disk(ClusterNode at) {
       if (at.isUp() && random.nextInt(3) == 0) {
         at.holdSync();
       } else if (at.isUp()) {
@@ -148,14 +148,14 @@ class PaxosSeedsTest {
       }
     }
 
-    private void lead(Node at) {
+    private void lead(ClusterNode at) {
       if (at.isUp()) {
         note("lead " + at.id());
         cluster.lead(at);
       }
     }
 
-    private void crash(Node at) {
+    private void crash(ClusterNode at) {
       RoleKind role = ROLES.get(random.nextInt(ROLES.size()));
       if (at.isUp()) {
         note("crash " + role + " " + at.id());
@@ -167,7 +167,7 @@ class PaxosSeedsTest {
       }
     }
 
-    private void killOrStart(Node at) {
+    private void killOrStart(ClusterNode at) {
       note((at.isUp() ? "kill " : "start ") + at.id());
       if (at.isUp()) {
         at.kill(random.nextInt(3));
@@ -180,8 +180,8 @@ class PaxosSeedsTest {
       if (random.nextInt(3) == 0) {
         cluster.heal();
       } else {
-        Node from = any();
-        Node to = any();
+        ClusterNode from = any();
+        ClusterNode to = any();
         note("cut " + from.id() + ">" + to.id());
         cluster.cut(from.id(), to.id());
       }
@@ -202,7 +202,7 @@ class PaxosSeedsTest {
       int needed = Math.max(quorums.phase1(), quorums.phase2());
       int dead = cluster.processes().size() - needed;
       cluster.ups().stream().skip(needed).forEach(process -> process.kill(0));
-      for (Node process : cluster.processes()) {
+      for (ClusterNode process : cluster.processes()) {
         boolean revive = cluster.ups().size() < needed && !process.isUp();
         if (revive) {
           process.restart();
@@ -218,7 +218,7 @@ class PaxosSeedsTest {
 
     /** In place of an elector: asks one replica to lead, until its command is applied. */
     private void demandProgress() {
-      Node leader = cluster.ups().get(random.nextInt(cluster.ups().size()));
+      ClusterNode leader = cluster.ups().get(random.nextInt(cluster.ups().size()));
       Bytes last = Bytes.utf8("last");
       for (int i = 0; i < 10 && !allApplied(last); i++) {
         cluster.lead(leader);

@@ -33,7 +33,7 @@ public final class BackupDirectory {
    * @param directory a backup directory, or the folder of one history
    * @throws StoreException if it cannot be read
    */
-  public static List<History> histories(Path directory) {
+  public static List<BackupHistory> histories(Path directory) {
     return histories(directory, BackupDirectory::fail);
   }
 
@@ -41,7 +41,7 @@ public final class BackupDirectory {
    * As {@link #histories(Path)}, but leaves out a folder that cannot be read: another cluster may
    * run as another user.
    */
-  public static List<History> histories(Path directory, Consumer<StoreException> leftOut) {
+  public static List<BackupHistory> histories(Path directory, Consumer<StoreException> leftOut) {
     return all(directory, leftOut).stream()
         .filter(history -> !history.snapshots().isEmpty())
         .sorted(Comparator.comparing(BackupDirectory::latestSnapshot))
@@ -53,22 +53,22 @@ public final class BackupDirectory {
    *
    * @throws StoreException if the directory or one of its folders cannot be read
    */
-  public static List<History> all(Path directory) {
+  public static List<BackupHistory> all(Path directory) {
     return all(directory, BackupDirectory::fail);
   }
 
   /** As {@link #all(Path)}, but leaves out a folder that cannot be read. */
-  public static List<History> all(Path directory, Consumer<StoreException> failed) {
-    List<History> found = new ArrayList<>();
+  public static List<BackupHistory> all(Path directory, Consumer<StoreException> failed) {
+    List<BackupHistory> found = new ArrayList<>();
     for (Path folder : folders(directory)) {
       try {
         long clusterId = Long.parseUnsignedLong(name(folder), 16);
-        found.add(new History(clusterId, folder, BackupFiles.in(folder)));
+        found.add(new BackupHistory(clusterId, folder, BackupFiles.in(folder)));
       } catch (IOException e) {
         failed.accept(DurableFiles.failure("read", folder, e));
       }
     }
-    found.removeIf(History::isEmpty);
+    found.removeIf(BackupHistory::isEmpty);
     return List.copyOf(found);
   }
 
@@ -76,7 +76,7 @@ public final class BackupDirectory {
     throw failure;
   }
 
-  private static Instant latestSnapshot(History history) {
+  private static Instant latestSnapshot(BackupHistory history) {
     return history.snapshots().get(history.snapshots().size() - 1).point().time();
   }
 

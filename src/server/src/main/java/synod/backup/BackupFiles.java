@@ -51,7 +51,7 @@ public record BackupFiles(
   }
 
   /** The same name whether it is compressed or not: scripts of operators look for it. */
-  public static Path snapshot(Path history, Point point) {
+  public static Path snapshot(Path history, RestorePoint point) {
     return history.resolve(
         String.format(Locale.ROOT, "snapshot-%016d-%s", point.slot(), TIME.format(point.time())));
   }
@@ -111,7 +111,8 @@ public record BackupFiles(
     }
     try {
       Instant time = TIME.parse(name.group(2), Instant::from);
-      return Optional.of(new StoredSnapshot(new Point(Long.parseLong(name.group(1)), time), path));
+      return Optional.of(
+          new StoredSnapshot(new RestorePoint(Long.parseLong(name.group(1)), time), path));
     } catch (DateTimeParseException ofSomebodyElse) {
       return Optional.empty();
     }

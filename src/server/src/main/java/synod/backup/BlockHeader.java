@@ -24,7 +24,7 @@ import synod.store.encoding.MalformedException;
  */
 public record BlockHeader(
     long first,
-    Point last,
+    RestorePoint last,
     boolean hasCommands,
     long chainBefore,
     long chainAfter,
@@ -65,7 +65,7 @@ public record BlockHeader(
     ByteReader from = ByteReader.of(bytes, CRC_AT);
     int flags = from.readByte();
     long first = from.readLong();
-    Point last = new Point(from.readLong(), Instant.ofEpochMilli(from.readLong()));
+    RestorePoint last = new RestorePoint(from.readLong(), Instant.ofEpochMilli(from.readLong()));
     long chainBefore = from.readLong();
     long chainAfter = from.readLong();
     long checksum = from.readLong();

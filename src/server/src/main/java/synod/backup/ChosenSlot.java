@@ -14,8 +14,8 @@ import synod.store.tables.StateSummary;
  *     last slot of a block can have one
  */
 public record ChosenSlot(long slot, Instant time, Batch batch, OptionalLong checksum) {
-  public Point point() {
-    return new Point(slot, time);
+  public RestorePoint point() {
+    return new RestorePoint(slot, time);
   }
 
   /** The {@link StateSummary#chain} after this slot. */

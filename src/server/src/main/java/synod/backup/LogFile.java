@@ -39,7 +39,8 @@ public record LogFile(long first, Path path) {
    * @param bytes its size before it was read
    * @param isTorn whether it ends within a block
    */
-  record Extent(LogFile file, Optional<Point> last, Position end, long bytes, boolean isTorn) {
+  record Extent(
+      LogFile file, Optional<RestorePoint> last, Position end, long bytes, boolean isTorn) {
     /** Whether the file is as large as it was, so that no writer is about to end the block. */
     boolean standsStill() {
       try {
@@ -52,7 +53,7 @@ public record LogFile(long first, Path path) {
 
   /** Reads all headers. A file ends where one is damaged. */
   Extent extent() throws IOException {
-    Optional<Point> last = Optional.empty();
+    Optional<RestorePoint> last = Optional.empty();
     Position end = start();
     try (Blocks blocks = open(end)) {
       long bytes = Files.size(path);

@@ -5,16 +5,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Every slot from the first to the last can be restored. The first is that of a snapshot. */
-public record Range(Point first, Point last) {
+public record Range(RestorePoint first, RestorePoint last) {
   /** Consecutive slots in a log file. */
-  public record Run(long first, Point last) {}
+  public record Run(long first, RestorePoint last) {}
 
   /** The ranges that these snapshots and runs make, in the order of their slots. */
   public static List<Range> of(List<StoredSnapshot> snapshots, List<Run> runs) {
     List<Run> inOrder = runs.stream().sorted(Comparator.comparingLong(Run::first)).toList();
     List<Range> ranges = new ArrayList<>();
     for (StoredSnapshot snapshot : snapshots) {
-      Point first = snapshot.point();
+      RestorePoint first = snapshot.point();
       if (ranges.isEmpty() || first.slot() > ranges.get(ranges.size() - 1).last().slot()) {
         ranges.add(new Range(first, reach(first, inOrder)));
       }
@@ -22,8 +22,8 @@ public record Range(Point first, Point last) {
     return List.copyOf(ranges);
   }
 
-  private static Point reach(Point from, List<Run> inOrder) {
-    Point last = from;
+  private static RestorePoint reach(RestorePoint from, List<Run> inOrder) {
+    RestorePoint last = from;
     for (Run run : inOrder) {
       if (run.first() <= last.slot() + 1 && run.last().slot() > last.slot()) {
         last = run.last();

@@ -9,7 +9,7 @@ import synod.base.UserText;
  *
  * @param ranges the slots that can be restored in spite of the damage
  * @param damage at most one entry for a file. A file that is cut is left to {@link
- *     History#lossesAfter}
+ *     BackupHistory#lossesAfter}
  */
 public record Verification(List<Range> ranges, List<Damage> damage) {
   /** A file that cannot be used, or only in part. */

@@ -19,14 +19,14 @@ final class AddressReader {
 
   private final Optional<String> clientHostOfAll;
 
-  AddressReader(KeyReader keys, Config file) {
+  AddressReader(ConfigKeys keys, Config file) {
     this.hostOfAll = host(keys, file, HOST, HostAddress::listenProblem);
     this.clientHostOfAll = host(keys, file, CLIENT_HOST, HostAddress::listenProblem);
     keys.show(HOST, hostOfAll.orElse("(none)"));
     keys.show(CLIENT_HOST, clientHostOfAll.orElse("(none)"));
   }
 
-  Listen listen(KeyReader keys, Config replica, Epoch.Address at) {
+  Listen listen(ConfigKeys keys, Config replica, Epoch.Address at) {
     String host =
         host(keys, replica, HOST, HostAddress::listenProblem).or(() -> hostOfAll).orElse(at.host());
     String clientHost =
@@ -43,7 +43,7 @@ final class AddressReader {
         keys.count("listen.client-port", at.clientPort(), 1, MAX_PORT));
   }
 
-  static Epoch.Announced announced(KeyReader keys, Config replica, Epoch.Address at) {
+  static Epoch.Announced announced(ConfigKeys keys, Config replica, Epoch.Address at) {
     String host =
         host(keys, replica, "announce.host", HostAddress::clientProblem).orElse(at.host());
     keys.show("announce.host", host);
@@ -54,7 +54,7 @@ final class AddressReader {
   }
 
   private static Optional<String> host(
-      KeyReader keys, Config config, String key, Function<String, Optional<String>> problem) {
+      ConfigKeys keys, Config config, String key, Function<String, Optional<String>> problem) {
     Optional<String> host =
         Optional.of(keys.text(key, "", "\\S+", "a host name or an address"))
             .filter(text -> !text.isEmpty())

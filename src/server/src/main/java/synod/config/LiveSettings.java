@@ -92,7 +92,7 @@ public record LiveSettings(
     }
   }
 
-  static LiveSettings read(KeyReader keys) {
+  static LiveSettings read(ConfigKeys keys) {
     return new LiveSettings(
         memory(keys),
         keys.count(MAX_CONNECTIONS, 4096, 1, 1_000_000),
@@ -104,7 +104,7 @@ public record LiveSettings(
         choice(keys, LOG_FORMAT, LogFormat.TEXT, "text or json"));
   }
 
-  private static Memory memory(KeyReader keys) {
+  private static Memory memory(ConfigKeys keys) {
     return keys.read(
         MAX_MEMORY,
         Memory.AUTO,
@@ -120,7 +120,7 @@ public record LiveSettings(
         "auto, a size, or a whole number from 1 % to " + Memory.MOST);
   }
 
-  private static Duration threshold(KeyReader keys) {
+  private static Duration threshold(ConfigKeys keys) {
     Duration threshold =
         keys.read(
             SLOWER_THAN,
@@ -136,7 +136,7 @@ public record LiveSettings(
   }
 
   private static <T extends Enum<T>> T choice(
-      KeyReader keys, String key, T byDefault, String allowed) {
+      ConfigKeys keys, String key, T byDefault, String allowed) {
     String pattern = "(?i)" + allowed.replaceAll(", | or ", "|");
     String word = keys.text(key, text(byDefault), pattern, allowed);
     T chosen = Enum.valueOf(byDefault.getDeclaringClass(), word.toUpperCase(Locale.ROOT));
@@ -184,7 +184,7 @@ public record LiveSettings(
     return new BadSettings.Problems(Path.of(""));
   }
 
-  private static KeyReader reader(Config config, BadSettings.Problems problems) {
-    return new KeyReader("", config, new FreeText(new ConfigSource(Path.of(""), ""), problems));
+  private static ConfigKeys reader(Config config, BadSettings.Problems problems) {
+    return new ConfigKeys("", config, new FreeText(new ConfigSource(Path.of(""), ""), problems));
   }
 }

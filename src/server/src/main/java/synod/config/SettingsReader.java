@@ -57,7 +57,7 @@ final class SettingsReader {
   private final Map<String, String> environment;
   private final BadSettings.Problems problems;
   private final FreeText freeText;
-  private final KeyReader keys;
+  private final ConfigKeys keys;
 
   /** The program that the settings are for. */
   enum Use {
@@ -71,7 +71,7 @@ final class SettingsReader {
     this.environment = environment;
     this.problems = new BadSettings.Problems(file);
     this.freeText = new FreeText(source, problems);
-    this.keys = new KeyReader("", config, freeText);
+    this.keys = new ConfigKeys("", config, freeText);
   }
 
   Settings settings(Use use) throws BadSettings {
@@ -139,7 +139,7 @@ final class SettingsReader {
     }
     ConfigValue value = config.getValue("replicas");
     if (!(value instanceof ConfigList list) || list.isEmpty()) {
-      problems.add(value, "replicas", KeyReader.shown(value), "a list of at least one replica");
+      problems.add(value, "replicas", ConfigKeys.shown(value), "a list of at least one replica");
       return members;
     }
     for (ConfigValue element : list) {
@@ -154,11 +154,11 @@ final class SettingsReader {
       problems.add(
           element,
           path,
-          KeyReader.shown(element),
+          ConfigKeys.shown(element),
           "{ id, host, artery-port, link-port, client-port }");
       return Optional.empty();
     }
-    KeyReader one = new KeyReader(path + ".", object.toConfig(), freeText);
+    ConfigKeys one = new ConfigKeys(path + ".", object.toConfig(), freeText);
     ReplicaId id = new ReplicaId(one.needed("id", 1, 1000));
     Epoch.Address address =
         new Epoch.Address(
@@ -179,7 +179,7 @@ final class SettingsReader {
   }
 
   /** Empty if it is invalid. */
-  private String host(KeyReader one, ConfigObject replica) {
+  private String host(ConfigKeys one, ConfigObject replica) {
     String host =
         HostAddress.canonical(one.neededText("host", "\\S+", "a host name or an address"));
     Optional<String> allowed = host.isEmpty() ? Optional.empty() : HostAddress.problem(host);

@@ -20,12 +20,12 @@ import synod.diagnostics.Events;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.StatusBoard;
 import synod.paxos.Event;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.Network;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.paxos.RoleInput;
 import synod.replica.actors.AcceptorThreads;
 import synod.replica.actors.GatewayActor;
 import synod.replica.actors.RoleActor;
@@ -163,11 +163,11 @@ final class Guardian {
     return spawned;
   }
 
-  private <M extends Message> ActorRef<Input<M>> role(
+  private <M extends Message> ActorRef<RoleInput<M>> role(
       RoleName name, Class<M> messages, Supplier<Role<M>> role) {
     RoleActor.Host<M> host =
         new RoleActor.Host<>(name, messages, () -> parts.hooks().role(name, role.get()), shared);
-    Behavior<Input<M>> behavior = RoleActor.supervised(host, parts.settings().supervision());
+    Behavior<RoleInput<M>> behavior = RoleActor.supervised(host, parts.settings().supervision());
     return watched(context.spawn(behavior, name.toString(), dispatcher(name)));
   }
 
@@ -182,9 +182,9 @@ final class Guardian {
   }
 
   /** Resolved by path alone, so that the references survive a restart of the other replica. */
-  private Map<ReplicaId, ActorRef<Input<Message.ToElector>>> otherElectors() {
+  private Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> otherElectors() {
     ActorRefResolver resolver = ActorRefResolver.get(context.getSystem());
-    Map<ReplicaId, ActorRef<Input<Message.ToElector>>> electors = new TreeMap<>();
+    Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> electors = new TreeMap<>();
     for (Settings.Member member : parts.settings().replicas()) {
       if (!member.id().equals(parts.self())) {
         String system = AkkaCluster.address(parts.settings(), member);

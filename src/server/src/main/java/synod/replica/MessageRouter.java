@@ -18,10 +18,10 @@ import synod.base.Rules;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.EpochGate;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.Network;
 import synod.paxos.ReplicaId;
+import synod.paxos.RoleInput;
 import synod.paxos.proposer.BusyReplicas;
 import synod.replica.actors.Roles;
 import synod.replica.actors.TraceRecorder;
@@ -51,8 +51,8 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   private final LongSlots longSlots = new LongSlots(MessageRouter::now);
   private final LargeMessages largeMessages = new LargeMessages();
   private volatile List<ReplicaId> cutPeers = List.of();
-  private volatile Map<ReplicaId, ActorRef<Input<Message.ToElector>>> electors = Map.of();
-  private volatile Consumer<Input<?>> roles = input -> {};
+  private volatile Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> electors = Map.of();
+  private volatile Consumer<RoleInput<?>> roles = input -> {};
   private volatile @Nullable TcpNetwork peers;
   private volatile Runnable wakeTicker = () -> {};
   private volatile BiConsumer<Duration, Runnable> timer = (delay, task) -> {};
@@ -88,7 +88,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   // ---------------------------------------------------------------- wiring
 
   /** Sets the electors of the other replicas. Election messages are lost until then. */
-  void connectElectors(Map<ReplicaId, ActorRef<Input<Message.ToElector>>> others) {
+  void connectElectors(Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> others) {
     electors = Map.copyOf(others);
   }
 
@@ -140,7 +140,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   }
 
   private void sendLocally(Envelope<?> envelope) {
-    Input<?> input = trace.sentLocally(envelope);
+    RoleInput<?> input = trace.sentLocally(envelope);
     if (envelope.message() instanceof Message.Timed timed) {
       timer.accept(Duration.ofMillis(timed.afterMs()), () -> roles.accept(input));
     } else {
@@ -176,7 +176,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   }
 
   private void sendByAkka(Envelope<?> envelope) {
-    ActorRef<Input<Message.ToElector>> elector = electors.get(envelope.to());
+    ActorRef<RoleInput<Message.ToElector>> elector = electors.get(envelope.to());
     if (elector != null) {
       elector.tell(Roles.as(envelope.of(checks.clusterId(), gate.mark())));
     }
@@ -214,7 +214,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
       if (!isIdleTraffic(envelope.message())) {
         wakeTicker.run();
       }
-      Input<?> arrived = trace.arrived(envelope, connection, position);
+      RoleInput<?> arrived = trace.arrived(envelope, connection, position);
       if (longSlots.heard(envelope.from(), envelope.message())) {
         return;
       }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import synod.backup.writer.BackupThread;
 import synod.backup.writer.Schedule;
-import synod.backup.writer.Source;
+import synod.backup.writer.SourceReplica;
 import synod.config.Settings;
 import synod.paxos.JournalView;
 import synod.paxos.time.LogClock;
@@ -12,7 +12,7 @@ import synod.storage.Backups;
 import synod.store.KvStateMachine;
 
 /** Connects the writer of the backup directory to a replica. */
-final class ScheduledBackups implements Source {
+final class ScheduledBackups implements SourceReplica {
   /** The alarm for a full disk fires at one and a half times the reserve. */
   private static final int RESERVES_LEFT = 2;
 
@@ -31,7 +31,7 @@ final class ScheduledBackups implements Source {
     Settings.Backup settings = parts.settings().backup();
     Schedule schedule =
         new Schedule(settings.snapshotInterval(), settings.keep(), settings.maxBytes());
-    Optional<Source> source =
+    Optional<SourceReplica> source =
         parts.storage().disk().backups().map(disk -> new ScheduledBackups(parts, resources, disk));
     return settings
         .directory()

@@ -26,7 +26,7 @@ import synod.server.call.Holds;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.server.call.StoreEvents;
-import synod.server.call.Worker;
+import synod.server.call.WorkerThread;
 import synod.server.data.BlockedClients;
 import synod.server.data.CacheReads;
 import synod.server.data.DatabaseSelection;
@@ -152,7 +152,7 @@ final class ServerParts implements AutoCloseable {
             events,
             stats,
             store::requestLimits,
-            new Worker("slow-reads"),
+            new WorkerThread("slow-reads"),
             Turns.of(loop),
             new PipelineLimits(replica),
             memory);

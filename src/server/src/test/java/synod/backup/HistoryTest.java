@@ -76,7 +76,7 @@ class HistoryTest {
     }
   }
 
-  private History history() {
+  private BackupHistory history() {
     return BackupDirectory.histories(directory).get(0);
   }
 
@@ -170,7 +170,7 @@ class HistoryTest {
     Files.write(log, Arrays.copyOf(whole, whole.length - 2));
     assertEquals(List.of(log), lost());
 
-    History listed = history();
+    BackupHistory listed = history();
     assertEquals(List.of("1-3"), text(listed.ranges()));
     Files.write(log, Arrays.copyOf(whole, whole.length - 1));
     assertEquals(List.of(), listed.lossesAfter(0));

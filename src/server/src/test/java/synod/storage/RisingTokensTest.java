@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.backup.replay.Catalog;
 import synod.backup.replay.PastRestore;
-import synod.backup.replay.Target;
+import synod.backup.replay.RestoreTarget;
 import synod.backup.replay.Times;
 import synod.backup.replay.WrittenHistory;
 import synod.base.Bytes;
@@ -167,7 +167,7 @@ class RisingTokensTest {
     Saved saved = backups.get(random.nextInt(backups.size()));
     story.add("restore until slot " + saved.slot());
     Catalog catalog = Catalog.of(saved.history(), new Times(ZoneOffset.UTC));
-    PastRestore past = new PastRestore(catalog, new Target.Slot(saved.slot()), story::add);
+    PastRestore past = new PastRestore(catalog, new RestoreTarget.Slot(saved.slot()), story::add);
     long newest = backups.get(backups.size() - 1).slot();
     choose(newest, known -> past.clusterId(OptionalLong.empty(), known));
     past.restoration().write(data, SELF, clusterId);

@@ -9,12 +9,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.Invariant;
-import synod.paxos.Node.RoleKind;
+import synod.paxos.ClusterNode.RoleKind;
 import synod.paxos.proposer.ProposerSettings.Sizes;
 
 /**
  * Runs the scripts of the protocol. Replicas are numbers, and a message has the name of its class.
- * {@link Checker} watches every step.
+ * {@link ClusterChecker} watches every step.
  *
  * <pre>
  * cluster 3 [window=4] [batch=8] [waiting=32] [phase1=2] [phase2=2]   a new world
@@ -39,7 +39,7 @@ final class PaxosScript implements Cluster.Watcher {
   private final StringBuilder out = new StringBuilder();
   private final List<String> to = new ArrayList<>();
   private String sentence = "";
-  private Checker checker = new Checker(new Quorums(1, 1));
+  private ClusterChecker checker = new ClusterChecker(new Quorums(1, 1));
   private Cluster cluster = new Cluster(1, new Quorums(1, 1), new Sizes(1, 1, 1), this);
 
   String run(List<String> commands) {
@@ -93,7 +93,7 @@ final class PaxosScript implements Cluster.Watcher {
             options.getOrDefault("window", 4),
             options.getOrDefault("batch", 8),
             options.getOrDefault("waiting", 32));
-    checker = new Checker(quorums);
+    checker = new ClusterChecker(quorums);
     cluster = new Cluster(Cluster.settings(replicas, quorums, sizes), this);
     to.clear();
     out.setLength(0);
@@ -135,13 +135,13 @@ final class PaxosScript implements Cluster.Watcher {
     cluster.flying().add(new Envelope<>(asks, asked, new Message.Fetch(from)));
   }
 
-  private void takeOver(Node successor, Node leader) {
+  private void takeOver(ClusterNode successor, ClusterNode leader) {
     Message wanted = new Message.HandOver(leader.journal().ownBallot());
     cluster.flying().add(new Envelope<>(successor.id(), leader.id(), wanted));
   }
 
   private void cut(String word) {
-    for (Node other : cluster.processes()) {
+    for (ClusterNode other : cluster.processes()) {
       if (word.contains(">")) {
         cluster.cut(
             process(word.replaceAll(">.*", "")).id(), process(word.replaceAll(".*>", "")).id());
@@ -157,9 +157,9 @@ final class PaxosScript implements Cluster.Watcher {
     switch (name) {
       case "lead" -> all(words).forEach(cluster::lead);
       case "kill" -> all(words).forEach(process -> process.kill(0));
-      case "start" -> all(words).forEach(Node::restart);
-      case "hold" -> all(words).forEach(Node::holdSync);
-      case "sync" -> all(words).forEach(Node::sync);
+      case "start" -> all(words).forEach(ClusterNode::restart);
+      case "hold" -> all(words).forEach(ClusterNode::holdSync);
+      case "sync" -> all(words).forEach(ClusterNode::sync);
       case "submit" -> each(words, word -> new Message.Submit(bytes(word)));
       case "read" -> each(words, word -> new Message.Read(asked(Long.parseLong(word))));
       case "crash" -> {
@@ -171,7 +171,7 @@ final class PaxosScript implements Cluster.Watcher {
   }
 
   private void each(List<String> words, Function<String, Message> message) {
-    Node process = process(words.get(0));
+    ClusterNode process = process(words.get(0));
     words.stream().skip(1).map(message).forEach(one -> cluster.tell(process, one));
   }
 
@@ -189,17 +189,17 @@ final class PaxosScript implements Cluster.Watcher {
     return id;
   }
 
-  private List<Node> all(List<String> words) {
+  private List<ClusterNode> all(List<String> words) {
     return words.equals(List.of("all"))
         ? cluster.processes()
         : words.stream().map(this::process).toList();
   }
 
-  private Node process(String number) {
+  private ClusterNode process(String number) {
     return cluster.process(new ReplicaId(Integer.parseInt(number)));
   }
 
-  private void show(Node process) {
+  private void show(ClusterNode process) {
     List<String> applied = process.machine().batches().stream().map(Words::of).toList();
     line(
         String.format(
@@ -215,7 +215,7 @@ final class PaxosScript implements Cluster.Watcher {
   // ---------------------------------------------------------------- the transcript
 
   @Override
-  public void sent(Node from, Envelope<?> envelope) {
+  public void sent(ClusterNode from, Envelope<?> envelope) {
     checker.sent(from, envelope);
     say(envelope);
   }
@@ -247,18 +247,18 @@ final class PaxosScript implements Cluster.Watcher {
   }
 
   @Override
-  public void happened(Node at, Event event) {
+  public void happened(ClusterNode at, Event event) {
     checker.happened(at, event);
     Words.of(event).ifPresent(text -> note(at, text));
   }
 
   @Override
-  public void applied(Node at, long slot, Batch batch) {
+  public void applied(ClusterNode at, long slot, Batch batch) {
     checker.applied(at, slot, batch);
     note(at, "applies " + slot + " " + Words.of(batch));
   }
 
-  private void note(Node at, String text) {
+  private void note(ClusterNode at, String text) {
     endSentence();
     line(at.id() + " " + text);
   }

@@ -21,7 +21,7 @@ final class TestNetwork implements Network {
   private final EventLoopThread loop;
   private final Epoch epoch;
   private final TestClock time;
-  private final Map<ReplicaId, ReplicaProcess> running = new TreeMap<>();
+  private final Map<ReplicaId, ReplicaInMemory> running = new TreeMap<>();
   private boolean isOver;
 
   TestNetwork(EventLoopThread loop, Epoch epoch, TestClock time) {
@@ -52,7 +52,7 @@ final class TestNetwork implements Network {
   private void tick() {
     if (!isOver) {
       time.tick();
-      running.values().forEach(ReplicaProcess::tick);
+      running.values().forEach(ReplicaInMemory::tick);
       tickLater();
     }
   }
@@ -65,14 +65,14 @@ final class TestNetwork implements Network {
     isOver = true;
   }
 
-  void start(Map<ReplicaId, ReplicaProcess> processes) {
+  void start(Map<ReplicaId, ReplicaInMemory> processes) {
     running.putAll(processes);
-    processes.values().forEach(ReplicaProcess::start);
+    processes.values().forEach(ReplicaInMemory::start);
   }
 
   /** As the system of a dead process does, it tells the others that nobody listens there. */
   void stop(ReplicaId id) {
-    Optional.ofNullable(running.remove(id)).ifPresent(ReplicaProcess::stop);
+    Optional.ofNullable(running.remove(id)).ifPresent(ReplicaInMemory::stop);
     running.values().forEach(other -> other.tell(new Message.Gone(id)));
   }
 
@@ -82,8 +82,8 @@ final class TestNetwork implements Network {
   }
 
   private void deliver(Envelope<?> envelope) {
-    ReplicaProcess sender = running.get(envelope.from());
-    ReplicaProcess receiver = running.get(envelope.to());
+    ReplicaInMemory sender = running.get(envelope.from());
+    ReplicaInMemory receiver = running.get(envelope.to());
     if (sender != null
         && receiver != null
         && !sender.hasCut(envelope.to())

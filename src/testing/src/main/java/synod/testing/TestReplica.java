@@ -35,19 +35,19 @@ import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
 import synod.store.tables.StateSummary;
 
-/** What the server sees of a {@link ReplicaProcess}. */
+/** What the server sees of a {@link ReplicaInMemory}. */
 final class TestReplica implements Replica {
   private static final String FIXED = "a store for tests keeps its members";
   private static final String NO_DISK = "a store for tests has no disk";
 
   private final ReplicaId self;
-  private final ReplicaProcess process;
+  private final ReplicaInMemory process;
   private final TestNetwork network;
   private final AppliedLog log;
   private final Accounts accounts;
   private final long startedAt = System.nanoTime();
 
-  TestReplica(ReplicaId self, ReplicaProcess process, TestNetwork network) {
+  TestReplica(ReplicaId self, ReplicaInMemory process, TestNetwork network) {
     this.self = self;
     this.process = process;
     this.network = network;
@@ -95,7 +95,7 @@ final class TestReplica implements Replica {
 
   @Override
   public SessionRequest.Limits sessionLimits() {
-    return ReplicaProcess.SESSIONS;
+    return ReplicaInMemory.SESSIONS;
   }
 
   @Override

@@ -56,11 +56,11 @@ public final class TestStore implements AutoCloseable {
   /** What a replica has also while it does not run. */
   private static final class Machine {
     private final ReservedPort port = new ReservedPort();
-    private final ReplicaProcess.Disk disk = new ReplicaProcess.Disk();
+    private final ReplicaInMemory.Disk disk = new ReplicaInMemory.Disk();
     private Optional<Running> running = Optional.empty();
   }
 
-  private record Running(ReplicaProcess process, TestReplica replica, Server server) {}
+  private record Running(ReplicaInMemory process, TestReplica replica, Server server) {}
 
   private TestStore(int replicas) {
     IntStream.rangeClosed(1, replicas).forEach(id -> machines.put(id, new Machine()));
@@ -207,11 +207,11 @@ public final class TestStore implements AutoCloseable {
 
   /** The servers listen before the roles begin, so that no election passes meanwhile. */
   private void launch(Set<Integer> ids) {
-    Map<ReplicaId, ReplicaProcess> processes = new TreeMap<>();
+    Map<ReplicaId, ReplicaInMemory> processes = new TreeMap<>();
     for (int id : ids) {
       Machine machine = machine(id);
       ReplicaId self = new ReplicaId(id);
-      ReplicaProcess process = new ReplicaProcess(self, machine.disk, network);
+      ReplicaInMemory process = new ReplicaInMemory(self, machine.disk, network);
       TestReplica replica = new TestReplica(self, process, network);
       machine.port.release();
       Server server = Server.open(ServerSettings.of(HOST, port(id)), loop, replica);

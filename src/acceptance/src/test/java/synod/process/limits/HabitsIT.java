@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import synod.fixtures.RedisServer;
 import synod.habits.Clients;
 import synod.habits.Habit;
-import synod.habits.Sizes;
+import synod.habits.HabitSizes;
 import synod.process.Lone;
 import synod.process.Processes;
 import synod.server.RawClient;
@@ -108,7 +108,7 @@ class HabitsIT {
     }
     long began = System.nanoTime();
     try (Clients clients = new Clients(ports, Lone.openFiles())) {
-      Sizes sizes = new Sizes(SCALE, seed * (1 + habit.ordinal()));
+      HabitSizes sizes = new HabitSizes(SCALE, seed * (1 + habit.ordinal()));
       assertTimeoutPreemptively(PATIENCE, () -> habit.run(clients, sizes));
       return clients.seen();
     } finally {

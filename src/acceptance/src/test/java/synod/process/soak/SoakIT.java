@@ -19,10 +19,10 @@ import synod.fixtures.Seed;
 import synod.process.ConsoleRun;
 import synod.process.Processes;
 import synod.process.Threads;
+import synod.tools.check.CheckResult;
 import synod.tools.check.Checker;
 import synod.tools.check.HistoryFile;
 import synod.tools.check.KeyValues;
-import synod.tools.check.Verdict;
 
 /**
  * Mixed load through all replicas, with a role crashed each second and a process killed each
@@ -66,9 +66,9 @@ class SoakIT {
       assertEquals(0, verify.exitCode(), () -> verify.output() + processes.lastLines());
       assertEquals(List.of(), trouble.faults());
       KeyValues model = new KeyValues();
-      Verdict verdict = new Checker<>(model).check(HistoryFile.read(history, model));
+      CheckResult verdict = new Checker<>(model).check(HistoryFile.read(history, model));
       System.out.println("soak: " + history + ": " + verdict);
-      assertInstanceOf(Verdict.Linearizable.class, verdict);
+      assertInstanceOf(CheckResult.Linearizable.class, verdict);
     }
   }
 

@@ -19,11 +19,11 @@ public final class Cluster {
 
   private final Path directory;
   private final List<ProcessBuilder> servers;
-  private final Network network;
+  private final Placement network;
   private final Map<Integer, Process> running = new TreeMap<>();
 
   /** A script among the servers must end in {@code exec}, so that its process is the server. */
-  public Cluster(Path directory, List<ProcessBuilder> servers, Network network) {
+  public Cluster(Path directory, List<ProcessBuilder> servers, Placement network) {
     this.directory = directory;
     this.servers = List.copyOf(servers);
     this.network = network;
@@ -67,9 +67,9 @@ public final class Cluster {
     running.clear();
   }
 
-  public Usage usage() throws IOException {
+  public ResourceUsage usage() throws IOException {
     checkAlive();
-    return Usage.of(pids());
+    return ResourceUsage.of(pids());
   }
 
   /** The process ids of the running servers. */
@@ -82,7 +82,7 @@ public final class Cluster {
     checkAlive();
     double peak = 0;
     for (Process server : running.values()) {
-      peak = Math.max(peak, Usage.peakResidentMb(server.pid()));
+      peak = Math.max(peak, ResourceUsage.peakResidentMb(server.pid()));
     }
     return peak;
   }

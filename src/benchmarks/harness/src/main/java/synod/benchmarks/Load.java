@@ -72,7 +72,7 @@ public final class Load {
   }
 
   public Turn measure(Cluster cluster, Period period) throws Exception {
-    Usage before = cluster.usage();
+    ResourceUsage before = cluster.usage();
     failures.reset();
     latencies.reset();
     long start = System.nanoTime();

@@ -9,7 +9,7 @@ import org.HdrHistogram.Histogram;
  * @param latencies in ns
  */
 public record Turn(
-    double seconds, long operations, long failures, Histogram latencies, Usage usage) {
+    double seconds, long operations, long failures, Histogram latencies, ResourceUsage usage) {
 
   public double rate() {
     return operations / seconds;

@@ -14,8 +14,8 @@ import synod.commands.Database;
 import synod.commands.Decimal;
 import synod.commands.Reply;
 import synod.commands.StringParts;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -53,7 +53,7 @@ public final class BitCommands {
                   O_M,
                   "AND|OR|XOR|NOT|DIFF|DIFF1|ANDOR|ONE target key ...: combines strings bit by bit",
                   BitCommands::combine)
-              .accesses(Access.STORES_IN_FIRST)
+              .accesses(KeyAccess.STORES_IN_FIRST)
               .mayTakeLong()
               .notifies("set"));
 

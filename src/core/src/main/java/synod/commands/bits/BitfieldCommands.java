@@ -18,8 +18,8 @@ import synod.commands.Database;
 import synod.commands.Reply;
 import synod.commands.StringParts;
 import synod.commands.bits.BitField.Overflow;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -80,11 +80,11 @@ public final class BitfieldCommands {
   private BitfieldCommands() {}
 
   /** No other argument of a valid request can have the name of a verb. */
-  private static Set<Access> access(int place, Arguments arguments) {
+  private static Set<KeyAccess> access(int place, Arguments arguments) {
     boolean writes =
         IntStream.range(2, arguments.size())
             .anyMatch(at -> arguments.is(at, "SET") || arguments.is(at, "INCRBY"));
-    return writes ? EnumSet.allOf(Access.class) : EnumSet.of(Access.READ);
+    return writes ? EnumSet.allOf(KeyAccess.class) : EnumSet.of(KeyAccess.READ);
   }
 
   private static List<Operation> parse(Arguments arguments) {

@@ -22,9 +22,9 @@ import synod.commands.combine.Combination.Aggregate;
 import synod.commands.combine.Combination.Input;
 import synod.commands.types.SortedSetCommands;
 import synod.commands.types.SortedSetCommands.Scored;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
 import synod.commands.usage.Complexity;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -119,7 +119,7 @@ public final class CombineCommands {
         };
     return adds(name, -4, Keys.FIRST_AND_COUNTED, complexity, summary, store)
         .in(Category.SORTEDSET)
-        .accesses(Access.STORES_IN_FIRST)
+        .accesses(KeyAccess.STORES_IN_FIRST)
         .mayTakeLong();
   }
 

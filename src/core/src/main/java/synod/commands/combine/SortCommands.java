@@ -27,8 +27,8 @@ import synod.commands.MemoryLimit;
 import synod.commands.Reals;
 import synod.commands.Reply;
 import synod.commands.WorkLimit;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -46,7 +46,7 @@ public final class SortCommands {
                       O_N,
                       OPTIONS + " [STORE key]: sorts elements",
                       sort(true))
-                  .accesses(Access.STORES_IN_OTHERS)
+                  .accesses(KeyAccess.STORES_IN_OTHERS)
                   .mayTakeLong()
                   .notifies("sortstore"),
               reads("sort_ro", -2, Keys.FIRST, O_N, OPTIONS + ": sorts elements", sort(false)))

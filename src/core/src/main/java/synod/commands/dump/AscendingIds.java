@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import synod.commands.stream.EntryId;
 import synod.commands.stream.StreamEntry;

@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.Collections;
 import java.util.List;
@@ -61,7 +61,7 @@ record ExpiringFields<E extends Exception>(ValueInput in, Pieces<E> to) {
   private void readListpack(List<Bytes> triples) throws E {
     check(triples.size() % 3 == 0);
     for (int i = 0; i < triples.size(); i += 3) {
-      long time = Decimal.parse(triples.get(i + 2)).orElseThrow(Input::malformed);
+      long time = Decimal.parse(triples.get(i + 2)).orElseThrow(PayloadInput::malformed);
       to.addField(triples.get(i), triples.get(i + 1), unless(0, time));
     }
   }

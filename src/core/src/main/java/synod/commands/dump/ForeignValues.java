@@ -34,12 +34,12 @@ final class ForeignValues {
   static void skipArray(RdbInput in) {
     long count = in.length();
     long hasInserted = in.length();
-    Input.check(hasInserted <= 1);
+    PayloadInput.check(hasInserted <= 1);
     in.skipNumbers((int) hasInserted);
     for (long left = count; left > 0; left--) {
       in.skipNumbers(1);
       long kind = in.length();
-      Input.check(kind <= 3);
+      PayloadInput.check(kind <= 3);
       if (kind == 1 || kind == 2) {
         in.skip(Long.BYTES);
       } else {
@@ -56,7 +56,7 @@ final class ForeignValues {
       } else if (kind == 3 || kind == 4) {
         in.skip(kind == 3 ? Float.BYTES : Double.BYTES);
       } else {
-        Input.check(kind == 5);
+        PayloadInput.check(kind == 5);
         in.skipString();
       }
     }

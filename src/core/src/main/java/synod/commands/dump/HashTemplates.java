@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ final class HashTemplates {
       check(!packed.isEmpty());
       values = packed.subList(1, packed.size());
       if (type == LISTPACK_BY_ID) {
-        names = namesOf(Decimal.parse(packed.get(0)).orElseThrow(Input::malformed));
+        names = namesOf(Decimal.parse(packed.get(0)).orElseThrow(PayloadInput::malformed));
       }
     }
     check(names.size() == values.size());
@@ -79,7 +79,7 @@ final class HashTemplates {
   private List<Bytes> namesOf(long id) {
     Template template = templates.get(id);
     if (template == null) {
-      throw Input.malformed();
+      throw PayloadInput.malformed();
     }
     if (template.isIncomplete() && in instanceof RdbInput file) {
       file.setIncomplete(true);

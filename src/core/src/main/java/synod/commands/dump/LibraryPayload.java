@@ -26,7 +26,7 @@ public final class LibraryPayload {
 
   /** Returns the texts. The present command pays for them, within its limits. */
   public static List<Bytes> read(Bytes payload, Database database) {
-    Input in = Payload.open(payload, new Input.Budget(database, PayloadFilter.NONE));
+    PayloadInput in = Payload.open(payload, new PayloadInput.Budget(database, PayloadFilter.NONE));
     List<Bytes> texts = new ArrayList<>();
     while (!in.isAtEnd()) {
       if (in.readByte() != LIBRARY) {

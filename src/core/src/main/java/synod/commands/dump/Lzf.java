@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 /**
  * Unpacks what LibLZF has compressed. The data are runs of literals, and references to what came

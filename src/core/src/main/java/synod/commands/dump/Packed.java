@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class Packed {
   // ---------------------------------------------------------------- listpack
 
   /** {@code listpack.c} of Redis: size (4 bytes), number of elements (2), elements, end. */
-  static List<Bytes> listpack(Input in) {
+  static List<Bytes> listpack(PayloadInput in) {
     check(in.readUnsigned(4) == in.size());
     long count = in.readUnsigned(2);
     List<Bytes> elements = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Packed {
     return elements;
   }
 
-  private static Bytes listpackElement(Input in) {
+  private static Bytes listpackElement(PayloadInput in) {
     int first = in.readByte();
     if (first < 0x80) {
       return sized(1, decimal(first), in);
@@ -63,15 +63,15 @@ final class Packed {
       case 0xf2 -> sized(4, decimal(in.readSigned(3)), in);
       case 0xf3 -> sized(5, decimal(in.readSigned(4)), in);
       case 0xf4 -> sized(9, decimal(in.readSigned(8)), in);
-      default -> throw Input.malformed();
+      default -> throw PayloadInput.malformed();
     };
   }
 
-  private static Bytes string(int header, long length, Input in) {
+  private static Bytes string(int header, long length, PayloadInput in) {
     return sized(header + length, in.readBytes(length), in);
   }
 
-  private static Bytes sized(long size, Bytes element, Input in) {
+  private static Bytes sized(long size, Bytes element, PayloadInput in) {
     // Redis 8.8 writes a size of all ones without the leading zero byte of older versions.
     in.skip(bytesOfSize(in.peek() == 0x7f ? size - 1 : size));
     return element;
@@ -88,7 +88,7 @@ final class Packed {
    * {@code ziplist.c} of Redis: size (4 bytes), place of the last element (4), number of elements
    * (2), elements, end.
    */
-  static List<Bytes> ziplist(Input in) {
+  static List<Bytes> ziplist(PayloadInput in) {
     check(in.readUnsigned(4) == in.size());
     in.skip(4);
     long count = in.readUnsigned(2);
@@ -103,7 +103,7 @@ final class Packed {
     return elements;
   }
 
-  private static Bytes ziplistElement(Input in) {
+  private static Bytes ziplistElement(PayloadInput in) {
     int first = in.readByte();
     return switch (first >>> 6) {
       case 0 -> in.readBytes(first);
@@ -113,7 +113,7 @@ final class Packed {
     };
   }
 
-  private static long ziplistNumber(int first, Input in) {
+  private static long ziplistNumber(int first, PayloadInput in) {
     return switch (first) {
       case 0xc0 -> in.readSigned(2);
       case 0xd0 -> in.readSigned(4);
@@ -130,7 +130,7 @@ final class Packed {
   // ---------------------------------------------------------------- intset and zipmap
 
   /** {@code intset.c} of Redis: bytes a number (4 bytes), how many there are (4), the numbers. */
-  static List<Bytes> intset(Input in) {
+  static List<Bytes> intset(PayloadInput in) {
     int size = (int) in.readUnsigned(4);
     check(size == 2 || size == 4 || size == 8);
     long count = in.readUnsigned(4);
@@ -143,7 +143,7 @@ final class Packed {
   }
 
   /** {@code zipmap.c}, for hashes before Redis 2.6. After each value may be unused bytes. */
-  static List<Bytes> zipmap(Input in) {
+  static List<Bytes> zipmap(PayloadInput in) {
     in.skip(1); // the number of fields, if there are few
     List<Bytes> elements = new ArrayList<>();
     while (in.peek() != END) {
@@ -158,7 +158,7 @@ final class Packed {
     return elements;
   }
 
-  private static long zipmapLength(Input in) {
+  private static long zipmapLength(PayloadInput in) {
     int first = in.readByte();
     check(first != END);
     return first < 0xfe ? first : in.readUnsigned(4);

@@ -47,16 +47,16 @@ public final class Payload {
 
   /** {@code work} gets what it costs, in steps of a script, before it is done. */
   public static Dumped read(Bytes payload, int maxValueBytes, LongConsumer work) {
-    return read(payload, new Input.Budget(maxValueBytes, work));
+    return read(payload, new PayloadInput.Budget(maxValueBytes, work));
   }
 
   /** Reads a value within the limits of a command, which pays for it. */
   public static Dumped read(Bytes payload, Database database, PayloadFilter filter) {
-    return read(payload, new Input.Budget(database, filter));
+    return read(payload, new PayloadInput.Budget(database, filter));
   }
 
-  private static Dumped read(Bytes payload, Input.Budget budget) {
-    Input in = open(payload, budget);
+  private static Dumped read(Bytes payload, PayloadInput.Budget budget) {
+    PayloadInput in = open(payload, budget);
     long version = versionOf(payload.array());
     int type = in.readByte();
     ValueReader reader = new ValueReader(in, version >= OF_VALKEY);
@@ -75,14 +75,14 @@ public final class Payload {
     } else {
       reader.read(type, part -> whole.add(((RdbItem.Elements) part).piece()));
     }
-    Input.check(whole.size() == 1 && in.isAtEnd());
+    PayloadInput.check(whole.size() == 1 && in.isAtEnd());
     return whole.get(0);
   }
 
   /** Checks the version and the checksum, and returns what comes before them. */
-  static Input open(Bytes payload, Input.Budget budget) {
+  static PayloadInput open(Bytes payload, PayloadInput.Budget budget) {
     byte[] bytes = payload.array();
-    Input in = new Input(bytes, bytes.length - FOOTER, budget);
+    PayloadInput in = new PayloadInput(bytes, bytes.length - FOOTER, budget);
     if (in.size() < 0 || !isWhole(bytes)) {
       throw RefusalCode.DUMP_VERSION.error();
     }

@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +40,7 @@ final class Pieces<E extends Exception> {
   }
 
   static double score(Bytes text) {
-    return Reals.parse(text).orElseThrow(Input::malformed);
+    return Reals.parse(text).orElseThrow(PayloadInput::malformed);
   }
 
   void addItems(List<Bytes> more) throws E {

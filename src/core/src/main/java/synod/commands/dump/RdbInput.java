@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.Arrays;
 import java.util.List;
@@ -137,12 +137,12 @@ final class RdbInput extends ValueInput {
 
   /** A block that is too large has no elements. */
   @Override
-  <T> List<T> unpacked(Function<Input, List<T>> elements) {
-    Input.Budget budget = new Input.Budget(maxElementBytes, OF_PACKED, work -> {});
+  <T> List<T> unpacked(Function<PayloadInput, List<T>> elements) {
+    PayloadInput.Budget budget = new PayloadInput.Budget(maxElementBytes, OF_PACKED, work -> {});
     Optional<Bytes> block = block();
     try {
       return block
-          .map(bytes -> elements.apply(new Input(bytes.array(), bytes.size(), budget)))
+          .map(bytes -> elements.apply(new PayloadInput(bytes.array(), bytes.size(), budget)))
           .orElse(List.of());
     } catch (CommandError e) {
       check(!e.is(RefusalCode.BAD_FORMAT));

@@ -1,7 +1,7 @@
 package synod.commands.dump;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.ArrayList;
 import java.util.List;

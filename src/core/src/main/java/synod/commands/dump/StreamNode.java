@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -27,16 +27,16 @@ final class StreamNode {
   private static final int SAME_NAMES = 2;
   private static final long FLAGS_AND_ID = 3;
 
-  private final Input.Budget budget;
+  private final PayloadInput.Budget budget;
   private final Iterator<Bytes> elements;
 
-  private StreamNode(Input listpack) {
+  private StreamNode(PayloadInput listpack) {
     this.budget = listpack.budget();
     this.elements = Packed.listpack(listpack).iterator();
   }
 
   /** The entries that are not deleted. */
-  static List<StreamEntry> read(EntryId base, Input listpack) {
+  static List<StreamEntry> read(EntryId base, PayloadInput listpack) {
     return new StreamNode(listpack).entries(base);
   }
 
@@ -93,7 +93,7 @@ final class StreamNode {
   }
 
   private long number() {
-    return Decimal.parse(argument()).orElseThrow(Input::malformed);
+    return Decimal.parse(argument()).orElseThrow(PayloadInput::malformed);
   }
 
   // ---------------------------------------------------------------- writing

@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.List;
 import synod.base.Bytes;
@@ -81,7 +81,7 @@ final class StreamReader<E extends Exception> {
     return length;
   }
 
-  private static List<EntryId> idOfNode(Input name) {
+  private static List<EntryId> idOfNode(PayloadInput name) {
     EntryId id = rawId(name);
     check(name.isAtEnd());
     return List.of(id);

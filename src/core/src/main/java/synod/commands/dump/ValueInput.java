@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,10 +9,10 @@ import synod.base.Bytes;
 
 /**
  * The numbers and strings of which values consist, as {@code rdb.c} of Redis writes them. A payload
- * ({@link Input}) and a file ({@link RdbInput}) differ only in where the bytes come from, and in
- * their limits: a payload is refused if it is too large, and a file skips what is too long.
+ * ({@link PayloadInput}) and a file ({@link RdbInput}) differ only in where the bytes come from,
+ * and in their limits: a payload is refused if it is too large, and a file skips what is too long.
  */
-abstract sealed class ValueInput permits Input, RdbInput {
+abstract sealed class ValueInput permits PayloadInput, RdbInput {
   /** A length with this in its highest bits is the kind of a string that is packed. */
   private static final int PACKED = 3;
 
@@ -34,7 +34,7 @@ abstract sealed class ValueInput permits Input, RdbInput {
   abstract Bytes name();
 
   /** Reads a string, and the elements that are packed in it. */
-  abstract <T> List<T> unpacked(Function<Input, List<T>> elements);
+  abstract <T> List<T> unpacked(Function<PayloadInput, List<T>> elements);
 
   /** Whether something of the present value was too long, and is empty or missing. */
   abstract boolean isIncomplete();

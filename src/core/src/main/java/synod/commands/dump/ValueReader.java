@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ final class ValueReader {
       case 15, 19, 21, 26, 27 -> new StreamReader<>(in, type, parts).read();
       case 22, 23, 24, 25 -> new ExpiringFields<>(in, to).read(type, isOfValkey);
       case 29, 30, 31, 32 -> templates.read(type, to);
-      default -> throw Input.malformed();
+      default -> throw PayloadInput.malformed();
     }
     to.flush();
   }

@@ -1,6 +1,6 @@
 package synod.commands.dump;
 
-import static synod.commands.dump.Input.check;
+import static synod.commands.dump.PayloadInput.check;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import synod.commands.stream.StreamValue.Past;
 
 /** Joins the parts of a stream in a payload, and checks that they fit together. */
 final class WholeStream implements RdbItem.Parts<RuntimeException> {
-  private final Input.Budget budget;
+  private final PayloadInput.Budget budget;
   private final List<StreamEntry> entries = new ArrayList<>();
   private final Map<Bytes, Group> groups = new TreeMap<>();
   private Past past = new Past(EntryId.ZERO, EntryId.ZERO, 0);
@@ -31,7 +31,7 @@ final class WholeStream implements RdbItem.Parts<RuntimeException> {
   private final Map<EntryId, Pending> pending = new TreeMap<>();
   private final Map<Bytes, Consumer> consumers = new TreeMap<>();
 
-  WholeStream(Input.Budget budget) {
+  WholeStream(PayloadInput.Budget budget) {
     this.budget = budget;
   }
 
@@ -79,7 +79,7 @@ final class WholeStream implements RdbItem.Parts<RuntimeException> {
   private Delivery take(EntryId id) {
     Delivery delivery = unowned.remove(id);
     if (delivery == null) {
-      throw Input.malformed();
+      throw PayloadInput.malformed();
     }
     return delivery;
   }

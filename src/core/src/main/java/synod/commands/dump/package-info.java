@@ -15,7 +15,7 @@
  *
  * <p>{@code RESTORE} is a command of the log. So what is read here depends on the payload and on
  * the limits that the log has beside it, and on nothing else. The effort is bounded: {@link
- * synod.commands.dump.Input} counts what a payload becomes when it is unpacked.
+ * synod.commands.dump.PayloadInput} counts what a payload becomes when it is unpacked.
  *
  * <p>An RDB file has the same encodings. {@link synod.commands.dump.RdbReader} reads its records
  * for {@code import}, and each value in pieces, with the same {@code ValueReader}.

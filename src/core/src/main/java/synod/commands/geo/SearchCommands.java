@@ -16,13 +16,13 @@ import synod.commands.Database.SortedSet.MemberVisitor;
 import synod.commands.MemoryLimit;
 import synod.commands.Reply;
 import synod.commands.WorkLimit;
-import synod.commands.geo.Search.Detail;
-import synod.commands.geo.Search.Form;
-import synod.commands.geo.Search.Order;
+import synod.commands.geo.GeoSearch.Detail;
+import synod.commands.geo.GeoSearch.Form;
+import synod.commands.geo.GeoSearch.Order;
 import synod.commands.types.SortedSetCommands;
 import synod.commands.types.SortedSetCommands.Scored;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -51,7 +51,7 @@ public final class SearchCommands {
                   O_M,
                   "source " + AREA + OPTIONS + " [STOREDIST]: keeps the places in an area",
                   search(Form.SEARCH_STORE))
-              .accesses(Access.STORES_IN_FIRST)
+              .accesses(KeyAccess.STORES_IN_FIRST)
               .mayTakeLong(),
           mayStore("georadius", -6, "longitude latitude", Form.RADIUS),
           mayStore("georadiusbymember", -5, "member", Form.BY_MEMBER),
@@ -81,7 +81,7 @@ public final class SearchCommands {
   private static RedisCommand mayStore(String name, int arity, String center, Form form) {
     String summary = center + CIRCLE + " [STORE key|STOREDIST key]: the places in a circle";
     return adds(name, arity, Keys.OF_GEORADIUS, O_M, summary, search(form))
-        .accesses(Access.STORES_IN_OTHERS)
+        .accesses(KeyAccess.STORES_IN_OTHERS)
         .mayTakeLong()
         .notifies("georadiusstore");
   }
@@ -89,7 +89,7 @@ public final class SearchCommands {
   private static RedisCommand.Function search(Form form) {
     return (arguments, database) -> {
       SortedSet places = database.key(arguments.get(form.source())).sortedSet();
-      Search search = new Search(arguments, form, places);
+      GeoSearch search = new GeoSearch(arguments, form, places);
       WorkLimit work = new WorkLimit(database);
       work.spend((long) work.prices().steps().distance() * arguments.size());
       List<Place> found = select(find(search, places, work, database), search, work);
@@ -100,7 +100,7 @@ public final class SearchCommands {
   }
 
   private static List<Place> find(
-      Search search, SortedSet places, WorkLimit work, Database database) {
+      GeoSearch search, SortedSet places, WorkLimit work, Database database) {
     Area area = search.area();
     MemoryLimit memory = MemoryLimit.ofWork(database);
     List<Place> found = new ArrayList<>();
@@ -124,7 +124,7 @@ public final class SearchCommands {
     return found;
   }
 
-  private static List<Place> select(List<Place> found, Search search, WorkLimit work) {
+  private static List<Place> select(List<Place> found, GeoSearch search, WorkLimit work) {
     if (search.order().isPresent()) {
       work.spendOnSorting(found.size());
       Comparator<Place> nearest = Comparator.comparingDouble(Place::distance);
@@ -133,7 +133,7 @@ public final class SearchCommands {
     return found.subList(0, (int) Math.min(found.size(), search.count()));
   }
 
-  private static Reply store(List<Place> found, Search search, Database database) {
+  private static Reply store(List<Place> found, GeoSearch search, Database database) {
     List<Scored> members = new ArrayList<>(found.size());
     for (Place place : found) {
       double score =
@@ -143,7 +143,8 @@ public final class SearchCommands {
     return SortedSetCommands.store(search.target().orElseThrow(), members, database);
   }
 
-  private static Reply reply(List<Place> found, Search search, WorkLimit work, Database database) {
+  private static Reply reply(
+      List<Place> found, GeoSearch search, WorkLimit work, Database database) {
     MemoryLimit limit = MemoryLimit.ofReply(database);
     List<Reply> items = new ArrayList<>(found.size());
     for (Place place : found) {

@@ -15,8 +15,8 @@ import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Reply;
 import synod.commands.WorkLimit;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -53,7 +53,7 @@ public final class HyperLogLogCommands {
                   HyperLogLogCommands::merge)
               .accesses(
                   (place, arguments) ->
-                      place == 0 ? EnumSet.allOf(Access.class) : EnumSet.of(Access.READ))
+                      place == 0 ? EnumSet.allOf(KeyAccess.class) : EnumSet.of(KeyAccess.READ))
               .mayTakeLong()
               .notifies("pfadd"),
           adds(

@@ -16,9 +16,9 @@ import synod.commands.Database;
 import synod.commands.Reply;
 import synod.commands.stream.ConsumerGroup.Consumer;
 import synod.commands.stream.ConsumerGroup.Pending;
-import synod.commands.usage.Access;
 import synod.commands.usage.Blocking;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.StreamRead;
@@ -51,7 +51,7 @@ public class StreamReadCommands {
                   StreamReadCommands::read)
               .returningData()
               .waits(Blocking.Timeout.BLOCK_OPTION)
-              .accesses(Access.READS)
+              .accesses(KeyAccess.READS)
               .notifiesNothing()
               .mayTakeLong());
 

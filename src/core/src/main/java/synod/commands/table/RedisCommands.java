@@ -66,7 +66,7 @@ public final class RedisCommands {
     all.addAll(DumpCommands.ALL);
     all.addAll(StringCommands.ALL);
     all.addAll(LockCommands.ALL);
-    all.addAll(ServerCommands.ALL);
+    all.addAll(KeylessCommands.ALL);
     all.addAll(ImportCommands.ALL);
     all.addAll(MessageCommands.ALL);
     all.addAll(HashCommands.ALL);

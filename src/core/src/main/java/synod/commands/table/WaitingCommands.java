@@ -22,8 +22,8 @@ import synod.commands.Decimal;
 import synod.commands.Reply;
 import synod.commands.types.ListCommands;
 import synod.commands.types.SortedSetCommands;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -71,7 +71,7 @@ public final class WaitingCommands {
                   O_1,
                   "from to LEFT|RIGHT LEFT|RIGHT timeout: moves an item",
                   WaitingCommands::move)
-              .accesses(Access.MOVES)
+              .accesses(KeyAccess.MOVES)
               .waits(LAST_ARGUMENT)
               .notifies("lmove"),
           removes(
@@ -81,7 +81,7 @@ public final class WaitingCommands {
                   O_1,
                   "from to timeout: moves the last item to the front of another list",
                   WaitingCommands::moveLast)
-              .accesses(Access.MOVES)
+              .accesses(KeyAccess.MOVES)
               .waits(LAST_ARGUMENT)
               .notifies("rpoplpush"));
 

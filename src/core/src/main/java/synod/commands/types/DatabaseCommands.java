@@ -16,8 +16,8 @@ import synod.commands.Database;
 import synod.commands.Databases;
 import synod.commands.Decimal;
 import synod.commands.Reply;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.NamedDatabases;
 import synod.commands.usage.RedisCommand;
@@ -53,7 +53,7 @@ public final class DatabaseCommands {
                   DatabaseCommands::copy)
               .since(Level.DATABASES)
               .uses(NamedDatabases.OPTION)
-              .accesses(Access.STORES_IN_OTHERS)
+              .accesses(KeyAccess.STORES_IN_OTHERS)
               .mayTakeLong(),
           removes(
                   "swapdb",

@@ -19,8 +19,8 @@ import synod.commands.Database;
 import synod.commands.Glob;
 import synod.commands.Listing;
 import synod.commands.Reply;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.NamedDatabases;
 import synod.commands.usage.RedisCommand;
@@ -57,7 +57,7 @@ public final class KeyCommands {
               scan(Scan.PAGING)),
           reads("randomkey", 1, Keys.NONE, O_LOG_N, "Any key", KeyCommands::randomKey),
           adds("rename", 3, Keys.FIRST_TWO, O_1, "Renames a key", KeyCommands::rename)
-              .accesses(Access.MOVES),
+              .accesses(KeyAccess.MOVES),
           adds(
                   "renamenx",
                   3,
@@ -66,7 +66,7 @@ public final class KeyCommands {
                   "Renames a key if the new name is free",
                   KeyCommands::renameIfFree)
               .fast()
-              .accesses(Access.MOVES),
+              .accesses(KeyAccess.MOVES),
           removes("flushdb", -1, Keys.NONE, O_1, "Empties this database", KeyCommands::clear)
               .audited()
               .in(Category.DANGEROUS),

@@ -22,8 +22,8 @@ import synod.commands.Decimal;
 import synod.commands.Listing;
 import synod.commands.MemoryLimit;
 import synod.commands.Reply;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -77,7 +77,7 @@ public final class ListCommands {
                   (arguments, database) ->
                       move(arguments, end(arguments, 3), end(arguments, 4), database))
               .returningData()
-              .accesses(Access.MOVES),
+              .accesses(KeyAccess.MOVES),
           removes(
                   "rpoplpush",
                   3,
@@ -86,7 +86,7 @@ public final class ListCommands {
                   "Moves the last item to the front of another list",
                   (arguments, database) -> move(arguments, End.LAST, End.FIRST, database))
               .returningData()
-              .accesses(Access.MOVES));
+              .accesses(KeyAccess.MOVES));
 
   private ListCommands() {}
 

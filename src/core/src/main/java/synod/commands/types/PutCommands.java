@@ -18,8 +18,8 @@ import synod.commands.Database;
 import synod.commands.Decimal;
 import synod.commands.Lifetime;
 import synod.commands.Reply;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.LockClaim;
 import synod.commands.usage.RedisCommand;
@@ -136,7 +136,7 @@ public final class PutCommands {
   }
 
   /** Options that compare or return the old value read it. */
-  public static Access.OfKeys readsWith(String... options) {
+  public static KeyAccess.OfKeys readsWith(String... options) {
     List<String> reading = List.of(options);
     int longest = reading.stream().mapToInt(String::length).max().orElseThrow();
     return (place, arguments) -> {
@@ -145,7 +145,7 @@ public final class PutCommands {
               && arguments.from(3).stream()
                   .map(each -> each.size() <= longest ? each.utf8() : "")
                   .anyMatch(each -> reading.contains(each.toUpperCase(Locale.ROOT)));
-      return reads ? EnumSet.allOf(Access.class) : EnumSet.of(Access.WRITE);
+      return reads ? EnumSet.allOf(KeyAccess.class) : EnumSet.of(KeyAccess.WRITE);
     };
   }
 

@@ -23,8 +23,8 @@ import synod.commands.MemoryLimit;
 import synod.commands.Reply;
 import synod.commands.types.MemberRange.By;
 import synod.commands.types.SortedSetCommands.Scored;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -54,7 +54,7 @@ public final class RangeCommands {
                 O_M,
                 "source start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count]: keeps a range",
                 this::store)
-            .accesses(Access.STORES_IN_FIRST)
+            .accesses(KeyAccess.STORES_IN_FIRST)
             .mayTakeLong()
             .since(Level.DATA_COMMANDS),
         reads(

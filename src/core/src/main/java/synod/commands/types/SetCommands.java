@@ -22,8 +22,8 @@ import synod.commands.Database.Elements;
 import synod.commands.Listing;
 import synod.commands.MemoryLimit;
 import synod.commands.Reply;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
@@ -66,7 +66,7 @@ public final class SetCommands {
               combined(SetOperation.DIFFERENCE)),
           adds("sadd", -3, Keys.FIRST, O_M, "Adds members", SetCommands::add).fast().onlyWrites(),
           adds("sunionstore", -3, Keys.ALL, O_N, "Keeps a union", stored(SetOperation.UNION))
-              .accesses(Access.STORES_IN_FIRST)
+              .accesses(KeyAccess.STORES_IN_FIRST)
               .mayTakeLong(),
           adds(
                   "sinterstore",
@@ -75,7 +75,7 @@ public final class SetCommands {
                   O_SMALLEST,
                   "Keeps an intersection",
                   stored(SetOperation.INTERSECTION))
-              .accesses(Access.STORES_IN_FIRST)
+              .accesses(KeyAccess.STORES_IN_FIRST)
               .mayTakeLong(),
           adds(
                   "sdiffstore",
@@ -84,11 +84,11 @@ public final class SetCommands {
                   O_N,
                   "Keeps a difference",
                   stored(SetOperation.DIFFERENCE))
-              .accesses(Access.STORES_IN_FIRST)
+              .accesses(KeyAccess.STORES_IN_FIRST)
               .mayTakeLong(),
           adds("smove", 4, Keys.FIRST_TWO, O_1, "Moves a member", SetCommands::move)
               .fast()
-              .accesses(Access.MOVES),
+              .accesses(KeyAccess.MOVES),
           removes("srem", -3, Keys.FIRST, O_M, "Removes members", SetCommands::remove)
               .fast()
               .onlyWrites(),

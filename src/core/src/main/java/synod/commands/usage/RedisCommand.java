@@ -66,17 +66,17 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
     return in(Category.FAST);
   }
 
-  /** {@link Access#TELLS_NO_VALUE}. */
+  /** {@link KeyAccess#TELLS_NO_VALUE}. */
   public RedisCommand tellsNoValue() {
-    return accesses(Access.TELLS_NO_VALUE);
+    return accesses(KeyAccess.TELLS_NO_VALUE);
   }
 
-  /** {@link Access#ONLY_WRITES}. */
+  /** {@link KeyAccess#ONLY_WRITES}. */
   public RedisCommand onlyWrites() {
-    return accesses(Access.ONLY_WRITES);
+    return accesses(KeyAccess.ONLY_WRITES);
   }
 
-  public RedisCommand accesses(Access.OfKeys access) {
+  public RedisCommand accesses(KeyAccess.OfKeys access) {
     return with(usage.accesses(access));
   }
 

@@ -63,7 +63,10 @@ public record Usage(
    * @param categories a rule may name any of them; empty for a command that only has subcommands
    */
   public record Rights(
-      Set<Category> categories, Access.OfKeys keys, Channels channels, NamedDatabases databases) {}
+      Set<Category> categories,
+      KeyAccess.OfKeys keys,
+      Channels channels,
+      NamedDatabases databases) {}
 
   /** The arguments of a request that name channels of messages. */
   public enum Channels {
@@ -85,7 +88,7 @@ public record Usage(
         name,
         new Rights(
             EnumSet.noneOf(Category.class),
-            kind.isWrite() ? Access.READS_AND_WRITES : Access.READS,
+            kind.isWrite() ? KeyAccess.READS_AND_WRITES : KeyAccess.READS,
             Channels.NONE,
             NamedDatabases.NONE),
         EnumSet.noneOf(Trait.class),
@@ -115,7 +118,7 @@ public record Usage(
     return rights.categories().contains(category);
   }
 
-  public Usage accesses(Access.OfKeys access) {
+  public Usage accesses(KeyAccess.OfKeys access) {
     return withRights(
         new Rights(rights.categories(), access, rights.channels(), rights.databases()));
   }

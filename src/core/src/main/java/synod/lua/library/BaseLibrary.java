@@ -52,7 +52,7 @@ final class BaseLibrary {
     add(library, "select", BaseLibrary::select);
     add(library, "setmetatable", BaseLibrary::setMetatable);
     add(library, "tonumber", BaseLibrary::toNumber);
-    add(library, "tostring", (run, values) -> Metamethods.text(run, Arguments.any(values, 1)));
+    add(library, "tostring", (run, values) -> Metamethods.text(run, LuaArguments.any(values, 1)));
     add(library, "type", BaseLibrary::typeOf);
     add(library, "unpack", BaseLibrary::unpack);
     add(library, "xpcall", BaseLibrary::protectedCallWithHandler);
@@ -61,19 +61,20 @@ final class BaseLibrary {
 
   private static Object typeOf(LuaRun run, Object[] arguments) {
     run.allocate(run.prices().scripts().stringBytes());
-    return Bytes.utf8(Lua.typeName(Arguments.any(arguments, 1)));
+    return Bytes.utf8(Lua.typeName(LuaArguments.any(arguments, 1)));
   }
 
   private static Object check(LuaRun run, Object[] arguments) {
-    if (Lua.isTrue(Arguments.any(arguments, 1))) {
+    if (Lua.isTrue(LuaArguments.any(arguments, 1))) {
       return arguments;
     }
-    throw LuaException.at(Arguments.string(run, arguments, 2, Bytes.utf8("assertion failed!")), 1);
+    throw LuaException.at(
+        LuaArguments.string(run, arguments, 2, Bytes.utf8("assertion failed!")), 1);
   }
 
   private static Object error(LuaRun run, Object[] arguments) {
-    int level = (int) Arguments.integer(run, arguments, 2, 1);
-    Object value = Arguments.get(arguments, 1);
+    int level = (int) LuaArguments.integer(run, arguments, 2, 1);
+    Object value = LuaArguments.get(arguments, 1);
     if (value instanceof Bytes text) {
       run.allocate(text.size());
     }
@@ -83,7 +84,7 @@ final class BaseLibrary {
   /** There is nothing to collect, and "count" tells the memory that the run has allocated. */
   private static Object collectGarbage(LuaRun run, Object[] arguments) {
     String option =
-        Arguments.isAbsent(arguments, 1) ? "collect" : Arguments.word(run, arguments, 1);
+        LuaArguments.isAbsent(arguments, 1) ? "collect" : LuaArguments.word(run, arguments, 1);
     return switch (option) {
       case "count" -> run.allocated() / 1024.0;
       case "collect", "stop", "restart", "setpause", "setstepmul" -> 0.0;
@@ -93,15 +94,15 @@ final class BaseLibrary {
   }
 
   private static Object getMetatable(LuaRun run, Object[] arguments) {
-    Object value = Arguments.any(arguments, 1);
+    Object value = LuaArguments.any(arguments, 1);
     Object shown = Metamethods.handler(run, value, Metamethods.Event.METATABLE);
     LuaTable metatable = Metamethods.metatable(run, value);
     return shown == Lua.NIL && metatable != null ? metatable : shown;
   }
 
   private static Object setMetatable(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
-    Object metatable = Arguments.get(arguments, 2);
+    LuaTable table = LuaArguments.table(arguments, 1);
+    Object metatable = LuaArguments.get(arguments, 2);
     if (arguments.length < 2 || (metatable != Lua.NIL && !(metatable instanceof LuaTable))) {
       throw LuaException.argument(2, "nil or table expected");
     }
@@ -116,29 +117,29 @@ final class BaseLibrary {
   }
 
   private static Object next(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
-    Object key = Arguments.get(arguments, 2);
+    LuaTable table = LuaArguments.table(arguments, 1);
+    Object key = LuaArguments.get(arguments, 2);
     Metamethods.payFor(run, key);
     int place = table.next(run, table.place(key));
     return place < 0 ? Lua.NIL : new Object[] {table.key(place), table.value(place)};
   }
 
   private static Object pairs(LuaRun run, Object[] arguments) {
-    return new Object[] {NEXT, Arguments.table(arguments, 1), Lua.NIL};
+    return new Object[] {NEXT, LuaArguments.table(arguments, 1), Lua.NIL};
   }
 
   private static Object ipairs(LuaRun run, Object[] arguments) {
-    return new Object[] {NEXT_IN_LIST, Arguments.table(arguments, 1), 0.0};
+    return new Object[] {NEXT_IN_LIST, LuaArguments.table(arguments, 1), 0.0};
   }
 
   private static Object nextInList(LuaRun run, Object[] arguments) {
-    double index = Arguments.number(run, arguments, 2) + 1;
-    Object value = Arguments.table(arguments, 1).get(index);
+    double index = LuaArguments.number(run, arguments, 2) + 1;
+    Object value = LuaArguments.table(arguments, 1).get(index);
     return value == Lua.NIL ? Lua.NONE : new Object[] {index, value};
   }
 
   private static Object protectedCall(LuaRun run, Object[] arguments) {
-    Object function = Arguments.any(arguments, 1);
+    Object function = LuaArguments.any(arguments, 1);
     Object[] rest = new Object[arguments.length - 1];
     System.arraycopy(arguments, 1, rest, 0, rest.length);
     try {
@@ -170,7 +171,7 @@ final class BaseLibrary {
   }
 
   private static Object protectedCallWithHandler(LuaRun run, Object[] arguments) {
-    Object handler = Arguments.any(arguments, 2);
+    Object handler = LuaArguments.any(arguments, 2);
     try {
       return succeeded(run, Metamethods.call(run, arguments[0], Lua.NONE, Constant.NIL));
     } catch (LuaException error) {
@@ -185,33 +186,33 @@ final class BaseLibrary {
   }
 
   private static Object rawEqual(LuaRun run, Object[] arguments) {
-    Object first = Arguments.any(arguments, 1);
+    Object first = LuaArguments.any(arguments, 1);
     run.charge(first instanceof Bytes text ? text.size() / 64 : 0);
-    return Lua.same(first, Arguments.any(arguments, 2));
+    return Lua.same(first, LuaArguments.any(arguments, 2));
   }
 
   private static Object rawGet(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
-    Object key = Arguments.any(arguments, 2);
+    LuaTable table = LuaArguments.table(arguments, 1);
+    Object key = LuaArguments.any(arguments, 2);
     Metamethods.payFor(run, key);
     return table.get(key);
   }
 
   private static Object rawSet(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
-    Object key = Arguments.any(arguments, 2);
+    LuaTable table = LuaArguments.table(arguments, 1);
+    Object key = LuaArguments.any(arguments, 2);
     Metamethods.payFor(run, key);
-    table.put(key, Arguments.any(arguments, 3));
+    table.put(key, LuaArguments.any(arguments, 3));
     return table;
   }
 
   private static Object select(LuaRun run, Object[] arguments) {
-    if (Arguments.get(arguments, 1) instanceof Bytes text
+    if (LuaArguments.get(arguments, 1) instanceof Bytes text
         && text.size() > 0
         && text.array()[0] == '#') {
       return arguments.length - 1.0;
     }
-    int number = (int) Arguments.integer(run, arguments, 1);
+    int number = (int) LuaArguments.integer(run, arguments, 1);
     int start = number < 0 ? arguments.length + number : Math.min(number, arguments.length);
     if (start < 1) {
       throw LuaException.argument(1, "index out of range");
@@ -221,9 +222,10 @@ final class BaseLibrary {
   }
 
   private static Object unpack(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
-    long first = (int) Arguments.integer(run, arguments, 2, 1);
-    long last = isGiven(arguments, 3) ? (int) Arguments.integer(run, arguments, 3) : table.length();
+    LuaTable table = LuaArguments.table(arguments, 1);
+    long first = (int) LuaArguments.integer(run, arguments, 2, 1);
+    long last =
+        isGiven(arguments, 3) ? (int) LuaArguments.integer(run, arguments, 3) : table.length();
     if (last - first + 1 > MOST_RESULTS - arguments.length) {
       throw LuaException.message("too many results to unpack");
     }
@@ -236,16 +238,16 @@ final class BaseLibrary {
   }
 
   private static boolean isGiven(Object[] arguments, int number) {
-    return !Arguments.isAbsent(arguments, number);
+    return !LuaArguments.isAbsent(arguments, number);
   }
 
   private static Object toNumber(LuaRun run, Object[] arguments) {
-    int base = (int) Arguments.integer(run, arguments, 2, 10);
+    int base = (int) LuaArguments.integer(run, arguments, 2, 10);
     if (base == 10) {
-      Double number = Lua.number(run, Arguments.any(arguments, 1));
+      Double number = Lua.number(run, LuaArguments.any(arguments, 1));
       return number == null ? Lua.NIL : number;
     }
-    String text = Arguments.word(run, arguments, 1).strip();
+    String text = LuaArguments.word(run, arguments, 1).strip();
     if (base < 2 || base > 36) {
       throw LuaException.argument(2, "base out of range");
     }
@@ -278,13 +280,13 @@ final class BaseLibrary {
   }
 
   private static Object loadString(LuaRun run, Object[] arguments) {
-    Bytes source = Arguments.string(run, arguments, 1);
-    return compile(run, source, Arguments.string(run, arguments, 2, source));
+    Bytes source = LuaArguments.string(run, arguments, 1);
+    return compile(run, source, LuaArguments.string(run, arguments, 2, source));
   }
 
   private static Object load(LuaRun run, Object[] arguments) {
-    LuaFunction reader = Arguments.function(arguments, 1);
-    Bytes chunkName = Arguments.string(run, arguments, 2, Bytes.utf8("=(load)"));
+    LuaFunction reader = LuaArguments.function(arguments, 1);
+    Bytes chunkName = LuaArguments.string(run, arguments, 2, Bytes.utf8("=(load)"));
     try {
       return compile(run, readAll(run, reader), chunkName);
     } catch (LuaException error) {

@@ -35,7 +35,7 @@ final class BitLibrary {
   }
 
   private static int bits(LuaRun run, Object[] arguments, int number) {
-    double aligned = Arguments.number(run, arguments, number) + ALIGNMENT;
+    double aligned = LuaArguments.number(run, arguments, number) + ALIGNMENT;
     return run.rules.hidesBitsOfNans() ? (int) Double.doubleToLongBits(aligned) : ownBits(aligned);
   }
 

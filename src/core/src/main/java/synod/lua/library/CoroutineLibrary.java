@@ -30,14 +30,14 @@ final class CoroutineLibrary {
   }
 
   private static Coroutine coroutineOf(LuaRun run, Object[] arguments) {
-    if (Arguments.get(arguments, 1) instanceof LuaClosure function) {
+    if (LuaArguments.get(arguments, 1) instanceof LuaClosure function) {
       return new Coroutine(run, function);
     }
     throw LuaException.argument(1, "Lua function expected");
   }
 
   private static Coroutine first(Object[] arguments) {
-    if (Arguments.get(arguments, 1) instanceof Coroutine coroutine) {
+    if (LuaArguments.get(arguments, 1) instanceof Coroutine coroutine) {
       return coroutine;
     }
     throw LuaException.argument(1, "coroutine expected");

@@ -37,7 +37,8 @@ final class JsonDecoder {
     if (arguments.length != 1) {
       throw LuaException.argument(1, "expected 1 argument");
     }
-    return new JsonDecoder(run, new JsonLexer(run, Arguments.string(run, arguments, 1))).decode();
+    return new JsonDecoder(run, new JsonLexer(run, LuaArguments.string(run, arguments, 1)))
+        .decode();
   }
 
   private Object decode() {

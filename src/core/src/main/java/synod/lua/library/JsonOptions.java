@@ -57,10 +57,10 @@ final class JsonOptions {
   }
 
   private static int integer(LuaRun run, Object[] arguments, int number, int before, int most) {
-    if (Arguments.isAbsent(arguments, number)) {
+    if (LuaArguments.isAbsent(arguments, number)) {
       return before;
     }
-    long value = Arguments.integer(run, arguments, number);
+    long value = LuaArguments.integer(run, arguments, number);
     int least = number == 1 ? 1 : 0;
     if (value < least || value > most) {
       String range = "expected integer between " + least + " and " + most;
@@ -71,14 +71,14 @@ final class JsonOptions {
 
   /** A boolean, or one of the words "off" and "on". */
   private static boolean flag(LuaRun run, Object[] arguments, boolean before) {
-    Object value = Arguments.get(arguments, 1);
+    Object value = LuaArguments.get(arguments, 1);
     if (value instanceof Boolean flag) {
       return flag;
     }
     if (value == Lua.NIL) {
       return before;
     }
-    String word = Arguments.word(run, arguments, 1);
+    String word = LuaArguments.word(run, arguments, 1);
     if (!word.equals("on") && !word.equals("off")) {
       throw LuaException.argument(1, "invalid option '" + word + "'");
     }
@@ -116,7 +116,7 @@ final class JsonOptions {
   }
 
   private static Object encodeInvalidNumbers(LuaRun run, Object[] arguments) {
-    Object value = Arguments.get(arguments, 1);
+    Object value = LuaArguments.get(arguments, 1);
     if (value instanceof Bytes word && word.equals(NULL)) {
       of(run).encodeInvalid = Invalid.NULL;
     } else if (value != Lua.NIL) {

@@ -98,7 +98,7 @@ public final class Library {
   }
 
   private static Object unknownGlobal(LuaRun run, Object[] arguments) {
-    Bytes name = Lua.string(run, Arguments.get(arguments, 2));
+    Bytes name = Lua.string(run, LuaArguments.get(arguments, 2));
     run.allocate(name == null ? 0 : 3L * name.size());
     throw LuaException.message(
         "Script attempted to access nonexistent global variable '"

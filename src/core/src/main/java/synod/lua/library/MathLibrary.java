@@ -61,27 +61,27 @@ final class MathLibrary {
         library,
         name,
         (run, arguments) -> {
-          double second = Arguments.number(run, arguments, 2);
+          double second = LuaArguments.number(run, arguments, 2);
           return function.applyAsDouble(first(run, arguments), second);
         });
   }
 
   /** Processors subtract some bits at a time, so it takes long if one number is much larger. */
   private static Object remainder(LuaRun run, Object[] arguments) {
-    double divisor = Arguments.number(run, arguments, 2);
+    double divisor = LuaArguments.number(run, arguments, 2);
     double number = first(run, arguments);
     run.charge(Math.max(0, Math.getExponent(number) - Math.getExponent(divisor)) / 4);
     return number % divisor;
   }
 
   private static double first(LuaRun run, Object[] arguments) {
-    return Arguments.number(run, arguments, 1);
+    return LuaArguments.number(run, arguments, 1);
   }
 
   private static Object extreme(LuaRun run, Object[] arguments, int sign) {
     double extreme = first(run, arguments);
     for (int number = 2; number <= arguments.length; number++) {
-      double other = Arguments.number(run, arguments, number);
+      double other = LuaArguments.number(run, arguments, number);
       extreme = sign * other > sign * extreme ? other : extreme;
     }
     return extreme;
@@ -115,8 +115,8 @@ final class MathLibrary {
       throw LuaException.message("wrong number of arguments");
     }
     boolean hasBoth = arguments.length == 2;
-    double low = hasBoth ? (int) Arguments.integer(run, arguments, 1) : 1;
-    double high = (int) Arguments.integer(run, arguments, arguments.length);
+    double low = hasBoth ? (int) LuaArguments.integer(run, arguments, 1) : 1;
+    double high = (int) LuaArguments.integer(run, arguments, arguments.length);
     if (low > high) {
       throw LuaException.argument(arguments.length, "interval is empty");
     }
@@ -124,7 +124,7 @@ final class MathLibrary {
   }
 
   private static Object seed(LuaRun run, Object[] arguments) {
-    Library.stateOf(run).random().seed(Arguments.integer(run, arguments, 1));
+    Library.stateOf(run).random().seed(LuaArguments.integer(run, arguments, 1));
     return Lua.NONE;
   }
 

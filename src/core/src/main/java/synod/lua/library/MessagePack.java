@@ -132,17 +132,17 @@ final class MessagePack {
   }
 
   private static Object unpackOne(LuaRun run, Object[] arguments) {
-    return unpack(run, arguments, 1, Arguments.integer(run, arguments, 2, 0));
+    return unpack(run, arguments, 1, LuaArguments.integer(run, arguments, 2, 0));
   }
 
   private static Object unpackSome(LuaRun run, Object[] arguments) {
-    long limit = Arguments.integer(run, arguments, 2);
-    return unpack(run, arguments, limit, Arguments.integer(run, arguments, 3, 0));
+    long limit = LuaArguments.integer(run, arguments, 2);
+    return unpack(run, arguments, limit, LuaArguments.integer(run, arguments, 3, 0));
   }
 
   /** Without limit and offset returns all values; else first the next offset, or -1 at the end. */
   private static Object unpack(LuaRun run, Object[] arguments, long limit, long offset) {
-    Bytes message = Arguments.string(run, arguments, 1);
+    Bytes message = LuaArguments.string(run, arguments, 1);
     if (offset < 0 || limit < 0) {
       throw LuaException.message(
           "Invalid request to unpack with offset of "

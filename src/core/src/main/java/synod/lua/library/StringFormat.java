@@ -32,7 +32,7 @@ final class StringFormat {
   }
 
   static Object format(LuaRun run, Object[] arguments) {
-    Bytes template = Arguments.string(run, arguments, 1);
+    Bytes template = LuaArguments.string(run, arguments, 1);
     run.charge(template.size() / 2);
     StringFormat format = new StringFormat(run, template);
     format.run(arguments);
@@ -104,28 +104,30 @@ final class StringFormat {
     at++;
     switch (conversion) {
       case 'c' -> {
-        int character = (int) Arguments.integer(run, arguments, argument) & 0xff;
+        int character = (int) LuaArguments.integer(run, arguments, argument) & 0xff;
         pad("", character == 0 ? "" : String.valueOf((char) character), false);
       }
       case 'd', 'i' -> {
-        long value = Arguments.integer(run, arguments, argument);
+        long value = LuaArguments.integer(run, arguments, argument);
         integer(sign(value < 0), value < 0 ? Long.toUnsignedString(-value) : "" + value);
       }
-      case 'u' -> integer("", Long.toUnsignedString(Arguments.integer(run, arguments, argument)));
+      case 'u' ->
+          integer("", Long.toUnsignedString(LuaArguments.integer(run, arguments, argument)));
       case 'o' -> {
-        String digits = Long.toOctalString(Arguments.integer(run, arguments, argument));
+        String digits = Long.toOctalString(LuaArguments.integer(run, arguments, argument));
         integer("", has('#') && !digits.startsWith("0") ? "0" + digits : digits);
       }
       case 'x', 'X' -> {
-        long value = Arguments.integer(run, arguments, argument);
+        long value = LuaArguments.integer(run, arguments, argument);
         String digits = Long.toHexString(value);
         boolean isUpper = conversion == 'X';
         String prefix = !has('#') || value == 0 ? "" : isUpper ? "0X" : "0x";
         integer(prefix, isUpper ? digits.toUpperCase(Locale.ROOT) : digits);
       }
-      case 'e', 'E', 'f', 'g', 'G' -> real(conversion, Arguments.number(run, arguments, argument));
-      case 'q' -> quote(Arguments.string(run, arguments, argument));
-      case 's' -> string(Arguments.string(run, arguments, argument));
+      case 'e', 'E', 'f', 'g', 'G' ->
+          real(conversion, LuaArguments.number(run, arguments, argument));
+      case 'q' -> quote(LuaArguments.string(run, arguments, argument));
+      case 's' -> string(LuaArguments.string(run, arguments, argument));
       default -> {
         String name = conversion == 0 ? "" : String.valueOf((char) (conversion & 0xff));
         throw LuaException.message("invalid option '%" + name + "' to 'format'");

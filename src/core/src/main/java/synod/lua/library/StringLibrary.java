@@ -24,7 +24,7 @@ final class StringLibrary {
     add(library, "gfind", StringLibrary::matches);
     add(library, "gmatch", StringLibrary::matches);
     add(library, "gsub", Substitution::substitute);
-    add(library, "len", (run, values) -> (double) Arguments.string(run, values, 1).size());
+    add(library, "len", (run, values) -> (double) LuaArguments.string(run, values, 1).size());
     add(library, "lower", (run, arguments) -> shift(run, arguments, 'A', 'Z'));
     add(library, "match", (run, arguments) -> find(run, arguments, false));
     add(library, "rep", StringLibrary::repeat);
@@ -46,17 +46,17 @@ final class StringLibrary {
   }
 
   private static Object sub(LuaRun run, Object[] arguments) {
-    Bytes text = Arguments.string(run, arguments, 1);
+    Bytes text = LuaArguments.string(run, arguments, 1);
     int size = text.size();
-    long first = Math.max(1, position(Arguments.integer(run, arguments, 2), size));
-    long last = Math.min(size, position(Arguments.integer(run, arguments, 3, -1), size));
+    long first = Math.max(1, position(LuaArguments.integer(run, arguments, 2), size));
+    long last = Math.min(size, position(LuaArguments.integer(run, arguments, 3, -1), size));
     return first > last ? Bytes.EMPTY : slice(run, text.array(), (int) first - 1, (int) last);
   }
 
   private static Object bytes(LuaRun run, Object[] arguments) {
-    Bytes text = Arguments.string(run, arguments, 1);
-    long first = position(Arguments.integer(run, arguments, 2, 1), text.size());
-    long last = position(Arguments.integer(run, arguments, 3, first), text.size());
+    Bytes text = LuaArguments.string(run, arguments, 1);
+    long first = position(LuaArguments.integer(run, arguments, 2, 1), text.size());
+    long last = position(LuaArguments.integer(run, arguments, 3, first), text.size());
     int start = (int) Math.min(text.size(), Math.max(1, first) - 1);
     int end = (int) Math.max(start, Math.min(text.size(), last));
     run.allocate(16L * (end - start));
@@ -70,7 +70,7 @@ final class StringLibrary {
   private static Object characters(LuaRun run, Object[] arguments) {
     byte[] bytes = new byte[arguments.length];
     for (int index = 0; index < bytes.length; index++) {
-      int code = (int) Arguments.integer(run, arguments, index + 1);
+      int code = (int) LuaArguments.integer(run, arguments, index + 1);
       if (code < 0 || code > 255) {
         throw LuaException.argument(index + 1, "invalid value");
       }
@@ -80,8 +80,8 @@ final class StringLibrary {
   }
 
   private static Object repeat(LuaRun run, Object[] arguments) {
-    Bytes text = Arguments.string(run, arguments, 1);
-    long count = Math.max(0, (int) Arguments.integer(run, arguments, 2));
+    Bytes text = LuaArguments.string(run, arguments, 1);
+    long count = Math.max(0, (int) LuaArguments.integer(run, arguments, 2));
     long size = text.size() * count;
     run.allocate(run.prices().scripts().stringBytes() + size);
     run.step(size / run.prices().scripts().stringBytesPerStep());
@@ -97,7 +97,7 @@ final class StringLibrary {
   }
 
   private static Object reverse(LuaRun run, Object[] arguments) {
-    byte[] text = Arguments.string(run, arguments, 1).array();
+    byte[] text = LuaArguments.string(run, arguments, 1).array();
     run.step(text.length / run.prices().scripts().stringBytesPerStep());
     byte[] reversed = slice(run, text, 0, text.length).array();
     for (int index = 0; index < text.length; index++) {
@@ -108,7 +108,7 @@ final class StringLibrary {
 
   /** Exchanges lower and upper case for the letters from first to last. */
   private static Object shift(LuaRun run, Object[] arguments, char first, char last) {
-    byte[] text = Arguments.string(run, arguments, 1).array();
+    byte[] text = LuaArguments.string(run, arguments, 1).array();
     run.step(text.length / run.prices().scripts().stringBytesPerStep());
     byte[] shifted = slice(run, text, 0, text.length).array();
     for (int index = 0; index < text.length; index++) {
@@ -121,13 +121,13 @@ final class StringLibrary {
 
   /** The functions {@code find} and {@code match}, which differ in what they return. */
   private static Object find(LuaRun run, Object[] arguments, boolean returnsPosition) {
-    Bytes text = Arguments.string(run, arguments, 1);
-    Bytes pattern = Arguments.string(run, arguments, 2);
-    long first = Math.max(1, position(Arguments.integer(run, arguments, 3, 1), text.size()));
+    Bytes text = LuaArguments.string(run, arguments, 1);
+    Bytes pattern = LuaArguments.string(run, arguments, 2);
+    long first = Math.max(1, position(LuaArguments.integer(run, arguments, 3, 1), text.size()));
     int start = (int) Math.min(text.size(), first - 1);
     run.step(pattern.size() / run.prices().scripts().stringBytesPerStep());
     run.charge(pattern.size() / 4);
-    if (returnsPosition && (Lua.isTrue(Arguments.get(arguments, 4)) || isPlain(pattern))) {
+    if (returnsPosition && (Lua.isTrue(LuaArguments.get(arguments, 4)) || isPlain(pattern))) {
       int found = indexOf(run, text.array(), pattern.array(), start);
       return found < 0 ? Lua.NIL : new Object[] {found + 1.0, (double) found + pattern.size()};
     }
@@ -176,8 +176,8 @@ final class StringLibrary {
   }
 
   private static Object matches(LuaRun run, Object[] arguments) {
-    Bytes text = Arguments.string(run, arguments, 1);
-    Bytes pattern = Arguments.string(run, arguments, 2);
+    Bytes text = LuaArguments.string(run, arguments, 1);
+    Bytes pattern = LuaArguments.string(run, arguments, 2);
     return new Matches(text, pattern);
   }
 

@@ -110,7 +110,7 @@ final class Struct {
   }
 
   private static Object pack(LuaRun run, Object[] arguments) {
-    Struct struct = new Struct(run, Arguments.string(run, arguments, 1));
+    Struct struct = new Struct(run, LuaArguments.string(run, arguments, 1));
     ByteOutput output = new ByteOutput(run);
     int argument = 2;
     while (struct.hasMore()) {
@@ -131,7 +131,7 @@ final class Struct {
           output.write(bits, size, struct.isBigEndian);
         }
         case 'c', 's' -> {
-          Bytes text = Arguments.string(run, orNil(arguments, argument), argument);
+          Bytes text = LuaArguments.string(run, orNil(arguments, argument), argument);
           argument++;
           if (text.size() < size) {
             throw LuaException.argument(argument, "string too short");
@@ -158,7 +158,7 @@ final class Struct {
   }
 
   private static double number(LuaRun run, Object[] arguments, int argument) {
-    return Arguments.number(run, orNil(arguments, argument), argument);
+    return LuaArguments.number(run, orNil(arguments, argument), argument);
   }
 
   private static long integer(LuaRun run, Object[] arguments, int argument) {
@@ -169,7 +169,7 @@ final class Struct {
   }
 
   private static Object size(LuaRun run, Object[] arguments) {
-    Struct struct = new Struct(run, Arguments.string(run, arguments, 1));
+    Struct struct = new Struct(run, LuaArguments.string(run, arguments, 1));
     long position = 0;
     while (struct.hasMore()) {
       run.step(1);
@@ -188,9 +188,9 @@ final class Struct {
   }
 
   private static Object unpack(LuaRun run, Object[] arguments) {
-    Struct struct = new Struct(run, Arguments.string(run, arguments, 1));
-    byte[] data = Arguments.string(run, arguments, 2).array();
-    long position = Arguments.integer(run, arguments, 3, 1) - 1;
+    Struct struct = new Struct(run, LuaArguments.string(run, arguments, 1));
+    byte[] data = LuaArguments.string(run, arguments, 2).array();
+    long position = LuaArguments.integer(run, arguments, 3, 1) - 1;
     if (position == -1) {
       throw LuaException.argument(3, "offset must be 1 or greater");
     }

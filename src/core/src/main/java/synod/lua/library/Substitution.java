@@ -28,11 +28,11 @@ final class Substitution {
   }
 
   static Object substitute(LuaRun run, Object[] arguments) {
-    Bytes text = Arguments.string(run, arguments, 1);
+    Bytes text = LuaArguments.string(run, arguments, 1);
     PatternMatcher matcher =
-        new PatternMatcher(run, text, Arguments.string(run, arguments, 2), true);
-    long most = (int) Arguments.integer(run, arguments, 4, text.size() + 1L);
-    Object replacement = Arguments.get(arguments, 3);
+        new PatternMatcher(run, text, LuaArguments.string(run, arguments, 2), true);
+    long most = (int) LuaArguments.integer(run, arguments, 4, text.size() + 1L);
+    Object replacement = LuaArguments.get(arguments, 3);
     if (replacement instanceof Double number) {
       replacement = Bytes.utf8(Numerals.format(number));
     }

@@ -25,7 +25,7 @@ final class TableLibrary {
     add(library, "concat", TableLibrary::concatenate);
     add(library, "foreach", TableLibrary::forEach);
     add(library, "foreachi", TableLibrary::forEachInList);
-    add(library, "getn", (run, values) -> (double) Arguments.table(values, 1).length());
+    add(library, "getn", (run, values) -> (double) LuaArguments.table(values, 1).length());
     add(library, "insert", TableLibrary::insert);
     add(library, "maxn", TableLibrary::largestKey);
     add(library, "remove", TableLibrary::remove);
@@ -35,13 +35,13 @@ final class TableLibrary {
   }
 
   private static Object concatenate(LuaRun run, Object[] arguments) {
-    Bytes separator = Arguments.string(run, arguments, 2, Bytes.EMPTY);
-    LuaTable table = Arguments.table(arguments, 1);
-    long first = (int) Arguments.integer(run, arguments, 3, 1);
+    Bytes separator = LuaArguments.string(run, arguments, 2, Bytes.EMPTY);
+    LuaTable table = LuaArguments.table(arguments, 1);
+    long first = (int) LuaArguments.integer(run, arguments, 3, 1);
     long last =
-        Arguments.isAbsent(arguments, 4)
+        LuaArguments.isAbsent(arguments, 4)
             ? table.length()
-            : (int) Arguments.integer(run, arguments, 4);
+            : (int) LuaArguments.integer(run, arguments, 4);
     ByteOutput output = new ByteOutput(run);
     for (long index = first; index <= last; index++) {
       run.step(1);
@@ -60,7 +60,7 @@ final class TableLibrary {
   }
 
   private static Object insert(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
+    LuaTable table = LuaArguments.table(arguments, 1);
     int end = table.length() + 1;
     if (arguments.length == 2) {
       table.put((double) end, arguments[1]);
@@ -69,7 +69,7 @@ final class TableLibrary {
     if (arguments.length != 3) {
       throw LuaException.message("wrong number of arguments to 'insert'");
     }
-    int position = (int) Arguments.integer(run, arguments, 2);
+    int position = (int) LuaArguments.integer(run, arguments, 2);
     run.step(Math.max(0, (long) end - position));
     run.charge(Math.max(0, (long) end - position) / 2);
     for (int index = end; index > position; index--) {
@@ -80,9 +80,9 @@ final class TableLibrary {
   }
 
   private static Object remove(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
+    LuaTable table = LuaArguments.table(arguments, 1);
     int length = table.length();
-    int position = (int) Arguments.integer(run, arguments, 2, length);
+    int position = (int) LuaArguments.integer(run, arguments, 2, length);
     if (position < 1 || position > length) {
       return Lua.NONE;
     }
@@ -101,7 +101,7 @@ final class TableLibrary {
   }
 
   private static Object largestKey(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
+    LuaTable table = LuaArguments.table(arguments, 1);
     double largest = 0;
     for (int place = table.next(run, -1); place >= 0; place = table.next(run, place)) {
       run.step(1);
@@ -112,8 +112,8 @@ final class TableLibrary {
 
   /** Calls the function for each entry until it returns something. */
   private static Object forEach(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
-    LuaFunction function = Arguments.function(arguments, 2);
+    LuaTable table = LuaArguments.table(arguments, 1);
+    LuaFunction function = LuaArguments.function(arguments, 2);
     for (int place = table.next(run, -1); place >= 0; place = table.next(run, place)) {
       run.step(1);
       Object[] entry = {table.key(place), table.value(place)};
@@ -126,8 +126,8 @@ final class TableLibrary {
   }
 
   private static Object forEachInList(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
-    LuaFunction function = Arguments.function(arguments, 2);
+    LuaTable table = LuaArguments.table(arguments, 1);
+    LuaFunction function = LuaArguments.function(arguments, 2);
     int length = table.length();
     for (double index = 1; index <= length; index++) {
       run.step(1);
@@ -141,8 +141,9 @@ final class TableLibrary {
   }
 
   private static Object sort(LuaRun run, Object[] arguments) {
-    LuaTable table = Arguments.table(arguments, 1);
-    Object order = Arguments.isAbsent(arguments, 2) ? Lua.NIL : Arguments.function(arguments, 2);
+    LuaTable table = LuaArguments.table(arguments, 1);
+    Object order =
+        LuaArguments.isAbsent(arguments, 2) ? Lua.NIL : LuaArguments.function(arguments, 2);
     new Sort(run, table, order).sort(1, table.length());
     return Lua.NONE;
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import synod.backup.BackupDirectory;
-import synod.backup.History;
+import synod.backup.BackupHistory;
 import synod.backup.replay.NotRestorable.Offer;
 import synod.backup.replay.NotRestorable.Reason;
 import synod.base.UserText;
@@ -23,12 +23,12 @@ public final class Catalog {
   private final Times times;
 
   /** Also those without a snapshot. */
-  private final List<History> histories;
+  private final List<BackupHistory> histories;
 
   /** By the time of their ends. */
   private final List<Span> spans;
 
-  private Catalog(Path directory, List<History> histories, Times times) {
+  private Catalog(Path directory, List<BackupHistory> histories, Times times) {
     this.directory = directory;
     this.histories = histories;
     this.spans = spansOf(histories);
@@ -41,7 +41,8 @@ public final class Catalog {
    * @throws NotRestorable if it has no snapshot
    */
   public static Catalog of(Path directory, Times times) {
-    List<History> all = Files.isDirectory(directory) ? BackupDirectory.all(directory) : List.of();
+    List<BackupHistory> all =
+        Files.isDirectory(directory) ? BackupDirectory.all(directory) : List.of();
     if (all.stream().allMatch(history -> history.snapshots().isEmpty())) {
       String problem =
           Files.isDirectory(directory)
@@ -53,9 +54,9 @@ public final class Catalog {
     return new Catalog(directory, all, times);
   }
 
-  private static List<Span> spansOf(List<History> histories) {
+  private static List<Span> spansOf(List<BackupHistory> histories) {
     List<Span> spans = new ArrayList<>();
-    for (History history : histories) {
+    for (BackupHistory history : histories) {
       history.ranges().forEach(range -> spans.add(new Span(history, range)));
     }
     spans.sort(Comparator.comparing(span -> span.range().last().time()));
@@ -67,7 +68,7 @@ public final class Catalog {
   }
 
   /** The histories from which nothing can be restored, since they have no snapshot. */
-  public List<History> withoutSnapshot() {
+  public List<BackupHistory> withoutSnapshot() {
     return histories.stream().filter(history -> history.snapshots().isEmpty()).toList();
   }
 
@@ -125,14 +126,14 @@ public final class Catalog {
    *
    * @throws NotRestorable if there is none, or if several histories could be meant
    */
-  public Span find(Target target) {
+  public Span find(RestoreTarget target) {
     if (clusters().size() > 1) {
       throw ambiguous("has backups of the clusters " + String.join(" and ", clusters()));
     }
     List<Life> lives = lives();
     Life newest = lives.stream().max(Comparator.comparing(life -> life.end().slot())).orElseThrow();
     boolean isOneStore = lives.stream().allMatch(life -> life.leadsTo(newest));
-    if (target instanceof Target.Newest && isOneStore) {
+    if (target instanceof RestoreTarget.Newest && isOneStore) {
       requireNoneLost(newest);
       return requireWhole(newest.last());
     }
@@ -170,17 +171,17 @@ public final class Catalog {
         .toList();
   }
 
-  private Stream<Span> spansIn(History history) {
+  private Stream<Span> spansIn(BackupHistory history) {
     return spans.stream().filter(span -> span.history().equals(history));
   }
 
   /** The time between a restored moment and the restore belongs to the earlier history. */
-  private List<Life> having(Target target, List<Life> lives) {
+  private List<Life> having(RestoreTarget target, List<Life> lives) {
     List<Life> found =
         lives.stream()
             .filter(life -> spansIn(life.history()).anyMatch(span -> span.has(target)))
             .toList();
-    return found.size() > 1 && target instanceof Target.Time until
+    return found.size() > 1 && target instanceof RestoreTarget.Time until
         ? found.stream().filter(life -> !life.began().isAfter(until.time().instant())).toList()
         : found;
   }
@@ -192,7 +193,7 @@ public final class Catalog {
 
   /** An older history must not stand in for one that has lost its snapshots. */
   private void requireNoneLost(Life newest) {
-    for (History history : withoutSnapshot()) {
+    for (BackupHistory history : withoutSnapshot()) {
       if (history.firstLogSlot().stream().noneMatch(newest::wasRestoredAfter)) {
         String problem =
             UserText.show(history.path().toString())
@@ -221,9 +222,9 @@ public final class Catalog {
     return span;
   }
 
-  private NotRestorable outOfRange(Target target) {
+  private NotRestorable outOfRange(RestoreTarget target) {
     Comparator<Offer> order =
-        target instanceof Target.Slot
+        target instanceof RestoreTarget.Slot
             ? Comparator.comparingLong(offer -> offer.point().slot())
             : Comparator.comparing(offer -> offer.point().time());
     var before = spans.stream().map(Span::last).filter(end -> target.compare(end.point()) < 0);
@@ -246,9 +247,9 @@ public final class Catalog {
     return new NotRestorable(Reason.OUT_OF_RANGE, describe(target) + where + cause, nearest, times);
   }
 
-  private String describe(Target target) {
-    return target instanceof Target.Time until
+  private String describe(RestoreTarget target) {
+    return target instanceof RestoreTarget.Time until
         ? times.show(until.time().instant())
-        : "slot " + ((Target.Slot) target).slot();
+        : "slot " + ((RestoreTarget.Slot) target).slot();
   }
 }

@@ -3,8 +3,8 @@ package synod.backup.replay;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import synod.backup.History;
-import synod.backup.Point;
+import synod.backup.BackupHistory;
+import synod.backup.RestorePoint;
 import synod.store.sessions.RestoreOffset;
 
 /**
@@ -25,11 +25,11 @@ record Life(Span first, Span last, Instant began) {
         first, inOrder.get(inOrder.size() - 1), first.history().timeAfter(first.range().first()));
   }
 
-  History history() {
+  BackupHistory history() {
     return first.history();
   }
 
-  Point end() {
+  RestorePoint end() {
     return last.range().last();
   }
 

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import synod.backup.History;
-import synod.backup.Point;
+import synod.backup.BackupHistory;
+import synod.backup.RestorePoint;
 import synod.base.StoreException;
 import synod.base.UserText;
 
@@ -27,8 +27,8 @@ public final class NotRestorable extends StoreException {
   }
 
   /** A point that the operator can ask for instead. */
-  public record Offer(Path history, Point point, Optional<String> cluster) {
-    static Offer of(History history, Point point) {
+  public record Offer(Path history, RestorePoint point, Optional<String> cluster) {
+    static Offer of(BackupHistory history, RestorePoint point) {
       return new Offer(history.path(), point, history.cluster());
     }
 

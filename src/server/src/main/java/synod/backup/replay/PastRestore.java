@@ -16,7 +16,7 @@ public final class PastRestore {
   private final BackupRestore restoration;
 
   /** Replays the backups, as {@link PastState#at} does. */
-  public PastRestore(Catalog catalog, Target target, Consumer<String> notes) {
+  public PastRestore(Catalog catalog, RestoreTarget target, Consumer<String> notes) {
     this.catalog = catalog;
     this.state = PastState.at(target, catalog, notes);
     this.restoration = new BackupRestore(state.tables());

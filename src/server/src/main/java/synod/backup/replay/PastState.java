@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import synod.backup.BackupHistory;
 import synod.backup.ChosenSlot;
-import synod.backup.History;
-import synod.backup.Point;
+import synod.backup.RestorePoint;
 import synod.backup.StoredSnapshot;
 import synod.backup.Verification;
 import synod.backup.replay.NotRestorable.Offer;
@@ -26,23 +26,25 @@ import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 
 /** The state that a cluster had after one slot. It takes as much memory as in a replica. */
-public record PastState(History history, Point point, Tables tables) {
+public record PastState(BackupHistory history, RestorePoint point, Tables tables) {
   /**
    * Replays the backups up to the target.
    *
    * @param notes gets progress and warnings
    * @throws NotRestorable if the target cannot be reached
    */
-  public static PastState at(Target target, Catalog catalog, Consumer<String> notes) {
+  public static PastState at(RestoreTarget target, Catalog catalog, Consumer<String> notes) {
     Times times = catalog.times();
-    if (target instanceof Target.Time until) {
+    if (target instanceof RestoreTarget.Time until) {
       times.assumption(until.time()).ifPresent(notes);
     }
     Span span = catalog.find(target);
-    Target end =
-        target instanceof Target.Newest ? new Target.Slot(span.range().last().slot()) : target;
+    RestoreTarget end =
+        target instanceof RestoreTarget.Newest
+            ? new RestoreTarget.Slot(span.range().last().slot())
+            : target;
     PastState state = new Attempt(span, end, times).run(notes);
-    if (target instanceof Target.Newest) {
+    if (target instanceof RestoreTarget.Newest) {
       for (Verification.Damage loss : span.history().lossesAfter(state.point().slot())) {
         notes.accept("warning: the cluster had later slots than this one. " + loss.describe());
       }
@@ -82,7 +84,7 @@ public record PastState(History history, Point point, Tables tables) {
   }
 
   /** The way to a target within one range. */
-  private record Attempt(Span span, Target target, Times times) {
+  private record Attempt(Span span, RestoreTarget target, Times times) {
     /** An older snapshot leads to the same state as a damaged one, with more of the log. */
     PastState run(Consumer<String> notes) {
       for (StoredSnapshot snapshot : snapshotsNewestFirst()) {
@@ -123,10 +125,11 @@ public record PastState(History history, Point point, Tables tables) {
 
     /** Several slots may have the time of a target, so only a later one ends the replay. */
     private void applyAll(Replay replay) {
-      long last = target instanceof Target.Slot until ? until.slot() : span.range().last().slot();
+      long last =
+          target instanceof RestoreTarget.Slot until ? until.slot() : span.range().last().slot();
       while (replay.point().slot() < last) {
         ChosenSlot next = replay.read();
-        if (target.compare(new Point(next.slot(), next.time())) > 0) {
+        if (target.compare(new RestorePoint(next.slot(), next.time())) > 0) {
           return;
         }
         replay.apply(next);
@@ -134,8 +137,8 @@ public record PastState(History history, Point point, Tables tables) {
     }
 
     /** The next snapshot does not depend on the damaged file. */
-    private NotRestorable damaged(String problem, Optional<Point> reached) {
-      Optional<Point> next =
+    private NotRestorable damaged(String problem, Optional<RestorePoint> reached) {
+      Optional<RestorePoint> next =
           span.history().snapshots().stream()
               .map(StoredSnapshot::point)
               .filter(point -> target.compare(point) > 0)

@@ -1,9 +1,9 @@
 package synod.backup.replay;
 
 import java.util.function.Consumer;
+import synod.backup.BackupHistory;
 import synod.backup.ChosenSlot;
-import synod.backup.History;
-import synod.backup.Point;
+import synod.backup.RestorePoint;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
 import synod.base.StoreException;
@@ -17,13 +17,13 @@ import synod.store.tables.Tables;
 public final class Replay implements AutoCloseable {
   private static final long PROGRESS_NANOS = 5_000_000_000L;
 
-  private final History history;
+  private final BackupHistory history;
   private final Tables tables;
   private final KvStateMachine machine;
   private final SlotReader slots;
   private final Consumer<String> notes;
-  private Point point;
-  private Point verified;
+  private RestorePoint point;
+  private RestorePoint verified;
   private long lastNote = System.nanoTime();
 
   /**
@@ -32,7 +32,7 @@ public final class Replay implements AutoCloseable {
    * @param notes gets a line of progress every few seconds
    * @throws StoreException if the snapshot is damaged
    */
-  public Replay(History history, StoredSnapshot snapshot, Consumer<String> notes) {
+  public Replay(BackupHistory history, StoredSnapshot snapshot, Consumer<String> notes) {
     this.history = history;
     this.notes = notes;
     this.tables = BackupReader.load(snapshot.file());
@@ -58,7 +58,7 @@ public final class Replay implements AutoCloseable {
   }
 
   /** The last slot that was applied; after a wrong checksum, the last one with a right one. */
-  public Point point() {
+  public RestorePoint point() {
     return point;
   }
 
@@ -84,7 +84,7 @@ public final class Replay implements AutoCloseable {
     } catch (MalformedException e) {
       throw new StoreException(describe(slot) + " cannot be decoded: " + e.getMessage(), e);
     }
-    Point next = new Point(slot.slot(), slot.time());
+    RestorePoint next = new RestorePoint(slot.slot(), slot.time());
     if (slot.checksum().isPresent()) {
       if (slot.checksum().getAsLong() != machine.summary().checksum()) {
         point = verified;

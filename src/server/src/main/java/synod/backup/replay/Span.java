@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import synod.backup.BackupFiles;
-import synod.backup.History;
+import synod.backup.BackupHistory;
 import synod.backup.Range;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
@@ -14,11 +14,11 @@ import synod.base.UserText;
 import synod.storage.files.DurableFiles;
 
 /** Consecutive slots of one history, each of which can be restored unless a file is damaged. */
-public record Span(History history, Range range) {
+public record Span(BackupHistory history, Range range) {
   /** The snapshots within the range, by slot. */
   public List<StoredSnapshot> snapshots() {
     return history.snapshots().stream()
-        .filter(snapshot -> has(new Target.Slot(snapshot.point().slot())))
+        .filter(snapshot -> has(new RestoreTarget.Slot(snapshot.point().slot())))
         .toList();
   }
 
@@ -58,7 +58,7 @@ public record Span(History history, Range range) {
     return Offer.of(history, range.last());
   }
 
-  boolean has(Target target) {
+  boolean has(RestoreTarget target) {
     return target.compare(range.first()) <= 0 && target.compare(range.last()) >= 0;
   }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import synod.backup.Point;
+import synod.backup.RestorePoint;
 import synod.base.UserText;
 import synod.diagnostics.BackupState;
 
@@ -27,9 +27,9 @@ public final class BackupThread implements AutoCloseable {
   private volatile boolean isClosed;
 
   /** The result of the last pass, and when it ended. */
-  private record Report(Optional<Point> restorable, Optional<String> problem, long at) {}
+  private record Report(Optional<RestorePoint> restorable, Optional<String> problem, long at) {}
 
-  private BackupThread(Path directory, Schedule schedule, Source source) {
+  private BackupThread(Path directory, Schedule schedule, SourceReplica source) {
     this.shownDirectory = UserText.inLine(directory.toString());
     this.writer = new BackupWriter(directory, schedule, source, () -> LockSupport.unpark(thread));
     this.elapsed = source.clock().source()::elapsed;
@@ -37,7 +37,7 @@ public final class BackupThread implements AutoCloseable {
   }
 
   /** Returns at once, whatever state the directory is in. */
-  public static BackupThread start(Path directory, Schedule schedule, Source source) {
+  public static BackupThread start(Path directory, Schedule schedule, SourceReplica source) {
     BackupThread backups = new BackupThread(directory, schedule, source);
     backups.thread.setDaemon(true);
     backups.thread.start();
@@ -75,8 +75,8 @@ public final class BackupThread implements AutoCloseable {
             : last.problem();
     return new BackupState(
         shownDirectory,
-        last.restorable().map(Point::slot).orElse(0L),
-        last.restorable().map(Point::time),
+        last.restorable().map(RestorePoint::slot).orElse(0L),
+        last.restorable().map(RestorePoint::time),
         problem.map(UserText::inLine));
   }
 

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import synod.backup.BackupFiles;
 import synod.backup.BlockHeader;
-import synod.backup.Point;
+import synod.backup.RestorePoint;
 import synod.storage.files.DurableFiles;
 import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
@@ -17,7 +17,7 @@ import synod.store.tables.StateSummary;
  * The part of one replica in keeping the backup directory current. One thread calls {@link #pass}.
  *
  * <pre>
- *              the folder lacks slots, and stands still ({@link Turn})
+ *              the folder lacks slots, and stands still ({@link WriterTurn})
  *   watches  ---------------------------------------------------------->  writes
  *            &lt;----------------------------------------------------------
  *              another writer is ahead, or an error
@@ -33,20 +33,20 @@ final class BackupWriter {
   /** A later slot with a time so much earlier is of another history. */
   private static final Duration MOST_CLOCK_STEP = Duration.ofMinutes(1);
 
-  private final Source source;
+  private final SourceReplica source;
   private final Schedule schedule;
   private final Destination destination;
   private final SnapshotTask snapshots;
   private final Retention retention;
   private Optional<Folder> folder = Optional.empty();
   private Optional<LogCopy> log = Optional.empty();
-  private Turn turn = new Turn();
+  private WriterTurn turn = new WriterTurn();
   private long retryAt = Long.MIN_VALUE;
 
   /** The end of a log that is known to be of another history. */
   private Optional<BlockHeader> foreign = Optional.empty();
 
-  private Optional<Point> restorable = Optional.empty();
+  private Optional<RestorePoint> restorable = Optional.empty();
   private Optional<Failure> failure = Optional.empty();
   private Optional<String> removalFailure = Optional.empty();
 
@@ -54,7 +54,7 @@ final class BackupWriter {
   private record Failure(String reason, long slot) {}
 
   /** {@code wake} asks for the next pass at once. Any thread may run it. */
-  BackupWriter(Path directory, Schedule schedule, Source source, Runnable wake) {
+  BackupWriter(Path directory, Schedule schedule, SourceReplica source, Runnable wake) {
     this.source = source;
     this.schedule = schedule;
     this.destination = new Destination(directory, source);
@@ -63,7 +63,7 @@ final class BackupWriter {
   }
 
   /** The newest point that can be restored from the directory. */
-  Optional<Point> restorable() {
+  Optional<RestorePoint> restorable() {
     return restorable;
   }
 
@@ -156,7 +156,7 @@ final class BackupWriter {
     }
   }
 
-  private boolean isLaterAndOlder(Point end) {
+  private boolean isLaterAndOlder(RestorePoint end) {
     StateSummary state = source.machine().summary();
     return end.slot() > state.applied()
         && state.applied() > 0
@@ -176,7 +176,7 @@ final class BackupWriter {
     }
     long applied = source.machine().applied();
     boolean leavesGap = !LogCopy.canContinue(source, end);
-    var view = new Turn.View(end, applied, leavesGap, source.rank());
+    var view = new WriterTurn.View(end, applied, leavesGap, source.rank());
     boolean isDue =
         isLast ? end < applied && !leavesGap : turn.hasCome(view, now()) && now() >= retryAt;
     if (isBroken || isDue) {
@@ -237,7 +237,7 @@ final class BackupWriter {
     Optional<LogCopy> ending = log;
     log = Optional.empty();
     if (ending.isPresent()) {
-      turn = new Turn();
+      turn = new WriterTurn();
       try {
         ending.get().end();
       } catch (IOException e) {

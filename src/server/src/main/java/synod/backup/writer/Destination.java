@@ -14,10 +14,10 @@ final class Destination {
   private static final long MEBIBYTE = 1 << 20;
 
   private final Path directory;
-  private final Source source;
+  private final SourceReplica source;
   private boolean sharesDisk;
 
-  Destination(Path directory, Source source) {
+  Destination(Path directory, SourceReplica source) {
     this.directory = directory;
     this.source = source;
   }

@@ -14,8 +14,8 @@ import java.util.Set;
 import synod.backup.BackupFiles;
 import synod.backup.BlockHeader;
 import synod.backup.LogFile;
-import synod.backup.Point;
 import synod.backup.Range;
+import synod.backup.RestorePoint;
 import synod.backup.StoredSnapshot;
 import synod.store.encoding.MalformedException;
 
@@ -217,7 +217,7 @@ final class Folder {
   }
 
   /** The newest point that can be restored. */
-  Optional<Point> restorable() {
+  Optional<RestorePoint> restorable() {
     List<Range.Run> runs =
         recent.stream()
             .map(tail -> new Range.Run(tail.file().first(), tail.block().last()))
@@ -234,7 +234,7 @@ final class Folder {
     if (base.isEmpty() || damage().isPresent()) {
       return true;
     }
-    Point from = base.get().snapshot().point();
+    RestorePoint from = base.get().snapshot().point();
     Schedule.Size log = new Schedule.Size(0, 0);
     boolean hasCommands = false;
     for (Tail tail : recent) {

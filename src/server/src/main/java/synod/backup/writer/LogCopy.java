@@ -26,7 +26,7 @@ final class LogCopy {
   /** After so many blocks the writer syncs, and sees to its other work. */
   private static final int BLOCKS_PER_PASS = 128;
 
-  private final Source source;
+  private final SourceReplica source;
   private final Destination destination;
   private final Path folder;
   private Optional<LogWriter> file = Optional.empty();
@@ -39,14 +39,14 @@ final class LogCopy {
   /** Whether the last pass has left slots waiting. Compression must not be the cause of a gap. */
   private boolean isBehind;
 
-  private LogCopy(Source source, Destination destination, Path folder) {
+  private LogCopy(SourceReplica source, Destination destination, Path folder) {
     this.source = source;
     this.destination = destination;
     this.folder = folder;
   }
 
   /** Whether the log of the replica has the slots after this one. */
-  static boolean canContinue(Source source, long slot) {
+  static boolean canContinue(SourceReplica source, long slot) {
     return slot >= source.journal().truncated();
   }
 
@@ -54,7 +54,8 @@ final class LogCopy {
    * Continues the log in the folder if the replica still has the next slot, and else begins at its
    * present state. Writes the last block again if it can: a power cut may have damaged that one.
    */
-  static LogCopy begin(Source source, Destination destination, Folder folder) throws IOException {
+  static LogCopy begin(SourceReplica source, Destination destination, Folder folder)
+      throws IOException {
     LogCopy copy = new LogCopy(source, destination, folder.path());
     Optional<Folder.Tail> end = folder.end().filter(tail -> canContinue(source, tail.slot()));
     if (end.isPresent()) {
@@ -83,7 +84,7 @@ final class LogCopy {
   }
 
   /** Whether the replica has had other slots than those that end in this block. */
-  static boolean contradicts(Source source, BlockHeader block) {
+  static boolean contradicts(SourceReplica source, BlockHeader block) {
     long slot = block.last().slot();
     long chain = block.chainAfter();
     Optional<StateSummary> own = source.machine().summary(slot);

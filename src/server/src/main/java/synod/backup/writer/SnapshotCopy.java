@@ -16,8 +16,8 @@ import java.util.concurrent.CompletionException;
 import synod.backup.BackupFiles;
 import synod.backup.Compression;
 import synod.backup.Permissions;
-import synod.backup.Point;
 import synod.backup.Receipt;
+import synod.backup.RestorePoint;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.storage.files.DurableFiles;
@@ -38,7 +38,7 @@ final class SnapshotCopy {
 
   private static final int SYNCS_PER_STEP = 8;
 
-  private final Source source;
+  private final SourceReplica source;
   private final Destination destination;
   private final Path folder;
   private final Path draft;
@@ -59,7 +59,7 @@ final class SnapshotCopy {
   }
 
   /** {@code whenMade} runs on another thread when the next step has something to do. */
-  SnapshotCopy(Source source, Destination destination, Path folder, Runnable whenMade) {
+  SnapshotCopy(SourceReplica source, Destination destination, Path folder, Runnable whenMade) {
     this.source = source;
     this.destination = destination;
     this.folder = folder;
@@ -147,7 +147,8 @@ final class SnapshotCopy {
     if (!checker.isComplete()) {
       throw new MalformedException("the snapshot in the data directory ends too early");
     }
-    Path name = BackupFiles.snapshot(folder, new Point(state.applied(), source.timeOf(state)));
+    Path name =
+        BackupFiles.snapshot(folder, new RestorePoint(state.applied(), source.timeOf(state)));
     Files.move(draft, name, StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.sync(folder);
     if (gzip.isPresent()) {

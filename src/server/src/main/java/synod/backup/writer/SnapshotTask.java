@@ -13,7 +13,7 @@ final class SnapshotTask {
 
   private static final long LONGEST_PAUSE_MS = TimeUnit.MINUTES.toMillis(10);
 
-  private final Source source;
+  private final SourceReplica source;
   private final Destination destination;
   private final Runnable wake;
   private Optional<SnapshotCopy> running = Optional.empty();
@@ -24,7 +24,7 @@ final class SnapshotTask {
   /** The size of the last snapshot that was made here. */
   private long lastBytes;
 
-  SnapshotTask(Source source, Destination destination, Runnable wake) {
+  SnapshotTask(SourceReplica source, Destination destination, Runnable wake) {
     this.source = source;
     this.destination = destination;
     this.wake = wake;

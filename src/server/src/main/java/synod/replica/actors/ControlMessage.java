@@ -6,15 +6,15 @@ import synod.gateway.ChangeOutcome;
 import synod.gateway.Riders;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.RoleInput;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 
 /** A message that only this replica sends to the actor of a role or of the gateway. */
-public sealed interface ControlMessage<M extends Message> extends Input<M> {
+public sealed interface ControlMessage<M extends Message> extends RoleInput<M> {
 
   /** All actors of the replica exist, so the role may start. */
   record Start<M extends Message>() implements ControlMessage<M> {}

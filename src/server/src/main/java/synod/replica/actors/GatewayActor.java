@@ -8,9 +8,9 @@ import java.util.Collections;
 import java.util.Iterator;
 import synod.gateway.Gateway;
 import synod.paxos.Envelope;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
+import synod.paxos.RoleInput;
 
 /**
  * The actor that hosts the gateway. It gathers client requests until a flush that it sends to
@@ -21,7 +21,7 @@ import synod.paxos.Outbox;
  * exception ends the process. However the actor stops, each pending request gets an outcome.
  */
 public final class GatewayActor {
-  private final ActorContext<Input<Message.ToGateway>> context;
+  private final ActorContext<RoleInput<Message.ToGateway>> context;
   private final Gateway gateway;
   private final AnswerBacklog backlog;
   private final Outbox outbox;
@@ -32,7 +32,7 @@ public final class GatewayActor {
   private Iterator<ControlMessage.ClientRequest> arrived = Collections.emptyIterator();
 
   private GatewayActor(
-      ActorContext<Input<Message.ToGateway>> context,
+      ActorContext<RoleInput<Message.ToGateway>> context,
       Gateway gateway,
       AnswerBacklog backlog,
       RoleContext shared) {
@@ -43,7 +43,7 @@ public final class GatewayActor {
     this.outbox = Outbox.speaking(shared.owner());
   }
 
-  public static Behavior<Input<Message.ToGateway>> hosting(
+  public static Behavior<RoleInput<Message.ToGateway>> hosting(
       Gateway gateway, AnswerBacklog backlog, RoleContext shared) {
     return Behaviors.setup(
         context -> {
@@ -63,7 +63,7 @@ public final class GatewayActor {
         });
   }
 
-  private void handle(Input<Message.ToGateway> input) {
+  private void handle(RoleInput<Message.ToGateway> input) {
     if (input instanceof ControlMessage.Requests requests) {
       arrived = requests.gathered().take().iterator();
       while (arrived.hasNext()) {

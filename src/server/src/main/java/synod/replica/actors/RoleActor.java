@@ -12,10 +12,10 @@ import synod.config.Settings;
 import synod.diagnostics.RoleName;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.Role;
+import synod.paxos.RoleInput;
 
 /**
  * The actor that hosts a role. It contains no protocol logic: it passes inputs to the role and
@@ -29,9 +29,9 @@ public final class RoleActor {
   private RoleActor() {}
 
   /** Restarts the role after an exception, within a limit, but never after one of the store. */
-  public static <M extends Message> Behavior<Input<M>> supervised(
+  public static <M extends Message> Behavior<RoleInput<M>> supervised(
       Host<M> host, Settings.Supervision limit) {
-    Behavior<Input<M>> stopsOnStoreFailure =
+    Behavior<RoleInput<M>> stopsOnStoreFailure =
         Behaviors.supervise(hosting(host))
             .onFailure(StoreException.class, SupervisorStrategy.stop());
     return Behaviors.supervise(stopsOnStoreFailure)
@@ -48,20 +48,20 @@ public final class RoleActor {
         : String.valueOf(cause);
   }
 
-  private static <M extends Message> Behavior<Input<M>> hosting(Host<M> host) {
+  private static <M extends Message> Behavior<RoleInput<M>> hosting(Host<M> host) {
     return Behaviors.setup(
         context -> host.hasStarted() ? running(host, context) : waiting(host, context));
   }
 
   /** Drops all messages until the other actors of the replica exist. */
-  private static <M extends Message> Behavior<Input<M>> waiting(
-      Host<M> host, ActorContext<Input<M>> context) {
+  private static <M extends Message> Behavior<RoleInput<M>> waiting(
+      Host<M> host, ActorContext<RoleInput<M>> context) {
     return Behaviors.receiveMessage(
         input -> input instanceof ControlMessage.Start ? running(host, context) : Behaviors.same());
   }
 
-  private static <M extends Message> Behavior<Input<M>> running(
-      Host<M> host, ActorContext<Input<M>> context) {
+  private static <M extends Message> Behavior<RoleInput<M>> running(
+      Host<M> host, ActorContext<RoleInput<M>> context) {
     Incarnation<M> incarnation = new Incarnation<>(host, context);
     incarnation.release();
     return Behaviors.receiveMessage(
@@ -78,19 +78,19 @@ public final class RoleActor {
   /** The role between two crashes. */
   private static final class Incarnation<M extends Message> {
     private final Host<M> host;
-    private final ActorContext<Input<M>> context;
+    private final ActorContext<RoleInput<M>> context;
     private final Outbox outbox;
     private final Role<M> role;
     private boolean flushing;
 
-    Incarnation(Host<M> host, ActorContext<Input<M>> context) {
+    Incarnation(Host<M> host, ActorContext<RoleInput<M>> context) {
       this.host = host;
       this.context = context;
       this.outbox = host.newOutbox();
       this.role = host.start(outbox);
     }
 
-    void handle(Input<M> input) {
+    void handle(RoleInput<M> input) {
       try {
         dispatch(input);
       } catch (Exception e) {
@@ -99,7 +99,7 @@ public final class RoleActor {
       }
     }
 
-    private void dispatch(Input<M> input) {
+    private void dispatch(RoleInput<M> input) {
       if (input instanceof Envelope<M> envelope) {
         if (!host.shared.filters().ignores().test(envelope)) {
           host.trace().receivedByAkka(envelope);

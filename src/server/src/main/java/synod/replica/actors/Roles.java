@@ -3,19 +3,19 @@ package synod.replica.actors;
 import akka.actor.typed.ActorRef;
 import synod.diagnostics.RoleName;
 import synod.paxos.Envelope;
-import synod.paxos.Input;
 import synod.paxos.Message;
+import synod.paxos.RoleInput;
 
 /** The actors of one replica. */
 public record Roles(
-    ActorRef<Input<Message.ToProposer>> proposer,
-    ActorRef<Input<Message.ToAcceptor>> acceptor,
-    ActorRef<Input<Message.ToLearner>> learner,
-    ActorRef<Input<Message.ToElector>> elector,
-    ActorRef<Input<Message.ToGateway>> gateway) {
+    ActorRef<RoleInput<Message.ToProposer>> proposer,
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor,
+    ActorRef<RoleInput<Message.ToLearner>> learner,
+    ActorRef<RoleInput<Message.ToElector>> elector,
+    ActorRef<RoleInput<Message.ToGateway>> gateway) {
 
   /** Delivers an envelope, traced or not, to the role that its message is for. */
-  public void deliver(Input<?> input) {
+  public void deliver(RoleInput<?> input) {
     Message message = message(input);
     if (message instanceof Message.ToAcceptor) {
       acceptor.tell(typed(input));
@@ -30,7 +30,7 @@ public record Roles(
     }
   }
 
-  private static Message message(Input<?> input) {
+  private static Message message(RoleInput<?> input) {
     return input instanceof ControlMessage.Traced<?> traced
         ? traced.envelope().message()
         : ((Envelope<?>) input).message();
@@ -38,8 +38,8 @@ public record Roles(
 
   /** Safe because the caller has checked the type of the message. */
   @SuppressWarnings("unchecked")
-  private static <M extends Message> Input<M> typed(Input<?> input) {
-    return (Input<M>) input;
+  private static <M extends Message> RoleInput<M> typed(RoleInput<?> input) {
+    return (RoleInput<M>) input;
   }
 
   /** Safe because the caller has checked the type of the message. */
@@ -84,7 +84,7 @@ public record Roles(
     }
   }
 
-  public ActorRef<? extends Input<?>> of(RoleName role) {
+  public ActorRef<? extends RoleInput<?>> of(RoleName role) {
     return switch (role) {
       case PROPOSER -> proposer;
       case ACCEPTOR -> acceptor;

@@ -14,9 +14,9 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.Subscription;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.RoleInput;
 import synod.replica.remote.AkkaCluster;
 
 /**
@@ -73,7 +73,7 @@ public final class TraceRecorder {
   // ---------------------------------------------------------------- sent
 
   /** Records a message between roles of this replica, and returns the input to deliver. */
-  public Input<?> sentLocally(Envelope<?> envelope) {
+  public RoleInput<?> sentLocally(Envelope<?> envelope) {
     if (!isOn()) {
       return envelope;
     }
@@ -114,7 +114,7 @@ public final class TraceRecorder {
   // ---------------------------------------------------------------- received
 
   /** Returns the input to deliver for a message that has arrived on a TCP connection. */
-  public Input<?> arrived(Envelope<?> envelope, long connection, long position) {
+  public RoleInput<?> arrived(Envelope<?> envelope, long connection, long position) {
     return isOn() ? traced(onConnection(envelope, connection, position), envelope) : envelope;
   }
 
@@ -148,7 +148,7 @@ public final class TraceRecorder {
 
   // ---------------------------------------------------------------- identity
 
-  private <M extends Message> Input<M> traced(String id, Envelope<M> envelope) {
+  private <M extends Message> RoleInput<M> traced(String id, Envelope<M> envelope) {
     return new ControlMessage.Traced<>(id, envelope, this);
   }
 

@@ -30,7 +30,7 @@ public final class AuditLog implements AutoCloseable {
   private static final Reply WATCH_FAILED = Reply.error("a watched key has changed");
 
   private final CommandTable commands;
-  private final Quota quota = new Quota(AuditLog::write);
+  private final LineQuota quota = new LineQuota(AuditLog::write);
 
   /** A queued act, and the place of its reply among those of {@code EXEC}. */
   private record Queued(int index, Request request, int database) {}
@@ -134,7 +134,7 @@ public final class AuditLog implements AutoCloseable {
     }
   }
 
-  private static void write(Quota.Omitted omitted) {
+  private static void write(LineQuota.Omitted omitted) {
     withFields(omitted.last())
         .addKeyValue("count", omitted.count())
         .log("{} more acts like this last one: {}", omitted.count(), omitted.last().line());

@@ -17,7 +17,7 @@ import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.StoreEvents;
-import synod.server.call.Worker;
+import synod.server.call.WorkerThread;
 
 /**
  * Checks the passwords of clients that log in.
@@ -39,7 +39,7 @@ public final class Logins implements AutoCloseable {
   private final FailedLogins failures = new FailedLogins();
 
   /** Passwords are checked one after the other. Each connection has one at most that waits. */
-  private final Worker worker = new Worker("passwords");
+  private final WorkerThread worker = new WorkerThread("passwords");
 
   /** The attempts whose check has not ended. */
   private final Map<Guess, List<Attempt>> waiting = new HashMap<>();

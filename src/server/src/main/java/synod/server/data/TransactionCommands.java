@@ -11,8 +11,8 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
@@ -80,7 +80,7 @@ public final class TransactionCommands {
                     Keys.ALL,
                     "EXEC answers nil and does nothing if one of these keys has changed by then")
                 .with(Trait.NOT_QUEUED)
-                .accesses(Access.TELLS_NO_VALUE)
+                .accesses(KeyAccess.TELLS_NO_VALUE)
                 .in(Category.FAST, Category.TRANSACTION),
             this::watch),
         CommandSpec.exclusive("unwatch", 1, "Forgets all watched keys", call -> unwatch(call))

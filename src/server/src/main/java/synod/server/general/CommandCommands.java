@@ -12,8 +12,8 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Glob;
 import synod.commands.Reply;
-import synod.commands.usage.Access;
 import synod.commands.usage.Category;
+import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
@@ -104,11 +104,11 @@ public final class CommandCommands {
     Usage usage = usageWithKeys(arguments.all());
     List<Reply> found = new ArrayList<>();
     for (Bytes key : usage.keys().of(arguments)) {
-      Set<Access> access = usage.rights().keys().at(found.size(), arguments);
+      Set<KeyAccess> access = usage.rights().keys().at(found.size(), arguments);
       List<Reply> flags = new ArrayList<>();
-      flags.add(new Reply.Simple(access.contains(Access.WRITE) ? "RW" : "RO"));
+      flags.add(new Reply.Simple(access.contains(KeyAccess.WRITE) ? "RW" : "RO"));
       access.forEach(
-          each -> flags.add(new Reply.Simple(each == Access.READ ? "access" : "update")));
+          each -> flags.add(new Reply.Simple(each == KeyAccess.READ ? "access" : "update")));
       found.add(Reply.array(new Reply.Bulk(key), new Reply.Members(flags)));
     }
     call.answer(new Reply.Array(found));

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import synod.server.call.Worker;
+import synod.server.call.WorkerThread;
 import synod.transport.EventLoopThread;
 
 /**
@@ -34,7 +34,7 @@ public final class MetricsFile implements AutoCloseable {
   private static final int MAX_FAREWELL_MS = 500;
 
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(Worker.daemons("metrics"));
+      Executors.newSingleThreadScheduledExecutor(WorkerThread.daemons("metrics"));
   private final Path file;
   private final Path draft;
   private final Metrics metrics;

@@ -15,7 +15,7 @@ import synod.config.LiveSettings;
 import synod.config.LiveSettings.Memory;
 import synod.config.SettingsFile;
 import synod.server.call.ServerSettings;
-import synod.server.call.Worker;
+import synod.server.call.WorkerThread;
 import synod.transport.EventLoopThread;
 
 /** The present values of the settings that can change, and the only way to change them. */
@@ -29,7 +29,7 @@ public final class RunningSettings {
   private final List<Consumer<LiveSettings>> followers = new ArrayList<>();
 
   /** One thread reads the file, so the last reading wins. */
-  private final Worker reader = new Worker("settings");
+  private final WorkerThread reader = new WorkerThread("settings");
 
   private LiveSettings now;
   private LiveSettings ofFile;

@@ -30,7 +30,7 @@ import synod.store.tables.StateSummary;
 /** A history of slots 1 to 9, one a second, with snapshots at slots 2 and 6. */
 final class PastRestoreTest {
   private static final BackupRestore.Known LATER = at(START.plusSeconds(300));
-  private static final Target NEWEST = new Target.Newest();
+  private static final RestoreTarget NEWEST = new RestoreTarget.Newest();
   private static final int IN_HEADER = 20;
   private static final int IN_BODY = -1;
 
@@ -50,27 +50,27 @@ final class PastRestoreTest {
     }
   }
 
-  private static Target slot(long slot) {
-    return new Target.Slot(slot);
+  private static RestoreTarget slot(long slot) {
+    return new RestoreTarget.Slot(slot);
   }
 
-  private static Target after(long ms) {
-    return new Target.Time(new Times.Typed(START.plusMillis(ms), Optional.empty()));
+  private static RestoreTarget after(long ms) {
+    return new RestoreTarget.Time(new Times.Typed(START.plusMillis(ms), Optional.empty()));
   }
 
   private static BackupRestore.Known at(Instant now) {
     return new BackupRestore.Known(now.toEpochMilli(), OptionalLong.empty(), 0);
   }
 
-  private PastRestore restore(Path from, Target target) {
+  private PastRestore restore(Path from, RestoreTarget target) {
     return new PastRestore(Catalog.of(from, new Times(ZoneOffset.UTC)), target, notes::add);
   }
 
-  private StateSummary state(Target target) {
+  private StateSummary state(RestoreTarget target) {
     return restore(directory, target).restoration().state();
   }
 
-  private NotRestorable assertRefused(Target target, Reason reason, Long... offered) {
+  private NotRestorable assertRefused(RestoreTarget target, Reason reason, Long... offered) {
     NotRestorable refusal = assertThrows(NotRestorable.class, () -> state(target));
     assertEquals(reason, refusal.reason(), refusal::getMessage);
     assertEquals(
@@ -200,7 +200,7 @@ final class PastRestoreTest {
       other.name(name);
     }
 
-    for (Target target : List.of(NEWEST, after(11_000), slot(11), slot(5), slot(99))) {
+    for (RestoreTarget target : List.of(NEWEST, after(11_000), slot(11), slot(5), slot(99))) {
       String refusal = assertRefused(target, Reason.SEVERAL_HISTORIES, 9L, 12L).getMessage();
       assertTrue(name.isEmpty() || refusal.endsWith(", cluster " + name), refusal);
     }
@@ -275,7 +275,7 @@ final class PastRestoreTest {
   }
 
   /** Restores, and lets the new store write a snapshot and a slot. Returns that slot. */
-  private long restoreAndGoOn(Target target, Instant at) throws IOException {
+  private long restoreAndGoOn(RestoreTarget target, Instant at) throws IOException {
     PastRestore past = restore(directory, target);
     WrittenHistory next =
         WrittenHistory.restored(past.state(), past.clusterId(OptionalLong.empty(), at(at)), at);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import synod.backup.replay.Options.WrongUse;
+import synod.backup.replay.ReplayOptions.WrongUse;
 
 /** Times as people type them. */
 final class TimesTest {
@@ -73,7 +73,8 @@ final class TimesTest {
 
   @Test
   void joinsATimeThatTheShellHasSplitButLeavesTheReplica() throws WrongUse {
-    Options options = new Options(List.of("dir", "--until", "2026-03-01", "14:05", "UTC", "2"));
+    ReplayOptions options =
+        new ReplayOptions(List.of("dir", "--until", "2026-03-01", "14:05", "UTC", "2"));
 
     Times.Typed time = options.time("--until", berlin).orElseThrow();
 
@@ -91,12 +92,12 @@ final class TimesTest {
         "--untill 5"
       })
   void refusesWrongOptions(String line) {
-    Options options = new Options(List.of(line.split(" ", -1)));
+    ReplayOptions options = new ReplayOptions(List.of(line.split(" ", -1)));
 
     assertThrows(
         WrongUse.class,
         () -> {
-          Target.of(options, berlin);
+          RestoreTarget.of(options, berlin);
           options.rest("");
         });
   }

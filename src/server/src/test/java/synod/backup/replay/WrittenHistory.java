@@ -16,8 +16,8 @@ import synod.backup.BackupFiles;
 import synod.backup.ChosenSlot;
 import synod.backup.LogBlock;
 import synod.backup.LogWriter;
-import synod.backup.Point;
 import synod.backup.Receipt;
+import synod.backup.RestorePoint;
 import synod.base.Bytes;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
@@ -131,7 +131,7 @@ public final class WrittenHistory {
 
   /** Writes a snapshot of the present state, and returns its file. */
   public Path snapshot() throws IOException {
-    Path file = BackupFiles.snapshot(folder, new Point(machine.applied(), now));
+    Path file = BackupFiles.snapshot(folder, new RestorePoint(machine.applied(), now));
     try (SnapshotWriter writer = new SnapshotWriter(tables);
         OutputStream out = Files.newOutputStream(file)) {
       for (Optional<Bytes> next = writer.next(); next.isPresent(); next = writer.next()) {

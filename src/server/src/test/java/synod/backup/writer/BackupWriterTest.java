@@ -32,10 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.backup.BackupDirectory;
 import synod.backup.BackupFiles;
-import synod.backup.History;
+import synod.backup.BackupHistory;
 import synod.backup.LogFile;
-import synod.backup.Point;
 import synod.backup.Range;
+import synod.backup.RestorePoint;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
 import synod.backup.Verification;
@@ -57,8 +57,8 @@ import synod.store.Transfers;
 class BackupWriterTest {
   private static final Duration LONG = Duration.ofDays(1);
 
-  private final List<Machine> machines = new ArrayList<>();
-  private final Map<Machine, BackupWriter> running = new LinkedHashMap<>();
+  private final List<BackedUpReplica> machines = new ArrayList<>();
+  private final Map<BackedUpReplica, BackupWriter> running = new LinkedHashMap<>();
   private Schedule schedule = schedule(LONG, LONG);
   private Path temporary;
   private Path shared;
@@ -75,21 +75,21 @@ class BackupWriterTest {
   @AfterEach
   void close() {
     running.values().forEach(BackupWriter::finish);
-    machines.forEach(Machine::close);
+    machines.forEach(BackedUpReplica::close);
   }
 
   private static Schedule schedule(Duration interval, Duration keep) {
     return new Schedule(interval, keep, OptionalLong.empty());
   }
 
-  private Machine start(int replica, Path directory) {
-    Machine machine = new Machine(replica, temporary.resolve("data" + started++));
+  private BackedUpReplica start(int replica, Path directory) {
+    BackedUpReplica machine = new BackedUpReplica(replica, temporary.resolve("data" + started++));
     machines.add(machine);
     restart(machine, directory);
     return machine;
   }
 
-  private void restart(Machine machine, Path directory) {
+  private void restart(BackedUpReplica machine, Path directory) {
     running.put(machine, new BackupWriter(directory, schedule, machine, () -> {}));
   }
 
@@ -114,8 +114,9 @@ class BackupWriterTest {
   /** The time of the log is far from the time of day. */
   private void second(Bytes commands, boolean clocksAgree) {
     now += 1_000;
-    long timeOfDay = clocksAgree ? Machine.BEGINNING.toEpochMilli() + now : TimeOfDay.UNKNOWN;
-    for (Machine machine : machines) {
+    long timeOfDay =
+        clocksAgree ? BackedUpReplica.BEGINNING.toEpochMilli() + now : TimeOfDay.UNKNOWN;
+    for (BackedUpReplica machine : machines) {
       machine.elapsed = now;
       machine.apply(new Batch(level, now + 77, timeOfDay, commands));
     }
@@ -126,14 +127,14 @@ class BackupWriterTest {
         });
   }
 
-  private static History history(Path directory) {
-    List<History> all = BackupDirectory.histories(directory);
+  private static BackupHistory history(Path directory) {
+    List<BackupHistory> all = BackupDirectory.histories(directory);
     assertEquals(1, all.size());
     return all.get(0);
   }
 
   private static List<String> ranges(Path directory) {
-    History history = history(directory);
+    BackupHistory history = history(directory);
     assertEquals(List.of(), history.verify().damage());
     assertEquals(history.ranges(), history.verify().ranges());
     return history.ranges().stream().map(r -> r.first().slot() + "-" + r.last().slot()).toList();
@@ -147,13 +148,13 @@ class BackupWriterTest {
     return history(shared).snapshots().stream().map(one -> one.point().slot()).toList();
   }
 
-  private String problem(Machine machine) {
+  private String problem(BackedUpReplica machine) {
     return running.get(machine).problem().orElse("");
   }
 
   /** Each snapshot of the last range, with the log after it, gives the state of the replica. */
-  private static void assertRestores(Machine machine, Path directory) {
-    History history = history(directory);
+  private static void assertRestores(BackedUpReplica machine, Path directory) {
+    BackupHistory history = history(directory);
     Range last = history.ranges().get(history.ranges().size() - 1);
     for (StoredSnapshot snapshot : history.snapshots()) {
       if (snapshot.point().slot() >= last.first().slot()) {
@@ -169,15 +170,15 @@ class BackupWriterTest {
     }
   }
 
-  private static Point at(long second) {
-    return new Point(second, Machine.BEGINNING.plusSeconds(second));
+  private static RestorePoint at(long second) {
+    return new RestorePoint(second, BackedUpReplica.BEGINNING.plusSeconds(second));
   }
 
   // ---------------------------------------------------------------- several replicas
 
   @Test
   void aSharedDirectoryHasOneWriterAndAllReplicasKnowItsNewestPoint() throws IOException {
-    Machine first = start(1, shared);
+    BackedUpReplica first = start(1, shared);
     start(2, shared);
     start(3, shared);
 
@@ -195,8 +196,8 @@ class BackupWriterTest {
 
   @Test
   void anotherReplicaContinuesAfterTheTornBlockOfADeadWriter() throws IOException {
-    Machine first = start(1, shared);
-    Machine second = start(2, shared);
+    BackedUpReplica first = start(1, shared);
+    BackedUpReplica second = start(2, shared);
     write(5);
     running.remove(first);
     cut(files().logs().get(0).path(), 3);
@@ -216,7 +217,7 @@ class BackupWriterTest {
 
   @Test
   void aWriterThatWasPausedLeavesTheDirectoryToItsSuccessor() throws IOException {
-    Machine first = start(1, shared);
+    BackedUpReplica first = start(1, shared);
     start(2, shared);
     write(3);
     BackupWriter paused = running.remove(first);
@@ -235,8 +236,8 @@ class BackupWriterTest {
   @Test
   void separateMachinesEachGetACopyAndTheCopiesCanBeMerged() throws IOException {
     Path other = Files.createDirectory(temporary.resolve("other"));
-    Machine first = start(1, shared);
-    Machine second = start(2, other);
+    BackedUpReplica first = start(1, shared);
+    BackedUpReplica second = start(2, other);
     write(6);
     running.remove(first);
     write(3);
@@ -262,8 +263,8 @@ class BackupWriterTest {
 
   @Test
   void aReplicaThatLacksTheNextSlotWaitsForOneThatHasIt() {
-    Machine first = start(1, shared);
-    Machine second = start(2, shared);
+    BackedUpReplica first = start(1, shared);
+    BackedUpReplica second = start(2, shared);
     start(3, shared);
     write(3);
     running.remove(first);
@@ -277,7 +278,7 @@ class BackupWriterTest {
 
   @Test
   void aStopWritesTheLastSlotsAndARestartContinuesThem() {
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(3);
     BackupWriter writer = running.remove(machine);
     write(2);
@@ -293,7 +294,7 @@ class BackupWriterTest {
 
   @Test
   void aDivergedReplicaWritesNothing() {
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(3);
 
     machine.isDiverged = true;
@@ -319,7 +320,7 @@ class BackupWriterTest {
     assertEquals(before, all(old));
     assertEquals(
         List.of(0xc1L, 0xa2L),
-        BackupDirectory.histories(shared).stream().map(History::clusterId).toList());
+        BackupDirectory.histories(shared).stream().map(BackupHistory::clusterId).toList());
   }
 
   @Test
@@ -329,7 +330,7 @@ class BackupWriterTest {
     stopAll();
     now += 100_000;
 
-    Machine copy = start(1, shared);
+    BackedUpReplica copy = start(1, shared);
     write(1);
     String behind = problem(copy);
     write(20);
@@ -349,7 +350,7 @@ class BackupWriterTest {
   @Test
   void aMissingDirectoryIsNotMadeAndIsUsedOnceItExists() throws IOException {
     Files.delete(shared);
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(3);
     assertEquals("it does not exist: mount its disk, or make the directory", problem(machine));
     assertFalse(Files.exists(shared));
@@ -363,7 +364,7 @@ class BackupWriterTest {
 
   @Test
   void aDirectoryWithinTheDataDirectoryIsRefused() throws IOException {
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     restart(machine, Files.createDirectory(machine.data().resolve("backups")));
 
     write(1);
@@ -373,7 +374,7 @@ class BackupWriterTest {
 
   @Test
   void theLogContinuesWhenThereIsRoomAgain() {
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(3);
     machine.spareBytes = 0;
     write(10);
@@ -391,7 +392,7 @@ class BackupWriterTest {
 
   @Test
   void aNewSnapshotFollowsAGap() {
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(3);
     machine.spareBytes = 0;
     write(3);
@@ -408,7 +409,7 @@ class BackupWriterTest {
   @Test
   void theLogGoesOnWhileASnapshotDoesNotFit() throws IOException {
     schedule = schedule(Duration.ofSeconds(10), LONG);
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(9);
     machine.spareBytes = 200;
 
@@ -425,7 +426,7 @@ class BackupWriterTest {
 
   @Test
   void filesThatAreDeletedUnderTheWriterAreReplaced() throws IOException {
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(4);
 
     Files.delete(files().logs().get(0).path());
@@ -443,7 +444,7 @@ class BackupWriterTest {
   @Timeout(120)
   void aHangingDirectoryIsReportedAndDoesNotPreventAStop() throws Exception {
     Tools.need("mkfifo", "coreutils");
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(3);
     running.remove(machine).finish();
     Path pipe = history(shared).path().resolve("log-0000000000000004-pipe");
@@ -466,7 +467,7 @@ class BackupWriterTest {
   @Test
   void keepsExactlyWhatRestoresTheGivenPast() throws IOException {
     schedule = schedule(Duration.ofSeconds(5), Duration.ofSeconds(8));
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(2);
     Path foreign = Files.writeString(history(shared).path().resolve("notes.txt"), "mine");
     Files.writeString(BackupFiles.draft(history(shared).path(), "1-dead"), "half");
@@ -495,7 +496,7 @@ class BackupWriterTest {
   @Test
   void theLastPointStaysHoweverOldItIs() {
     schedule = schedule(Duration.ofSeconds(3), Duration.ofSeconds(3));
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(6);
 
     machine.spareBytes = 0;
@@ -536,7 +537,7 @@ class BackupWriterTest {
 
   @Test
   void aGapAndAStrayBatchHaveTheTimeOfTheSlotBeforeThem() {
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(2);
     Run other = new Run(new Ballot(7, new ReplicaId(2)), false);
     machine.apply(new Batch(Level.NEWEST, 0, TimeOfDay.UNKNOWN, Run.NONE, Bytes.EMPTY));
@@ -583,7 +584,7 @@ class BackupWriterTest {
   void compressionAndReceiptsBeginWhenVersion020CanNoLongerReturn() throws IOException {
     schedule = schedule(Duration.ofSeconds(4), LONG);
     level = 8;
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(1);
     put("a", new byte[100_000]);
     write(1);
@@ -621,7 +622,7 @@ class BackupWriterTest {
     other.snapshot();
     List<Path> ofOther = all(other.folder());
     schedule = new Schedule(LONG, LONG, OptionalLong.of(30_000));
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     Path folder = BackupFiles.history(shared, machine.clusterId);
     putRandom(3, 2);
 
@@ -641,7 +642,7 @@ class BackupWriterTest {
   @Test
   void aLimitThatIsTooSmallIsReportedAndThePresentStaysRestorable() {
     schedule = new Schedule(LONG, LONG, OptionalLong.of(5_000));
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
 
     putRandom(20, 10);
 
@@ -666,7 +667,7 @@ class BackupWriterTest {
   }
 
   /** The newest point that a reader of all files finds. */
-  private Optional<Point> trulyRestorable() {
+  private Optional<RestorePoint> trulyRestorable() {
     return BackupDirectory.all(shared).get(0).verify().ranges().stream()
         .map(Range::last)
         .reduce((earlier, later) -> later);
@@ -680,8 +681,8 @@ class BackupWriterTest {
   void replicasReportOnlyWhatCanBeRestoredAndThenMendTheBackups(String kind, String how, int of)
       throws IOException {
     level = of;
-    Machine first = start(1, shared);
-    Machine second = start(2, shared);
+    BackedUpReplica first = start(1, shared);
+    BackedUpReplica second = start(2, shared);
     write(6);
     BackupWriter watcher = running.get(second);
     assertEquals(Optional.of(at(6)), watcher.restorable());
@@ -705,7 +706,7 @@ class BackupWriterTest {
   @Test
   void aLogThatWasCutIsNoticedAlsoIfItHasGrownAgain() throws IOException {
     start(1, shared);
-    Machine second = start(2, shared);
+    BackedUpReplica second = start(2, shared);
     write(6);
     Path log = files().logs().get(0).path();
     byte[] whole = Files.readAllBytes(log);
@@ -732,7 +733,7 @@ class BackupWriterTest {
   @Test
   void aDamagedSnapshotDoesNotReplaceAWholeOne() throws IOException {
     schedule = schedule(Duration.ofSeconds(5), Duration.ofSeconds(3));
-    Machine machine = start(1, shared);
+    BackedUpReplica machine = start(1, shared);
     write(7);
     assertEquals(List.of(1L, 6L), snapshots());
     harm("emptied", files().snapshots().get(1).file());

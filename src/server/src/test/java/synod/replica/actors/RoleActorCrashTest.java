@@ -15,10 +15,10 @@ import synod.diagnostics.RoleName;
 import synod.fixtures.Clocks;
 import synod.fixtures.Samples;
 import synod.paxos.Envelope;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.Role;
+import synod.paxos.RoleInput;
 import synod.paxos.acceptor.admission.AdmittedAcceptor;
 import synod.paxos.learner.Learner;
 import synod.paxos.learner.catchup.CatchUpLearner;
@@ -89,7 +89,7 @@ class RoleActorCrashTest extends RoleActorFixture {
       List<Message> handled = new ArrayList<>();
       AtomicBoolean crashed = new AtomicBoolean();
       Role<M> fragile = new FragileRole<>(role, type, handled, crashed);
-      ActorRef<Input<M>> actor = spawn(name, messages, () -> fragile);
+      ActorRef<RoleInput<M>> actor = spawn(name, messages, () -> fragile);
       M message = messages.cast(Samples.of(type));
 
       actor.tell(new Envelope<>(TWO, ONE, message));

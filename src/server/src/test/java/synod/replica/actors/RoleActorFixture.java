@@ -21,12 +21,12 @@ import synod.memory.MemoryState;
 import synod.paxos.Ballot;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.paxos.RoleInput;
 import synod.paxos.acceptor.admission.AdmittedAcceptor;
 import synod.paxos.proposer.ProposerSettings;
 import synod.replica.remote.AkkaCluster;
@@ -111,15 +111,15 @@ abstract class RoleActorFixture {
     events.getRef().tell(event);
   }
 
-  <M extends Message> ActorRef<Input<M>> spawn(
+  <M extends Message> ActorRef<RoleInput<M>> spawn(
       RoleName name, Class<M> messages, Supplier<Role<M>> role) {
     RoleActor.Host<M> host = new RoleActor.Host<>(name, messages, role, context());
-    ActorRef<Input<M>> actor = kit.spawn(RoleActor.supervised(host, LIMIT), name.toString());
+    ActorRef<RoleInput<M>> actor = kit.spawn(RoleActor.supervised(host, LIMIT), name.toString());
     actor.tell(new ControlMessage.Start<>());
     return actor;
   }
 
-  ActorRef<Input<Message.ToAcceptor>> acceptor() {
+  ActorRef<RoleInput<Message.ToAcceptor>> acceptor() {
     return spawn(
         RoleName.ACCEPTOR,
         Message.ToAcceptor.class,

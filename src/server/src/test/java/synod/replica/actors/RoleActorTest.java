@@ -21,10 +21,10 @@ import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.Role;
+import synod.paxos.RoleInput;
 import synod.paxos.acceptor.admission.AdmittedAcceptor;
 import synod.paxos.learner.Learner;
 import synod.paxos.learner.catchup.CatchUpLearner;
@@ -34,7 +34,7 @@ import synod.paxos.proposer.Proposer;
 class RoleActorTest extends RoleActorFixture {
   @Test
   void reportsASyncBeforeItSendsTheAnswer() {
-    ActorRef<Input<Message.ToAcceptor>> acceptor = acceptor();
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor = acceptor();
 
     acceptor.tell(fromTwo(new Message.Prepare(B5, 1)));
 
@@ -49,7 +49,7 @@ class RoleActorTest extends RoleActorFixture {
 
   @Test
   void theAcceptorKeepsItsPromiseAndWhatItAccepted() {
-    ActorRef<Input<Message.ToAcceptor>> acceptor = acceptor();
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor = acceptor();
     Batch batch = new Batch(1, Bytes.utf8("x"));
     acceptor.tell(fromTwo(new Message.Prepare(B5, 1)));
     acceptor.tell(fromTwo(new Message.Accept(B5, 1, batch, 0)));
@@ -70,7 +70,7 @@ class RoleActorTest extends RoleActorFixture {
   @Test
   void theAcceptorSendsNoAnswerForAWriteThatACrashPreventedFromSyncing() {
     CountDownLatch gathered = new CountDownLatch(1);
-    ActorRef<Input<Message.ToAcceptor>> acceptor =
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor =
         spawn(RoleName.ACCEPTOR, Message.ToAcceptor.class, () -> slowAcceptor(gathered));
     next(acceptor);
     int before = journal.syncs();
@@ -120,7 +120,7 @@ class RoleActorTest extends RoleActorFixture {
   }
 
   /** Waits until the actor has taken all that was sent to it so far. */
-  private void next(ActorRef<Input<Message.ToAcceptor>> acceptor) {
+  private void next(ActorRef<RoleInput<Message.ToAcceptor>> acceptor) {
     acceptor.tell(fromTwo(new Message.Confirm(new Ballot(1, TWO), 99)));
     next(Message.Confirmed.class);
   }
@@ -128,7 +128,7 @@ class RoleActorTest extends RoleActorFixture {
   @Test
   void aProposerNeverUsesABallotTwice() {
     Set<Ballot> used = new TreeSet<>();
-    ActorRef<Input<Message.ToProposer>> proposer = proposer();
+    ActorRef<RoleInput<Message.ToProposer>> proposer = proposer();
 
     for (int restarts = 0; restarts <= LIMIT.restarts(); restarts++) {
       proposer.tell(new Envelope<>(ONE, ONE, new Message.Lead(0, 0)));
@@ -143,7 +143,7 @@ class RoleActorTest extends RoleActorFixture {
     }
   }
 
-  private ActorRef<Input<Message.ToProposer>> proposer() {
+  private ActorRef<RoleInput<Message.ToProposer>> proposer() {
     return spawn(
         RoleName.PROPOSER,
         Message.ToProposer.class,
@@ -152,7 +152,7 @@ class RoleActorTest extends RoleActorFixture {
 
   @Test
   void theLearnerContinuesAtItsAppliedSlot() {
-    ActorRef<Input<Message.ToLearner>> learner = learner();
+    ActorRef<RoleInput<Message.ToLearner>> learner = learner();
     journal.accept(new Acceptance(1, B5, Batch.noOp(1)));
     journal.accept(new Acceptance(2, B5, Batch.noOp(2)));
     learner.tell(fromTwo(new Message.Journaled(B5, 1, Batch.noOp(1), 0)));
@@ -166,7 +166,7 @@ class RoleActorTest extends RoleActorFixture {
     assertEquals(2, next(Message.Applied.class).slot());
   }
 
-  private ActorRef<Input<Message.ToLearner>> learner() {
+  private ActorRef<RoleInput<Message.ToLearner>> learner() {
     Learner.Settings settings =
         new Learner.Settings(REPLICAS, QUORUMS, 8, 500, Learner.Settings.Retain.ALL);
     return spawn(
@@ -175,7 +175,7 @@ class RoleActorTest extends RoleActorFixture {
         () -> new CatchUpLearner(journal, machine, Clocks.standing(), settings));
   }
 
-  private ActorRef<Input<Message.ToElector>> elector() {
+  private ActorRef<RoleInput<Message.ToElector>> elector() {
     return spawn(RoleName.ELECTOR, Message.ToElector.class, () -> newElector());
   }
 
@@ -183,7 +183,7 @@ class RoleActorTest extends RoleActorFixture {
 
   @Test
   void aStoreFailureStopsTheActorForGood() {
-    ActorRef<Input<Message.ToAcceptor>> acceptor = acceptor();
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor = acceptor();
     journal.poison();
 
     acceptor.tell(fromTwo(new Message.Accept(B5, 1, Batch.noOp(1), 0)));
@@ -197,7 +197,7 @@ class RoleActorTest extends RoleActorFixture {
 
   @Test
   void aRoleThatCrashesTooOftenStops() {
-    ActorRef<Input<Message.ToElector>> elector = elector();
+    ActorRef<RoleInput<Message.ToElector>> elector = elector();
 
     for (int i = 0; i <= LIMIT.restarts(); i++) {
       elector.tell(new ControlMessage.Crash<>("again"));
@@ -221,7 +221,7 @@ class RoleActorTest extends RoleActorFixture {
           @Override
           public void tick(long now, Outbox outbox) {}
         };
-    ActorRef<Input<Message.ToAcceptor>> acceptor =
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor =
         spawn(RoleName.ACCEPTOR, Message.ToAcceptor.class, () -> broken);
 
     acceptor.tell(fromTwo(new Message.Known(1)));
@@ -233,7 +233,7 @@ class RoleActorTest extends RoleActorFixture {
 
   @Test
   void oneSyncCoversAllWaitingMessages() {
-    ActorRef<Input<Message.ToAcceptor>> acceptor = acceptor();
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor = acceptor();
     next(acceptor);
     int before = journal.syncs();
     int accepts = 200;
@@ -253,7 +253,7 @@ class RoleActorTest extends RoleActorFixture {
 
   @Test
   void dropsMessagesForOtherReplicas() {
-    ActorRef<Input<Message.ToAcceptor>> acceptor = acceptor();
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor = acceptor();
     Envelope<Message.ToAcceptor> misdirected = new Envelope<>(TWO, TWO, new Message.Prepare(B5, 1));
 
     acceptor.tell(misdirected);
@@ -265,7 +265,7 @@ class RoleActorTest extends RoleActorFixture {
   /** An idle replica's elector looked at the time a while ago; its token must not skip anybody. */
   @Test
   void theTimeoutOfAHopStartsWhenTheTokenArrives() {
-    ActorRef<Input<Message.ToElector>> elector =
+    ActorRef<RoleInput<Message.ToElector>> elector =
         spawn(RoleName.ELECTOR, Message.ToElector.class, () -> newElector());
     elector.tell(fromTwo(new Message.Ping(6)));
     next(Message.Pong.class);
@@ -287,7 +287,7 @@ class RoleActorTest extends RoleActorFixture {
 
   @Test
   void passesTicksToTheRole() {
-    ActorRef<Input<Message.ToAcceptor>> acceptor = acceptor();
+    ActorRef<RoleInput<Message.ToAcceptor>> acceptor = acceptor();
     acceptor.tell(fromTwo(new Message.Prepare(B5, 1)));
     next(Message.Promise.class);
 

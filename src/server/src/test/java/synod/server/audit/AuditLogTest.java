@@ -149,13 +149,13 @@ class AuditLogTest extends ServerFixture {
 
   @Test
   void aFloodIsCountedAndHidesNoOtherAct() throws IOException {
-    String[] requests = ("FLUSHDB,".repeat(Quota.BURST + 7) + "FLUSHALL").split(",", -1);
+    String[] requests = ("FLUSHDB,".repeat(LineQuota.BURST + 7) + "FLUSHALL").split(",", -1);
 
     List<String> lines = linesOf(requests);
     server.close();
 
-    assertEquals(Quota.BURST + 1, lines.size());
-    assertEquals("FLUSHALL: done", lines.get(Quota.BURST));
+    assertEquals(LineQuota.BURST + 1, lines.size());
+    assertEquals("FLUSHALL: done", lines.get(LineQuota.BURST));
     assertEquals(
         List.of("7 more acts like this last one: " + DEFAULT + "FLUSHDB: done"), log.take());
   }

@@ -18,19 +18,21 @@ class QuotaTest {
           "");
 
   private final List<Long> counts = new ArrayList<>();
-  private final Quota quota = new Quota(omitted -> counts.add(omitted.count()));
+  private final LineQuota quota = new LineQuota(omitted -> counts.add(omitted.count()));
 
   private long admitted(int acts, int minute) {
-    quota.sweep(minute * Quota.PERIOD);
-    return IntStream.range(0, acts).filter(i -> quota.admits(ACT, minute * Quota.PERIOD)).count();
+    quota.sweep(minute * LineQuota.PERIOD);
+    return IntStream.range(0, acts)
+        .filter(i -> quota.admits(ACT, minute * LineQuota.PERIOD))
+        .count();
   }
 
   @Test
   void aFloodGetsOneLineAMinuteAndQuietMinutesGiveLinesBack() {
-    assertEquals(Quota.BURST, admitted(1000, 0));
+    assertEquals(LineQuota.BURST, admitted(1000, 0));
     assertEquals(0, admitted(1000, 1));
     assertEquals(0, admitted(0, 2));
-    assertEquals(List.of(1000L - Quota.BURST, 1000L), counts);
+    assertEquals(List.of(1000L - LineQuota.BURST, 1000L), counts);
 
     admitted(0, 3);
     assertEquals(2, admitted(1000, 4));

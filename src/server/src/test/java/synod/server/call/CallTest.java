@@ -26,7 +26,7 @@ final class CallTest {
   private static final Request PING = new Request(List.of(Bytes.utf8("ping")), 4, Optional.empty());
 
   private final EventLoopThread loop = EventLoopThread.start("loop");
-  private final Worker worker = new Worker("worker");
+  private final WorkerThread worker = new WorkerThread("worker");
   private final Call call = new Call(connection(), PING, Optional.empty());
 
   @AfterEach

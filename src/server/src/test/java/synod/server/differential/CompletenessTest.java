@@ -144,7 +144,7 @@ final class CompletenessTest extends ServerFixture {
     return names(server.ask("command", "list"));
   }
 
-  private static Set<String> names(Answer list) {
+  private static Set<String> names(WireReply list) {
     return list.items().stream()
         .map(name -> name.text().toLowerCase(Locale.ROOT))
         .collect(Collectors.toCollection(TreeSet::new));

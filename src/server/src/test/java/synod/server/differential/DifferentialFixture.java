@@ -72,7 +72,8 @@ abstract class DifferentialFixture extends ServerFixture {
   private List<List<String>> resets() {
     List<List<String>> all = new ArrayList<>();
     for (Family family : families) {
-      Template.Draw draw = new Template.Draw(new SplittableRandom(0), family.variables());
+      RequestTemplate.Draw draw =
+          new RequestTemplate.Draw(new SplittableRandom(0), family.variables());
       family.resets().forEach(reset -> all.add(draw.from(reset)));
     }
     return all;
@@ -108,8 +109,8 @@ abstract class DifferentialFixture extends ServerFixture {
         Request dryRun = request.asDryRunOf("u");
         theirs.send(dryRun.arguments());
         ours.send(dryRun.arguments());
-        Answer expected = theirs.read();
-        Answer actual = ours.read();
+        WireReply expected = theirs.read();
+        WireReply actual = ours.read();
         if (!servers.judge().accepts(dryRun, expected, actual)) {
           found.put(request.name(), "\n" + dryRun + ": " + expected + ", but " + actual);
         }

@@ -26,9 +26,9 @@ record Family(
     String name,
     List<String> only,
     List<Line> lines,
-    Map<String, Template> variables,
-    List<Template> resets,
-    Map<String, Comparison> comparisons) {
+    Map<String, RequestTemplate> variables,
+    List<RequestTemplate> resets,
+    Map<String, ReplyComparison> comparisons) {
   private static final Path DIRECTORY = Path.of("src/server/src/test/resources/differential");
   private static final String COMMON = "common";
 
@@ -49,9 +49,9 @@ record Family(
     FRESH
   }
 
-  record Line(Use use, Template template) {
+  record Line(Use use, RequestTemplate template) {
     List<Request> draw(SplittableRandom random, Family family) {
-      List<String> words = new Template.Draw(random, family.variables()).from(template);
+      List<String> words = new RequestTemplate.Draw(random, family.variables()).from(template);
       List<Request> requests = new ArrayList<>();
       int from = 0;
       for (int i = 0; i <= words.size(); i++) {
@@ -85,7 +85,7 @@ record Family(
     return all;
   }
 
-  private static Family read(String name, Map<String, Template> common) throws IOException {
+  private static Family read(String name, Map<String, RequestTemplate> common) throws IOException {
     Family family =
         new Family(
             name,
@@ -107,18 +107,21 @@ record Family(
     Matcher comparison = COMPARISON.matcher(text);
     Matcher line = LINE.matcher(text);
     if (variable.matches()) {
-      variables.put(variable.group(1), Template.parse(variable.group(2)));
+      variables.put(variable.group(1), RequestTemplate.parse(variable.group(2)));
     } else if (comparison.matches()) {
       for (String pattern : comparison.group(2).split(", ", -1)) {
-        comparisons.put(pattern, Comparison.valueOf(comparison.group(1).toUpperCase(Locale.ROOT)));
+        comparisons.put(
+            pattern, ReplyComparison.valueOf(comparison.group(1).toUpperCase(Locale.ROOT)));
       }
     } else if (line.matches() && "only".equals(line.group(1))) {
       only.add(line.group(2));
     } else if (line.matches() && "reset".equals(line.group(1))) {
-      resets.add(Template.parse(line.group(2)));
+      resets.add(RequestTemplate.parse(line.group(2)));
     } else {
       String use = line.group(1) == null ? "any" : line.group(1);
-      lines.add(new Line(Use.valueOf(use.toUpperCase(Locale.ROOT)), Template.parse(line.group(2))));
+      lines.add(
+          new Line(
+              Use.valueOf(use.toUpperCase(Locale.ROOT)), RequestTemplate.parse(line.group(2))));
     }
   }
 }

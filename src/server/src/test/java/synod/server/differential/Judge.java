@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** Decides whether two replies to a request count as the same. */
 final class Judge {
-  private final Map<String, Comparison> comparisons = new HashMap<>();
+  private final Map<String, ReplyComparison> comparisons = new HashMap<>();
   private final KnownDifferences known;
 
   /** {@code channel} is the part before the colon, such as {@code __keyevent@0__}. */
@@ -30,11 +30,11 @@ final class Judge {
     this.known = known;
   }
 
-  boolean accepts(Request request, Answer expected, Answer actual) {
+  boolean accepts(Request request, WireReply expected, WireReply actual) {
     if (expected.equals(actual)) {
       return true;
     }
-    Comparison comparison = comparison(request);
+    ReplyComparison comparison = comparison(request);
     return comparison.accepts(expected, actual)
         || known.excuses(request, expected, actual, comparison);
   }
@@ -47,11 +47,11 @@ final class Judge {
   }
 
   /** The longest pattern counts. */
-  private Comparison comparison(Request request) {
+  private ReplyComparison comparison(Request request) {
     return comparisons.keySet().stream()
         .filter(request::matches)
         .max(Comparator.comparing(String::length))
         .map(comparisons::get)
-        .orElse(Comparison.EXACT);
+        .orElse(ReplyComparison.EXACT);
   }
 }

@@ -74,7 +74,7 @@ final class KnownDifferences {
       return requests.isEmpty() || requests.stream().anyMatch(request::matches);
     }
 
-    boolean isNamedBy(Answer error) {
+    boolean isNamedBy(WireReply error) {
       return error.isError() && names.stream().anyMatch(error.text()::contains);
     }
   }
@@ -121,7 +121,8 @@ final class KnownDifferences {
   }
 
   /** Whether the page explains why two replies differ. */
-  boolean excuses(Request request, Answer expected, Answer actual, Comparison comparison) {
+  boolean excuses(
+      Request request, WireReply expected, WireReply actual, ReplyComparison comparison) {
     List<Row> concerned = rows.stream().filter(row -> row.concerns(request)).toList();
     List<String> fields = new ArrayList<>();
     for (Row row : concerned) {
@@ -157,34 +158,34 @@ final class KnownDifferences {
     return rows.stream().anyMatch(row -> row.kind() == Kind.EVENT && row.names().equals(events));
   }
 
-  private static Answer shortened(Answer reply) {
+  private static WireReply shortened(WireReply reply) {
     String text = reply.type() == ',' || reply.type() == '$' ? reply.text() : "";
     boolean isLong =
         text.matches("-?\\d+(\\.\\d+)?(e[+-]\\d+)?")
             && List.of(16, 17).contains(new BigDecimal(text).stripTrailingZeros().precision());
     boolean hasSmallExponent = text.matches("-?\\d\\.\\d+e(-[45]|\\+[4-9])");
     return isLong || hasSmallExponent
-        ? Answer.of(reply.type(), Reals.text(Double.parseDouble(reply.text())))
+        ? WireReply.of(reply.type(), Reals.text(Double.parseDouble(reply.text())))
         : reply.with(reply.items().stream().map(KnownDifferences::shortened).toList());
   }
 
-  private static Answer asDoubles(Answer reply) {
+  private static WireReply asDoubles(WireReply reply) {
     return reply.text().matches("-?\\d+\\.\\d+(e-\\d+)?")
-        ? Answer.of(reply.type(), Double.toString(Double.parseDouble(reply.text())))
+        ? WireReply.of(reply.type(), Double.toString(Double.parseDouble(reply.text())))
         : reply.with(reply.items().stream().map(KnownDifferences::asDoubles).toList());
   }
 
-  private static boolean hasNil(String field, Answer reply) {
-    List<Answer> items = reply.items();
+  private static boolean hasNil(String field, WireReply reply) {
+    List<WireReply> items = reply.items();
     return items.stream().anyMatch(item -> hasNil(field, item))
         || IntStream.range(1, items.size())
             .anyMatch(i -> items.get(i - 1).text().equals(field) && items.get(i).type() == '_');
   }
 
-  private static Answer without(List<String> fields, Answer reply) {
-    List<Answer> kept = new ArrayList<>();
+  private static WireReply without(List<String> fields, WireReply reply) {
+    List<WireReply> kept = new ArrayList<>();
     for (int i = 0; i < reply.items().size(); i++) {
-      Answer item = reply.items().get(i);
+      WireReply item = reply.items().get(i);
       if (i % 2 == 0 && fields.contains(item.text())) {
         i++;
       } else {

@@ -33,28 +33,28 @@ final class Peer implements AutoCloseable {
     socket.getOutputStream().write(frame.getBytes(ISO_8859_1));
   }
 
-  Answer ask(String... arguments) throws IOException {
+  WireReply ask(String... arguments) throws IOException {
     send(List.of(arguments));
     return read();
   }
 
-  Answer read() throws IOException {
+  WireReply read() throws IOException {
     String line = line();
     char type = line.charAt(0);
     String rest = line.substring(1);
     if (line.equals("$-1") || line.equals("*-1")) {
-      return Answer.of('_', type == '$' ? "nil" : "nil-array");
+      return WireReply.of('_', type == '$' ? "nil" : "nil-array");
     }
     return switch (type) {
-      case '$', '=' -> Answer.of(type, bulk(Integer.parseInt(rest)));
-      case '*', '~', '>' -> new Answer(type, "", items(Integer.parseInt(rest)));
-      case '%' -> new Answer(type, "", items(2 * Integer.parseInt(rest)));
-      default -> Answer.of(type, rest);
+      case '$', '=' -> WireReply.of(type, bulk(Integer.parseInt(rest)));
+      case '*', '~', '>' -> new WireReply(type, "", items(Integer.parseInt(rest)));
+      case '%' -> new WireReply(type, "", items(2 * Integer.parseInt(rest)));
+      default -> WireReply.of(type, rest);
     };
   }
 
-  private List<Answer> items(int count) throws IOException {
-    List<Answer> items = new ArrayList<>();
+  private List<WireReply> items(int count) throws IOException {
+    List<WireReply> items = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       items.add(read());
     }

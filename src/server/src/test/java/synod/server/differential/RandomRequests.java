@@ -23,7 +23,7 @@ public final class RandomRequests {
 
   /** The requests of one template, which may use the common variables. */
   public List<List<String>> draw(String template, SplittableRandom random) {
-    Family.Line line = new Family.Line(Family.Use.ALONE, Template.parse(template));
+    Family.Line line = new Family.Line(Family.Use.ALONE, RequestTemplate.parse(template));
     return arguments(line.draw(random, families.get(0)));
   }
 

@@ -26,7 +26,7 @@ final class Trial implements AutoCloseable {
   private final int protocol;
   private final Map<Sender, Pair> connections = new EnumMap<>(Sender.class);
   private final List<Request> transcript = new ArrayList<>();
-  private Answer last = Answer.of('_', "");
+  private WireReply last = WireReply.of('_', "");
 
   /** {@code resets} bring both servers to the same state. */
   record Servers(int real, int synod, List<List<String>> resets, Judge judge) {}
@@ -95,15 +95,15 @@ final class Trial implements AutoCloseable {
 
   // ---------------------------------------------------------------- replies
 
-  private Answer compare(Request request) throws IOException, Found {
+  private WireReply compare(Request request) throws IOException, Found {
     Pair pair = connection(request.sender());
     List<String> arguments = request.arguments();
     arguments.replaceAll(argument -> argument.equals(LAST_REPLY) ? last.text() : argument);
     transcript.add(request);
     pair.real().send(arguments);
     pair.synod().send(arguments);
-    Answer expected = read(pair.real());
-    Answer actual = read(pair.synod());
+    WireReply expected = read(pair.real());
+    WireReply actual = read(pair.synod());
     List<Request> queued = pair.queued();
     if (request.name().equals("exec")
         && expected.type() == '*'
@@ -115,7 +115,7 @@ final class Trial implements AutoCloseable {
     } else {
       check(request, expected, actual);
     }
-    if (expected.equals(Answer.of('+', "QUEUED"))) {
+    if (expected.equals(WireReply.of('+', "QUEUED"))) {
       queued.add(request);
     } else if (request.name().equals("multi") && !expected.isError()) {
       queued.clear();
@@ -124,17 +124,17 @@ final class Trial implements AutoCloseable {
     return expected;
   }
 
-  private static Answer read(Peer peer) {
+  private static WireReply read(Peer peer) {
     try {
       return peer.read();
     } catch (IOException e) {
-      return Answer.of('?', e.toString());
+      return WireReply.of('?', e.toString());
     }
   }
 
-  private void check(Request request, Answer expected, Answer actual) throws Found {
+  private void check(Request request, WireReply expected, WireReply actual) throws Found {
     if (expected.type() == '?' || !servers.judge().accepts(request, expected, actual)) {
-      Answer error = expected.isError() ? expected : actual;
+      WireReply error = expected.isError() ? expected : actual;
       String cause = error.isError() ? error.text().replaceAll("'.*'|\\d", "") : "";
       throw new Found(cause.isEmpty() ? request.name() : cause, expected, actual);
     }
@@ -145,7 +145,7 @@ final class Trial implements AutoCloseable {
   private static List<Notification> notifications(Peer listener) throws IOException {
     List<Notification> all = new ArrayList<>();
     while (true) {
-      List<Answer> message = listener.read().items();
+      List<WireReply> message = listener.read().items();
       if (message.get(2).text().equals(END)) {
         return all;
       }
@@ -172,7 +172,7 @@ final class Trial implements AutoCloseable {
     int sequence = transcript.size();
     for (String database : DATABASES) {
       inspect("select", database);
-      for (Answer key : inspect("keys", "*").items()) {
+      for (WireReply key : inspect("keys", "*").items()) {
         compareKey(key.text());
         transcript.subList(sequence, transcript.size()).clear();
       }
@@ -191,7 +191,7 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  private Answer inspect(String... command) throws IOException, Found {
+  private WireReply inspect(String... command) throws IOException, Found {
     return compare(new Request(Sender.FRESH, List.of(command), ""));
   }
 

@@ -25,26 +25,27 @@ public final class Checker<S> {
     this(model, MAX_CONFIGURATIONS);
   }
 
-  /** {@code maxConfigurations}: bounds the memory of a search, see {@link Search}. */
+  /** {@code maxConfigurations}: bounds the memory of a search, see {@link OrderSearch}. */
   Checker(Model<S> model, int maxConfigurations) {
     this.model = model;
     this.maxConfigurations = maxConfigurations;
   }
 
   /** Returns a violation if there is one, even if other keys are undecided. */
-  public Verdict check(List<Operation> history) {
-    List<Verdict.Undecided> undecided = new ArrayList<>();
+  public CheckResult check(List<Operation> history) {
+    List<CheckResult.Undecided> undecided = new ArrayList<>();
     for (Partition part : Partition.of(history, model)) {
       List<Operation> operations = part.operations();
-      switch (new Search<>(model, model.initial(), operations, maxConfigurations).findOrder()) {
+      switch (new OrderSearch<>(model, model.initial(), operations, maxConfigurations)
+          .findOrder()) {
         case NONE -> {
           return new Minimizer<>(model).minimize(operations);
         }
-        case GIVEN_UP -> undecided.add(new Verdict.Undecided(part.keys(), operations.size()));
+        case GIVEN_UP -> undecided.add(new CheckResult.Undecided(part.keys(), operations.size()));
         case FOUND -> {}
       }
     }
-    return undecided.isEmpty() ? new Verdict.Linearizable(history.size()) : undecided.get(0);
+    return undecided.isEmpty() ? new CheckResult.Linearizable(history.size()) : undecided.get(0);
   }
 
   /**

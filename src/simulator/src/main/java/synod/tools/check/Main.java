@@ -26,11 +26,11 @@ public final class Main {
   private static int check(Path file) {
     try {
       KeyValues model = new KeyValues();
-      Verdict verdict = new Checker<>(model).check(HistoryFile.read(file, model));
+      CheckResult verdict = new Checker<>(model).check(HistoryFile.read(file, model));
       System.out.println(verdict);
-      return verdict instanceof Verdict.Linearizable
+      return verdict instanceof CheckResult.Linearizable
           ? 0
-          : verdict instanceof Verdict.Undecided ? UNDECIDED : VIOLATED;
+          : verdict instanceof CheckResult.Undecided ? UNDECIDED : VIOLATED;
     } catch (NoSuchFileException e) {
       System.err.println("synod: there is no file " + file);
       return UNREADABLE;

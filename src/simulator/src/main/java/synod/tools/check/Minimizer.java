@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import synod.tools.check.Search.Result;
+import synod.tools.check.OrderSearch.Result;
 
 /**
  * Reduces a history that is not linearizable to a small proof. No step can make a linearizable
@@ -35,7 +35,7 @@ final class Minimizer<S> {
     this.before = Set.of(model.initial());
   }
 
-  Verdict.Violated minimize(List<Operation> history) {
+  CheckResult.Violated minimize(List<Operation> history) {
     left = shortestPrefix(history);
     removeFront();
     weaken(left.stream().filter(model::isRead).toList(), read -> Optional.empty());
@@ -43,7 +43,7 @@ final class Minimizer<S> {
         left.stream().filter(Operation::isKnown).toList(),
         operation -> Optional.of(operation.withoutAnswer()));
     List<Operation> proof = left.stream().filter(Operation::isKnown).toList();
-    return new Verdict.Violated(
+    return new CheckResult.Violated(
         before.stream().map(String::valueOf).sorted().toList(), proof, left.size() - proof.size());
   }
 
@@ -51,8 +51,8 @@ final class Minimizer<S> {
     return states.stream().allMatch(state -> search(state, operations).findOrder() == Result.NONE);
   }
 
-  private Search<S> search(S initial, List<Operation> operations) {
-    return new Search<>(model, initial, operations, MAX_CONFIGURATIONS + operations.size());
+  private OrderSearch<S> search(S initial, List<Operation> operations) {
+    return new OrderSearch<>(model, initial, operations, MAX_CONFIGURATIONS + operations.size());
   }
 
   // ---------------------------------------------------------------- cutting the ends

@@ -29,10 +29,10 @@ final class Campaign {
   private long excused;
 
   /** A seed whose run failed. */
-  record FailedSeed(long seed, Run.Failure failure) {
+  record FailedSeed(long seed, Simulation.Failure failure) {
     /** The smallest script that was found to fail in the same way. */
     Script shrunk(int trials) {
-      return new Shrinker(Run::of, failure.name(), trials).shrink(Swarm.draw(seed));
+      return new Shrinker(Simulation::of, failure.name(), trials).shrink(Swarm.draw(seed));
     }
 
     /** With the version of the sources: the same seed means another run in another version. */
@@ -55,11 +55,11 @@ final class Campaign {
       if (seed >= end) {
         return;
       }
-      add(seed, Run.of(Swarm.draw(seed)));
+      add(seed, Simulation.of(Swarm.draw(seed)));
     }
   }
 
-  private synchronized void add(long seed, Run.Result result) {
+  private synchronized void add(long seed, Simulation.Result result) {
     runs++;
     empty += result.isEmpty() ? 1 : 0;
     chosen += result.chosen();
@@ -89,7 +89,7 @@ final class Campaign {
     return notDone;
   }
 
-  /** Runs that ended early: see {@link Run.Result#excused}. */
+  /** Runs that ended early: see {@link Simulation.Result#excused}. */
   synchronized long excused() {
     return excused;
   }
@@ -109,7 +109,7 @@ final class Campaign {
         excused,
         chosen,
         answered,
-        events.getOrDefault(Run.STRAY, 0L));
+        events.getOrDefault(Simulation.STRAY, 0L));
   }
 
   /** The commit in the working directory, and whether files have changed since. */

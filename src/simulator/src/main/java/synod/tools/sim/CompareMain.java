@@ -26,13 +26,13 @@ public final class CompareMain {
   private Optional<Path> svg = Optional.empty();
 
   private CompareMain(List<String> args) {
-    Arguments rest = new Arguments(args, USAGE);
+    OptionReader rest = new OptionReader(args, USAGE);
     while (!rest.isEmpty()) {
       take(rest.next(), rest);
     }
   }
 
-  private void take(String option, Arguments rest) {
+  private void take(String option, OptionReader rest) {
     switch (option) {
       case "--seed" -> seed = rest.number(option, MOST);
       case "--crash-ms" -> crashMs = rest.number(option, MOST);

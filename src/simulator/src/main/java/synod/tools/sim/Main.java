@@ -57,7 +57,7 @@ public final class Main {
   private int runOne(Script script, SimulateOptions options) {
     RunOutput output = new RunOutput(script, options, out);
     script.lines().forEach(out::println);
-    Run.Result result = new Run(script, PlainHost::new, output.observers()).go();
+    Simulation.Result result = new Simulation(script, PlainHost::new, output.observers()).go();
     out.println("----");
     out.println(result);
     output.finish();
@@ -113,6 +113,6 @@ public final class Main {
         failed.seed());
     small.lines().forEach(out::println);
     out.println("----");
-    out.println(Run.of(small));
+    out.println(Simulation.of(small));
   }
 }

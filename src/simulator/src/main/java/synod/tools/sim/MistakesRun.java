@@ -62,19 +62,19 @@ final class MistakesRun {
     files.add(script.settings().members());
   }
 
-  Run.Result go() {
-    Optional<Run.Failure> failure = Optional.empty();
+  Simulation.Result go() {
+    Optional<Simulation.Failure> failure = Optional.empty();
     try {
       run();
     } catch (RuntimeException | Error e) {
-      failure = Optional.of(Run.Failure.of(e));
+      failure = Optional.of(Simulation.Failure.of(e));
     }
     long slots =
         world.replicas().stream()
             .mapToLong(one -> one.state().applied() % HistoryCheck.FOREIGN_SLOT)
             .max()
             .orElse(0);
-    return new Run.Result(
+    return new Simulation.Result(
         failure, Math.toIntExact(slots), 0, acknowledged.size(), 0, 0, false, Map.of());
   }
 

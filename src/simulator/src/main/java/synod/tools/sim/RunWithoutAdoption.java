@@ -40,7 +40,7 @@ final class RunWithoutAdoption {
     this.observers = observers;
   }
 
-  Run.Result go() {
+  Simulation.Result go() {
     ChosenValues values = new ChosenValues(script.settings().quorums().phase2());
     List<Observer> all = new ArrayList<>(observers);
     all.add(values);
@@ -48,7 +48,7 @@ final class RunWithoutAdoption {
     world.start();
     new FaultInjector(world).schedule(script.actions());
     world.timeline().run(script.ms() * 1_000);
-    return new Run.Result(
+    return new Simulation.Result(
         values.violation(), values.chosen.size(), values.ballots(), 0, 0, 0, false, Map.of());
   }
 
@@ -87,11 +87,11 @@ final class RunWithoutAdoption {
       return (int) holders.values().stream().flatMap(m -> m.keySet().stream()).distinct().count();
     }
 
-    Optional<Run.Failure> violation() {
+    Optional<Simulation.Failure> violation() {
       return chosen.entrySet().stream()
           .filter(slot -> slot.getValue().size() > 1)
           .map(slot -> text(slot.getKey(), slot.getValue()))
-          .map(text -> new Run.Failure("I1", text, new AssertionError(text)))
+          .map(text -> new Simulation.Failure("I1", text, new AssertionError(text)))
           .findFirst();
     }
 

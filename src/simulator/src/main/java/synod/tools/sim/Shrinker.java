@@ -12,12 +12,14 @@ import synod.tools.sim.script.Script.Action;
  * leaves out actions, and resets knobs. Each run costs one of a fixed number of trials.
  */
 final class Shrinker {
-  private final Function<Script, Run.Result> run;
+  private final Function<Script, Simulation.Result> run;
   private final String failure;
   private int trials;
 
-  /** {@code failure} is the name of the failure that has to remain: see {@link Run.Failure}. */
-  Shrinker(Function<Script, Run.Result> run, String failure, int trials) {
+  /**
+   * {@code failure} is the name of the failure that has to remain: see {@link Simulation.Failure}.
+   */
+  Shrinker(Function<Script, Simulation.Result> run, String failure, int trials) {
     this.run = run;
     this.failure = failure;
     this.trials = trials;

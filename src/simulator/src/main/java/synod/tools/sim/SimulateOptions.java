@@ -59,14 +59,14 @@ record SimulateOptions(
             Optional.empty(),
             Optional.empty(),
             new Output(false, Optional.empty(), false, false));
-    Arguments rest = new Arguments(args, USAGE);
+    OptionReader rest = new OptionReader(args, USAGE);
     while (!rest.isEmpty()) {
       options = options.with(rest.next(), rest);
     }
     return options.checked(rest);
   }
 
-  private SimulateOptions checked(Arguments arguments) {
+  private SimulateOptions checked(OptionReader arguments) {
     boolean one = seed.isPresent() || script.isPresent();
     if (!one && !output.isEmpty()) {
       throw arguments.wrong(
@@ -75,7 +75,7 @@ record SimulateOptions(
     return this;
   }
 
-  private SimulateOptions with(String option, Arguments rest) {
+  private SimulateOptions with(String option, OptionReader rest) {
     Seeds c = seedRange;
     Output s = output;
     return switch (option) {

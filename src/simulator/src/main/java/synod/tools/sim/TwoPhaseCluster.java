@@ -12,10 +12,10 @@ import synod.diagnostics.Said;
 import synod.tools.sim.output.TraceLog;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
+import synod.tools.sim.twophase.CommitMessage;
+import synod.tools.sim.twophase.CommitMessage.Transaction;
 import synod.tools.sim.twophase.Coordinator;
 import synod.tools.sim.twophase.Coordinator.Verdict;
-import synod.tools.sim.twophase.Message;
-import synod.tools.sim.twophase.Message.Transaction;
 import synod.tools.sim.twophase.Participant;
 import synod.tools.sim.twophase.Site;
 import synod.tools.sim.twophase.Site.LogRecord;
@@ -101,7 +101,7 @@ final class TwoPhaseCluster implements Comparison.Store {
 
   // ---------------------------------------------------------------- the network
 
-  private void send(int from, int to, Message message) {
+  private void send(int from, int to, CommitMessage message) {
     String id = "m" + ++messages;
     log.add(from, new Fact.Sent(id, to, said(to, message)));
     if (from != to && chance(Knob.LOSS)) {
@@ -114,7 +114,7 @@ final class TwoPhaseCluster implements Comparison.Store {
     }
   }
 
-  private void deliver(String id, int from, int to, Message message) {
+  private void deliver(String id, int from, int to, CommitMessage message) {
     long micros = from == to ? 1 + random.nextLong(30) : delay();
     timeline.in(
         micros,
@@ -138,15 +138,16 @@ final class TwoPhaseCluster implements Comparison.Store {
   }
 
   /** The message as a diagram shows it, with the roles that send and receive it. */
-  private static Said said(int to, Message message) {
+  private static Said said(int to, CommitMessage message) {
     boolean answer =
-        message instanceof Message.VoteYes
-            || message instanceof Message.VoteNo
-            || message instanceof Message.Ack;
+        message instanceof CommitMessage.VoteYes
+            || message instanceof CommitMessage.VoteNo
+            || message instanceof CommitMessage.Ack;
     boolean question =
-        message instanceof Message.DecisionRequest || message instanceof Message.Uncertain;
+        message instanceof CommitMessage.DecisionRequest
+            || message instanceof CommitMessage.Uncertain;
     boolean toCoordinator =
-        answer || (message instanceof Message.DecisionRequest one && one.coordinator() == to);
+        answer || (message instanceof CommitMessage.DecisionRequest one && one.coordinator() == to);
     String sender = answer || question ? "participant" : "coordinator";
     String receiver = toCoordinator ? "coordinator" : "participant";
     return new Said(message.kind(), sender, receiver, "", message.number(), message.toString());
@@ -225,13 +226,13 @@ final class TwoPhaseCluster implements Comparison.Store {
               });
     }
 
-    private void receive(int from, Message message) {
+    private void receive(int from, CommitMessage message) {
       coordinator.ifPresent(role -> role.receive(from, message));
       participant.ifPresent(role -> role.receive(from, message));
     }
 
     @Override
-    public void send(int to, Message message) {
+    public void send(int to, CommitMessage message) {
       TwoPhaseCluster.this.send(self, to, message);
     }
 

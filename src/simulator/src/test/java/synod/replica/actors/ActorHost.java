@@ -8,9 +8,9 @@ import synod.base.StoreException;
 import synod.config.Settings;
 import synod.diagnostics.Events;
 import synod.paxos.Envelope;
-import synod.paxos.Input;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.RoleInput;
 import synod.tools.sim.world.SimulatedHost;
 import synod.tools.sim.world.SimulatedHost.HostedRole;
 
@@ -19,7 +19,7 @@ public final class ActorHost<M extends Message> implements SimulatedHost {
   private static final Settings.Supervision LIMIT =
       new Settings.Supervision(1_000_000, Duration.ofDays(1));
 
-  private final BehaviorTestKit<Input<M>> kit;
+  private final BehaviorTestKit<RoleInput<M>> kit;
   private final Consumer<Runnable> post;
 
   public ActorHost(HostedRole<M> hosted) {
@@ -38,7 +38,7 @@ public final class ActorHost<M extends Message> implements SimulatedHost {
                 LIMIT));
   }
 
-  private void run(Input<M> input) {
+  private void run(RoleInput<M> input) {
     kit.run(input);
     if (!kit.isAlive()) {
       throw new StoreException("the actor has stopped");
@@ -72,7 +72,7 @@ public final class ActorHost<M extends Message> implements SimulatedHost {
    */
   @Override
   public void flush() {
-    List<Input<M>> asked = kit.selfInbox().getAllReceived();
+    List<RoleInput<M>> asked = kit.selfInbox().getAllReceived();
     run(asked.get(asked.size() - 1));
     kit.selfInbox().getAllReceived().forEach(synced -> post.accept(() -> run(synced)));
   }

@@ -16,11 +16,11 @@ class CheckerTest {
   private final Checker<?> checker = new Checker<>(model);
 
   private void assertGood(Histories history) {
-    assertInstanceOf(Verdict.Linearizable.class, checker.check(history.list()));
+    assertInstanceOf(CheckResult.Linearizable.class, checker.check(history.list()));
   }
 
-  private Verdict.Violated assertBad(Histories history) {
-    return assertInstanceOf(Verdict.Violated.class, checker.check(history.list()));
+  private CheckResult.Violated assertBad(Histories history) {
+    return assertInstanceOf(CheckResult.Violated.class, checker.check(history.list()));
   }
 
   @Test
@@ -194,7 +194,7 @@ class CheckerTest {
   void checksIndependentKeysSeparately() {
     List<Operation> good = Histories.linearizable(100_000, 50, 1_000, 200, new SplittableRandom(1));
 
-    assertEquals(new Verdict.Linearizable(100_000), checker.check(good));
+    assertEquals(new CheckResult.Linearizable(100_000), checker.check(good));
   }
 
   @Test
@@ -211,7 +211,7 @@ class CheckerTest {
             -1, "c", Arrays.asList(("EXISTS " + all).split(" ", -1)), -2, Optional.of(":0"), -1));
 
     assertEquals(1, Checker.Partition.of(good, model).size());
-    assertEquals(new Verdict.Linearizable(10_001), checker.check(good));
+    assertEquals(new CheckResult.Linearizable(10_001), checker.check(good));
   }
 
   @Test
@@ -222,7 +222,7 @@ class CheckerTest {
       history.add(10L * i + 6, 10L * i + 8, "GET a", "$" + (i == 30 ? 28 : i));
     }
 
-    Verdict.Violated violated = assertBad(history);
+    CheckResult.Violated violated = assertBad(history);
 
     assertEquals(List.of("{a=30}"), violated.before());
     assertEquals(history.list().subList(61, 62), violated.operations());
@@ -230,7 +230,7 @@ class CheckerTest {
 
   @Test
   void aReducedViolationKeepsOverlappingOperations() {
-    Verdict.Violated violated =
+    CheckResult.Violated violated =
         assertBad(
             new Histories()
                 .add(1, 2, "SET a 1", "OK")
@@ -251,9 +251,9 @@ class CheckerTest {
     }
     history.add(101, 102, "GET a", "nil");
 
-    Verdict verdict = new Checker<>(model, 1_000).check(history.list());
+    CheckResult verdict = new Checker<>(model, 1_000).check(history.list());
 
-    assertInstanceOf(Verdict.Undecided.class, verdict);
+    assertInstanceOf(CheckResult.Undecided.class, verdict);
   }
 
   /** Every history of three operations on one key, with every overlap. */
@@ -332,8 +332,9 @@ class CheckerTest {
   /** Compares the checker with brute force, and returns their common result. */
   private boolean agree(List<Operation> history) {
     boolean expected = new BruteForce<>(model).isLinearizable(history);
-    Verdict verdict = checker.check(history);
-    assertEquals(expected, verdict instanceof Verdict.Linearizable, () -> history + ": " + verdict);
+    CheckResult verdict = checker.check(history);
+    assertEquals(
+        expected, verdict instanceof CheckResult.Linearizable, () -> history + ": " + verdict);
     return expected;
   }
 

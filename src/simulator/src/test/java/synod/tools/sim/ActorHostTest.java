@@ -41,7 +41,8 @@ class ActorHostTest {
   private static List<String> transcript(long seed, SimulatedHost.Factory hosts) {
     List<String> lines = new ArrayList<>();
     Script script = Swarm.draw(seed);
-    Run.Result result = new Run(script, hosts, List.of(new Transcript(lines::add))).go();
+    Simulation.Result result =
+        new Simulation(script, hosts, List.of(new Transcript(lines::add))).go();
     lines.add(result.toString());
     return lines;
   }

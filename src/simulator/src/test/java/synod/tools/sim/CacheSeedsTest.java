@@ -38,7 +38,7 @@ class CacheSeedsTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       Evictions evictions = new Evictions();
       Script script = Swarm.drawWithCaches(seed);
-      Run.Result result = new Run(script, PlainHost::new, List.of(evictions)).go();
+      Simulation.Result result = new Simulation(script, PlainHost::new, List.of(evictions)).go();
       if (result.failure().isPresent()) {
         failures.add(seed + ": " + result);
       }

@@ -12,6 +12,6 @@ import synod.tools.sim.swarm.Swarm;
 public final class CachesRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {
-    return PatchedLoader.failure(Run.of(Swarm.drawWithCaches(seed)));
+    return PatchedLoader.failure(Simulation.of(Swarm.drawWithCaches(seed)));
   }
 }

@@ -12,6 +12,6 @@ import synod.tools.sim.swarm.Swarm;
 public final class DatabasesRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {
-    return PatchedLoader.failure(Run.of(Swarm.drawWithDatabases(seed)));
+    return PatchedLoader.failure(Simulation.of(Swarm.drawWithDatabases(seed)));
   }
 }

@@ -9,6 +9,6 @@ import synod.tools.sim.swarm.Swarm;
 public final class DistantRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {
-    return PatchedLoader.failure(Run.of(Swarm.drawDistant(seed)));
+    return PatchedLoader.failure(Simulation.of(Swarm.drawDistant(seed)));
   }
 }

@@ -39,6 +39,6 @@ public final class DriftRun implements LongFunction<List<String>> {
             "at 1000 isolate leader",
             "at 1001 lead " + (1 + seed % 3) + " 0",
             "run 1200");
-    return PatchedLoader.failure(Run.of(Script.parse(lines)));
+    return PatchedLoader.failure(Simulation.of(Script.parse(lines)));
   }
 }

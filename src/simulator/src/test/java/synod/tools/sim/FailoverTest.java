@@ -72,7 +72,8 @@ class FailoverTest {
     lines.addAll(List.of(actions.split("; ")));
     Costs costs = new Costs();
 
-    Run.Result result = new Run(Script.parse(lines), PlainHost::new, List.of(costs)).go();
+    Simulation.Result result =
+        new Simulation(Script.parse(lines), PlainHost::new, List.of(costs)).go();
 
     assertEquals(Optional.empty(), result.failure());
     assertTrue(costs.ledAt > 0, "no new leader");

@@ -11,6 +11,6 @@ import synod.tools.sim.swarm.Swarm;
 public final class LeasesRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {
-    return PatchedLoader.failure(Run.of(Swarm.drawWithLeases(seed)));
+    return PatchedLoader.failure(Simulation.of(Swarm.drawWithLeases(seed)));
   }
 }

@@ -22,6 +22,6 @@ public final class OperatorRun implements LongFunction<List<String>> {
             .with(Knob.SPARES, MACHINES - first)
             .with(Knob.PHASE1, first / 2 + 1)
             .with(Knob.PHASE2, first / 2 + 1);
-    return PatchedLoader.failure(Run.of(new Script(settings, List.of(), 30_000)));
+    return PatchedLoader.failure(Simulation.of(new Script(settings, List.of(), 30_000)));
   }
 }

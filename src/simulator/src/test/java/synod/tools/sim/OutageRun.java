@@ -30,7 +30,7 @@ public final class OutageRun implements LongFunction<List<String>> {
 
   @Override
   public List<String> apply(long seed) {
-    return PatchedLoader.failure(Run.of(draw(seed)));
+    return PatchedLoader.failure(Simulation.of(draw(seed)));
   }
 
   static Script draw(long seed) {

@@ -9,6 +9,6 @@ import synod.tools.sim.swarm.Swarm;
 public final class PipelinesRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {
-    return PatchedLoader.failure(Run.of(Swarm.drawWithPipelines(seed)));
+    return PatchedLoader.failure(Simulation.of(Swarm.drawWithPipelines(seed)));
   }
 }

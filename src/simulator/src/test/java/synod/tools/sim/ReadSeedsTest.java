@@ -42,7 +42,7 @@ class ReadSeedsTest {
     LongFunction<List<String>> run =
         seed -> {
           Script script = seed % 2 == 0 ? Swarm.drawWithLeases(seed) : Swarm.drawPlain(seed);
-          return PatchedLoader.failure(Run.of(Swarm.withExpiries(script)));
+          return PatchedLoader.failure(Simulation.of(Swarm.withExpiries(script)));
         };
 
     assertEquals(List.of(), failures(run));
@@ -51,7 +51,7 @@ class ReadSeedsTest {
   /** A rival leads briefly, and the leader before it returns with later slots of its own. */
   @Test
   void noKeyEndsEarlyWhenALeaderAdoptsSlotsOfTwoBallots() {
-    assertEquals(List.of(), PatchedLoader.failure(Run.of(Swarm.draw(7_000_000_000_435L))));
+    assertEquals(List.of(), PatchedLoader.failure(Simulation.of(Swarm.draw(7_000_000_000_435L))));
   }
 
   @Test

@@ -40,7 +40,8 @@ class RunOutputTest {
     Path file = directory.resolve("a.svg");
     RunOutput output = output(file.toString());
 
-    new Run(new Script(new WorldSettings(7), List.of(), 200), PlainHost::new, output.observers())
+    new Simulation(
+            new Script(new WorldSettings(7), List.of(), 200), PlainHost::new, output.observers())
         .go();
     output.finish();
 
@@ -72,9 +73,9 @@ class RunOutputTest {
     Script script = Swarm.draw(4);
     Recording recording = new Recording(script);
 
-    Run.Result watched = new Run(script, PlainHost::new, List.of(recording)).go();
+    Simulation.Result watched = new Simulation(script, PlainHost::new, List.of(recording)).go();
 
-    assertEquals(Run.of(script), watched);
+    assertEquals(Simulation.of(script), watched);
     assertTrue(recording.entries().size() > 1_000);
   }
 }

@@ -65,12 +65,12 @@ class ScriptTest {
   }
 
   /** A run that fails if replica 3 is killed in a network that loses messages. */
-  private static Run.Result run(Script script) {
+  private static Simulation.Result run(Script script) {
     boolean fails =
         script.settings().is(Knob.LOSS) && script.actions().contains(Action.at(300, "kill", "3"));
-    Optional<Run.Failure> failure =
-        fails ? Optional.of(new Run.Failure("I4", "I4: no", new Error())) : Optional.empty();
-    return new Run.Result(failure, 1, 1, 1, 0, 0, false, Map.of());
+    Optional<Simulation.Failure> failure =
+        fails ? Optional.of(new Simulation.Failure("I4", "I4: no", new Error())) : Optional.empty();
+    return new Simulation.Result(failure, 1, 1, 1, 0, 0, false, Map.of());
   }
 
   static List<String> failedOnce() {
@@ -96,7 +96,7 @@ class ScriptTest {
             }
           }
         };
-    lines.add(new Run(script, PlainHost::new, List.of(operators)).go().toString());
+    lines.add(new Simulation(script, PlainHost::new, List.of(operators)).go().toString());
     return String.join("\n", lines);
   }
 }

@@ -36,7 +36,8 @@ class SeedsTest {
     assertTrue(campaign.outcomes() > 0, "no unknown outcome was asked for");
     assertTrue(campaign.notDone() > 0, "no unknown outcome was found to be not done");
     assertEquals(Set.of(), missing(campaign), "events that never happened");
-    assertTrue(campaign.events().getOrDefault(Run.STRAY, 0L) >= SEEDS / 10, "too few strays");
+    assertTrue(
+        campaign.events().getOrDefault(Simulation.STRAY, 0L) >= SEEDS / 10, "too few strays");
     assertTrue(campaign.excused() <= campaign.runs() / 100, "too many runs were judged in part");
   }
 
@@ -85,7 +86,7 @@ class SeedsTest {
             "%s%nMade smaller, to be kept in src/simulator/src/test/resources/scripts:%n%s%n----%n%s",
             failed,
             String.join("\n", small.lines()),
-            Run.of(small)),
+            Simulation.of(small)),
         failed.failure().cause());
   }
 

@@ -66,7 +66,7 @@ class StepperTest {
                 "at 5 elect 3",
                 "run 9"));
 
-    new Run(
+    new Simulation(
             script,
             PlainHost::new,
             new Transcript.Stepper(out, script, Optional::empty).observers())

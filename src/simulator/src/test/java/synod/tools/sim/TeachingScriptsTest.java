@@ -29,8 +29,8 @@ class TeachingScriptsTest {
   private static List<Entry> recorded(String name, Optional<String> invariant) {
     Script script = Script.read(Path.of("docs", "scripts", name + ".txt"));
     Recording recording = new Recording(script);
-    Run.Result result = new Run(script, PlainHost::new, List.of(recording)).go();
-    assertEquals(invariant, result.failure().map(Run.Failure::name));
+    Simulation.Result result = new Simulation(script, PlainHost::new, List.of(recording)).go();
+    assertEquals(invariant, result.failure().map(Simulation.Failure::name));
     List<Entry> entries = recording.entries();
     long arrows = drawn(entries).lines().filter(line -> line.startsWith("<g class=\"m\">")).count();
     assertTrue(arrows < 120, () -> name + " has " + arrows + " arrows");

@@ -42,7 +42,7 @@ public final class VerdictRun implements LongFunction<List<String>> {
       new Trial(seed).run();
       return List.of();
     } catch (RuntimeException | Error e) {
-      Run.Failure failure = Run.Failure.of(e);
+      Simulation.Failure failure = Simulation.Failure.of(e);
       return List.of(failure.name(), failure.message());
     }
   }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import synod.backup.History;
-import synod.backup.Point;
+import synod.backup.BackupHistory;
 import synod.backup.Range;
+import synod.backup.RestorePoint;
 import synod.backup.replay.Times;
 import synod.base.DatabaseKey;
 import synod.base.UserText;
@@ -20,7 +20,7 @@ final class Findings {
   /** So many matches are printed. */
   static final int MAX = 10;
 
-  private final Query query;
+  private final SearchQuery query;
   private final Times times;
   private final PrintStream out;
   private final String program = System.getProperty("synod.called", "synod");
@@ -29,9 +29,9 @@ final class Findings {
   private final List<Range> searched = new ArrayList<>();
 
   private int count;
-  private Optional<Point> firstLeftOut = Optional.empty();
+  private Optional<RestorePoint> firstLeftOut = Optional.empty();
 
-  Findings(Query query, Times times, PrintStream out) {
+  Findings(SearchQuery query, Times times, PrintStream out) {
     this.query = query;
     this.times = times;
     this.out = out;
@@ -45,7 +45,7 @@ final class Findings {
     return firstLeftOut.isPresent();
   }
 
-  void add(History history, Match match) {
+  void add(BackupHistory history, Match match) {
     if (count == MAX) {
       firstLeftOut = firstLeftOut.or(() -> Optional.of(match.point()));
       return;
@@ -71,7 +71,7 @@ final class Findings {
   }
 
   /** The slots after {@code start} up to {@code end} were searched. */
-  void searched(Point start, Point end) {
+  void searched(RestorePoint start, RestorePoint end) {
     int last = searched.size() - 1;
     if (last >= 0 && searched.get(last).first().slot() == end.slot()) {
       searched.set(last, new Range(start, searched.get(last).last()));
@@ -100,7 +100,7 @@ final class Findings {
     }
   }
 
-  private void advise(History history, Match match) {
+  private void advise(BackupHistory history, Match match) {
     int others = match.writesBefore() + match.writesAfter();
     if (others > 0) {
       out.printf(

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import synod.backup.Point;
+import synod.backup.RestorePoint;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 
@@ -17,7 +17,7 @@ import synod.base.DatabaseKey;
  * @param writesAfter the same for later ones
  */
 record Match(
-    Point point,
+    RestorePoint point,
     Optional<Cause> cause,
     boolean isEviction,
     Effect effect,

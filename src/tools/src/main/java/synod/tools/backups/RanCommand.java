@@ -36,9 +36,9 @@ record RanCommand(Command command, long version, List<Call> calls) {
   }
 
   /** The call that has the name in the query, or else the one that explains the effect best. */
-  Optional<Cause> cause(Query query, Effect effect) {
+  Optional<Cause> cause(SearchQuery query, Effect effect) {
     if (command instanceof Command.ChangeUser change) {
-      String name = change.after().isPresent() ? Query.SET_USER : Query.DELETE_USER;
+      String name = change.after().isPresent() ? SearchQuery.SET_USER : SearchQuery.DELETE_USER;
       String call = name.toUpperCase(Locale.ROOT) + " " + shown(change.name());
       return Optional.of(new Cause(call, 0, List.of(), Optional.empty()))
           .filter(cause -> query.isNamed(name));
@@ -53,7 +53,7 @@ record RanCommand(Command command, long version, List<Call> calls) {
   }
 
   /** {@code FLUSHALL} runs in one database, and changes all. */
-  private static boolean isWanted(Call call, Query query, Effect effect) {
+  private static boolean isWanted(Call call, SearchQuery query, Effect effect) {
     return query.isNamed(call.arguments().name())
         && (effect.keys() > 0 || query.keys().hasDatabase(call.database()));
   }

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import synod.backup.Point;
+import synod.backup.RestorePoint;
 import synod.store.KvStateMachine;
 import synod.store.keys.CallTrace;
 import synod.store.keys.SlotEvents;
@@ -23,18 +23,18 @@ import synod.tools.backups.Match.Effect;
  * and changes of the present slot.
  */
 final class SlotMatcher implements KvStateMachine.Follower {
-  private final Query query;
+  private final SearchQuery query;
   private final CallTrace trace = new CallTrace();
   private final SelectedKeys keys;
   private final List<RanCommand> commands = new ArrayList<>();
   private List<KeyChange> changes = List.of();
 
-  private SlotMatcher(Query query, KvStateMachine machine) {
+  private SlotMatcher(SearchQuery query, KvStateMachine machine) {
     this.query = query;
     this.keys = new SelectedKeys(query.keys(), machine);
   }
 
-  static SlotMatcher follow(KvStateMachine machine, Query query) {
+  static SlotMatcher follow(KvStateMachine machine, SearchQuery query) {
     SlotMatcher matcher = new SlotMatcher(query, machine);
     machine.traceWith(matcher.trace);
     machine.follow(matcher);
@@ -62,7 +62,7 @@ final class SlotMatcher implements KvStateMachine.Follower {
   }
 
   /** Returns the matches of the slot that was just applied, in order. Call it after each slot. */
-  List<Match> after(Point slot) {
+  List<Match> after(RestorePoint slot) {
     Map<Boolean, NavigableMap<Long, List<KeyChange>>> byKind =
         changes.stream()
             .collect(
@@ -104,7 +104,8 @@ final class SlotMatcher implements KvStateMachine.Follower {
   }
 
   /** Takes such changes out of the map. {@code before} of all {@code writes} precede them. */
-  private List<Match> take(Map<Long, List<KeyChange>> due, Point slot, int before, int writes) {
+  private List<Match> take(
+      Map<Long, List<KeyChange>> due, RestorePoint slot, int before, int writes) {
     List<Match> matches = new ArrayList<>(0);
     for (List<KeyChange> some : due.values()) {
       for (boolean isEviction : List.of(false, true)) {

@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.util.List;
 import synod.backup.replay.Catalog;
 import synod.backup.replay.HeapAdvice;
-import synod.backup.replay.Options;
-import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.PastState;
-import synod.backup.replay.Target;
+import synod.backup.replay.ReplayOptions;
+import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.RestoreTarget;
 import synod.backup.replay.Times;
 import synod.base.StoreException;
 import synod.client.Endpoint;
 import synod.store.HeapTooSmall;
 import synod.tools.console.keys.KeySelection;
-import synod.tools.console.shell.Command;
-import synod.tools.console.shell.CommandTable;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.transfer.BackupKeys;
@@ -30,14 +30,14 @@ import synod.tools.console.transfer.ExportCommand;
 public final class BackupExport {
   private static final int NOT_WRITTEN = 1;
   private static final int WRONG_USE = 2;
-  private static final String USAGE = CommandTable.synopsis("export");
+  private static final String USAGE = HelpTable.synopsis("export");
 
   private BackupExport() {}
 
   /** Returns the exit code. */
   public static int run(List<String> arguments, PrintStream out, PrintStream errors) {
     try {
-      export(new Options(arguments), new Screen(out, 0, Screen.Style.PLAIN), errors);
+      export(new ReplayOptions(arguments), new Screen(out, 0, Screen.Style.PLAIN), errors);
       return 0;
     } catch (WrongUse e) {
       errors.println("error: " + Endpoint.hidePasswords(String.valueOf(e.getMessage())));
@@ -45,16 +45,16 @@ public final class BackupExport {
     } catch (HeapTooSmall | OutOfMemoryError e) {
       errors.println("error: " + HeapAdvice.of(e));
       return NOT_WRITTEN;
-    } catch (Command.Failed | StoreException e) {
+    } catch (ConsoleCommand.Failed | StoreException e) {
       errors.println("error: " + e.getMessage());
       return NOT_WRITTEN;
     }
   }
 
-  private static void export(Options options, Screen screen, PrintStream errors)
-      throws WrongUse, Command.Failed {
+  private static void export(ReplayOptions options, Screen screen, PrintStream errors)
+      throws WrongUse, ConsoleCommand.Failed {
     KeySelection keys = KeySelection.of(options);
-    Target target = Target.of(options, Times.ofMachine());
+    RestoreTarget target = RestoreTarget.of(options, Times.ofMachine());
     List<String> rest = options.rest(USAGE);
     if (rest.size() != 2) {
       throw new WrongUse("usage: " + USAGE);
@@ -65,12 +65,12 @@ public final class BackupExport {
     ExportCommand.export(open(backup, target, errors), keys, file, screen);
   }
 
-  private static BackupKeys open(Path backup, Target target, PrintStream errors)
-      throws WrongUse, Command.Failed {
-    if (Files.isRegularFile(backup) && !(target instanceof Target.Newest)) {
-      throw new WrongUse(Target.NEEDS_DIRECTORY);
+  private static BackupKeys open(Path backup, RestoreTarget target, PrintStream errors)
+      throws WrongUse, ConsoleCommand.Failed {
+    if (Files.isRegularFile(backup) && !(target instanceof RestoreTarget.Newest)) {
+      throw new WrongUse(RestoreTarget.NEEDS_DIRECTORY);
     }
-    if (target instanceof Target.Newest && !Files.isDirectory(backup)) {
+    if (target instanceof RestoreTarget.Newest && !Files.isDirectory(backup)) {
       return BackupKeys.open(backup);
     }
     Times times = Times.ofMachine();

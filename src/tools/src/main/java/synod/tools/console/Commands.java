@@ -15,10 +15,10 @@ import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.diagnostics.Fact;
 import synod.tools.console.cluster.CacheCommand;
-import synod.tools.console.cluster.ClusterCommands;
 import synod.tools.console.cluster.LeasesCommand;
 import synod.tools.console.cluster.MemberCommands;
 import synod.tools.console.cluster.RepairCommand;
+import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.cluster.SettingsCommands;
 import synod.tools.console.cluster.UpgradeCommand;
 import synod.tools.console.explain.ExplainCommands;
@@ -29,7 +29,7 @@ import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.EventStream;
 import synod.tools.console.remote.Launcher;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -58,10 +58,10 @@ public final class Commands {
   private final ClusterClient client;
   private final Screen screen;
   private final Launcher launcher;
-  private final Map<String, Command> commands = new LinkedHashMap<>();
+  private final Map<String, ConsoleCommand> commands = new LinkedHashMap<>();
   private final TopCommand top;
   private final FollowCommand follow;
-  private Command.Waiter waiter = CountDownLatch::await;
+  private ConsoleCommand.Waiter waiter = CountDownLatch::await;
   private Question question = Question.NOBODY;
   private boolean ended;
 
@@ -76,7 +76,7 @@ public final class Commands {
     new PrefixCommands(client, screen, this::ask).all().forEach(this::add);
     add(follow.command());
     add(new ExportCommand(client, screen, launcher).command());
-    new ClusterCommands(client, screen, launcher).all().forEach(this::add);
+    new ReplicaCommands(client, screen, launcher).all().forEach(this::add);
     new MemberCommands(client, screen).all().forEach(this::add);
     add(
         new RepairCommand(client, screen, launcher, run, arguments -> find("member").run(arguments))
@@ -105,11 +105,12 @@ public final class Commands {
         arguments -> ended = true);
   }
 
-  private void add(String name, List<String> parameters, String summary, Command.Action action) {
-    add(new Command(name, parameters, summary, action));
+  private void add(
+      String name, List<String> parameters, String summary, ConsoleCommand.Action action) {
+    add(new ConsoleCommand(name, parameters, summary, action));
   }
 
-  private void add(Command command) {
+  private void add(ConsoleCommand command) {
     commands.put(command.name(), command);
   }
 
@@ -126,7 +127,7 @@ public final class Commands {
   }
 
   /** Replaces how long commands wait for their end or for the user. */
-  public void waitWith(Command.Waiter other) {
+  public void waitWith(ConsoleCommand.Waiter other) {
     waiter = other;
   }
 
@@ -142,7 +143,7 @@ public final class Commands {
     question = other;
   }
 
-  private boolean ask(String text) throws Command.Failed {
+  private boolean ask(String text) throws ConsoleCommand.Failed {
     return (screen.isJson() ? Question.NOBODY : question).ask(text);
   }
 
@@ -171,7 +172,7 @@ public final class Commands {
         }
       }
       return succeeded;
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       screen.printError(e.getMessage());
       return false;
     }
@@ -209,7 +210,7 @@ public final class Commands {
   }
 
   private interface Line {
-    List<String> arguments() throws Command.Failed;
+    List<String> arguments() throws ConsoleCommand.Failed;
   }
 
   private boolean runCommand(Line line) {
@@ -217,19 +218,20 @@ public final class Commands {
     try {
       List<String> arguments = line.arguments();
       if (!arguments.isEmpty()) {
-        Command command = find(arguments.get(0));
+        ConsoleCommand command = find(arguments.get(0));
         if (screen.isJson() && ENDLESS.contains(command.name())) {
-          throw new Command.Failed(
+          throw new ConsoleCommand.Failed(
               "'" + command.name() + "' runs until it is ended; " + JSON + " needs an end");
         }
         if (client.database() != 0 && LOADS.contains(command.name())) {
-          throw new Command.Failed("'" + command.name() + "' uses database 0: 'select 0' first");
+          throw new ConsoleCommand.Failed(
+              "'" + command.name() + "' uses database 0: 'select 0' first");
         }
         command.run(arguments.subList(1, arguments.size()));
       }
       return true;
-    } catch (Command.Failed failure) {
-      Command.Failed e = client.causeOf(failure);
+    } catch (ConsoleCommand.Failed failure) {
+      ConsoleCommand.Failed e = client.causeOf(failure);
       String message = Endpoint.hidePasswords(String.valueOf(e.getMessage()));
       if (e.isBesideData()) {
         System.err.println("error: " + UserText.inLine(message));
@@ -240,11 +242,11 @@ public final class Commands {
     }
   }
 
-  private Command find(String name) throws Command.Failed {
+  private ConsoleCommand find(String name) throws ConsoleCommand.Failed {
     String known = name.equals("quit") ? "exit" : name.toLowerCase(Locale.ROOT);
-    Command command = commands.get(known);
+    ConsoleCommand command = commands.get(known);
     if (command == null) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "there is no command '"
               + RawText.decode(name)
               + "'; "
@@ -256,7 +258,7 @@ public final class Commands {
   }
 
   /** The command that a user means who mistypes it, or knows its name in Redis. */
-  private Optional<Command> similar(String name) {
+  private Optional<ConsoleCommand> similar(String name) {
     return Optional.ofNullable(commands.get(REDIS_NAMES.getOrDefault(name, "")))
         .or(
             () ->
@@ -292,7 +294,7 @@ public final class Commands {
 
   // ---------------------------------------------------------------- commands
 
-  private void events(List<String> arguments) throws Command.Failed {
+  private void events(List<String> arguments) throws ConsoleCommand.Failed {
     boolean all = arguments.equals(List.of("all"));
     List<Address> replicas =
         arguments.isEmpty() || all ? client.replicas() : List.of(client.find(arguments.get(0)));
@@ -310,7 +312,7 @@ public final class Commands {
     }
   }
 
-  private void use(List<String> arguments) throws Command.Failed {
+  private void use(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.get(0).equals("any")) {
       client.useAny();
       screen.print("ok: commands go to any replica that answers");
@@ -321,17 +323,17 @@ public final class Commands {
     }
   }
 
-  private void demo() throws Command.Failed {
+  private void demo() throws ConsoleCommand.Failed {
     new Demo(client, screen, launcher).run();
   }
 
-  private void help(List<String> arguments) throws Command.Failed {
+  private void help(List<String> arguments) throws ConsoleCommand.Failed {
     if (!arguments.isEmpty()) {
-      Command command = find(arguments.get(0));
+      ConsoleCommand command = find(arguments.get(0));
       screen.print(command.usage() + ": " + command.summary());
       return;
     }
-    for (Command command : commands.values()) {
+    for (ConsoleCommand command : commands.values()) {
       String usage = "  " + command.usage();
       boolean fits = command.usage().length() <= USAGE_WIDTH;
       screen.print(fits ? padded(usage) + command.summary() : usage);

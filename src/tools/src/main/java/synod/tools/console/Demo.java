@@ -11,9 +11,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import synod.diagnostics.Fact;
-import synod.tools.console.cluster.ClusterCommands;
 import synod.tools.console.cluster.ClusterStatus;
-import synod.tools.console.cluster.Verification;
+import synod.tools.console.cluster.ReplicaCommands;
+import synod.tools.console.cluster.StoreComparison;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.Address;
@@ -22,7 +22,7 @@ import synod.tools.console.remote.EventStream;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Await;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /**
@@ -51,20 +51,21 @@ final class Demo {
     this.acknowledged = new Acknowledged(client);
   }
 
-  void run() throws Command.Failed {
+  void run() throws ConsoleCommand.Failed {
     await(RECOVERY_MS, this::isHealthy);
     if (!isHealthy()) {
-      throw new Command.Failed("the demo needs every replica and a leader; 'status' shows them");
+      throw new ConsoleCommand.Failed(
+          "the demo needs every replica and a leader; 'status' shows them");
     }
     CountDownLatch ended = new CountDownLatch(1);
     Thread hook = endWithTheConsole(Thread.currentThread(), ended);
     try {
       show();
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       // The flag is cleared: what follows must not be interrupted again.
       String reason = Thread.interrupted() ? "ended early" : e.getMessage();
       tidyUp(reason);
-      throw new Command.Failed(reason + "; the demo has removed its keys");
+      throw new ConsoleCommand.Failed(reason + "; the demo has removed its keys");
     } finally {
       ended.countDown();
       forget(hook);
@@ -96,7 +97,7 @@ final class Demo {
     }
   }
 
-  private void show() throws Command.Failed {
+  private void show() throws ConsoleCommand.Failed {
     fillStore();
     useEveryReplica();
     try (DemoWriters writers = new DemoWriters(replicas, prefix + "load:")) {
@@ -105,12 +106,12 @@ final class Demo {
       acknowledged.putAll(writers.finish());
     }
     begin("Compare all " + replicas.size() + " stores, slot by slot, and read each whole");
-    new Verification(replicas, screen).run();
+    new StoreComparison(replicas, screen).run();
     countWrites();
   }
 
   /** Starts the replica that was killed, and removes all keys of this demo. */
-  private void tidyUp(String reason) throws Command.Failed {
+  private void tidyUp(String reason) throws ConsoleCommand.Failed {
     screen.print("");
     screen.print(reason + ": removes the keys of the demo ...");
     try {
@@ -118,13 +119,13 @@ final class Demo {
         launcher.run("start", killed.get());
       }
       removeKeys();
-    } catch (Command.Failed e) {
-      throw new Command.Failed(
+    } catch (ConsoleCommand.Failed e) {
+      throw new ConsoleCommand.Failed(
           reason + "; keys that begin with " + prefix + " may be left: " + e.getMessage());
     }
   }
 
-  private void removeKeys() throws Command.Failed {
+  private void removeKeys() throws ConsoleCommand.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
       new KeyReader(store).scan(prefix, store::delete);
     }
@@ -135,13 +136,13 @@ final class Demo {
     return status.up().size() == replicas.size() && status.leader().isPresent();
   }
 
-  private void begin(String text) throws Command.Failed {
+  private void begin(String text) throws ConsoleCommand.Failed {
     Await.failIfInterrupted("interrupted");
     screen.print("");
     screen.print(screen.style().good(++step + ". " + text));
   }
 
-  private void fillStore() throws Command.Failed {
+  private void fillStore() throws ConsoleCommand.Failed {
     begin("Fill the store: " + FILL + " puts, through each replica in turn");
     for (int i = 0; i < FILL; i++) {
       put(replicas.get(i % replicas.size()), prefix + "fill:" + i, "value " + i);
@@ -149,13 +150,13 @@ final class Demo {
     screen.print("   " + FILL + " acknowledged");
   }
 
-  private void put(Address replica, String key, String value) throws Command.Failed {
+  private void put(Address replica, String key, String value) throws ConsoleCommand.Failed {
     Await.failIfInterrupted("interrupted");
     client.callReplica(replica, "SET", key, value);
     acknowledged.put(key, value);
   }
 
-  private void useEveryReplica() throws Command.Failed {
+  private void useEveryReplica() throws ConsoleCommand.Failed {
     begin("Every replica serves every command: put at one, get at the next, delete at a third");
     for (int i = 0; i < replicas.size(); i++) {
       Address first = replicas.get(i);
@@ -180,9 +181,9 @@ final class Demo {
     }
   }
 
-  private void crashRoles(DemoWriters writers) throws Command.Failed {
+  private void crashRoles(DemoWriters writers) throws ConsoleCommand.Failed {
     begin("Crash each role of the leader while four writers put: supervision restarts it");
-    for (String role : ClusterCommands.ROLES) {
+    for (String role : ReplicaCommands.ROLES) {
       ClusterStatus before = ClusterStatus.query(replicas);
       Address leader = client.find(String.valueOf(before.leader().orElse(0)));
       int puts = writers.acknowledged();
@@ -205,7 +206,7 @@ final class Demo {
     }
   }
 
-  private void killLeader(DemoWriters writers) throws Command.Failed {
+  private void killLeader(DemoWriters writers) throws ConsoleCommand.Failed {
     Address leader = client.find(String.valueOf(ClusterStatus.query(replicas).leader().orElse(0)));
     List<Address> others = replicas.stream().filter(r -> !r.equals(leader)).toList();
     begin("Kill the leader, replica " + leader.id() + ": the others elect another");
@@ -244,7 +245,7 @@ final class Demo {
     }
   }
 
-  private void countWrites() throws Command.Failed {
+  private void countWrites() throws ConsoleCommand.Failed {
     begin("Count the acknowledged writes that are in the store");
     List<String> missing = acknowledged.missing();
     int count = acknowledged.size();
@@ -256,14 +257,15 @@ final class Demo {
             count - missing.size(),
             missing.size()));
     if (!missing.isEmpty()) {
-      throw new Command.Failed("not as acknowledged: " + missing.stream().limit(10).toList());
+      throw new ConsoleCommand.Failed(
+          "not as acknowledged: " + missing.stream().limit(10).toList());
     }
     removeKeys();
     screen.print("   no acknowledged write was lost; the demo has removed its keys");
   }
 
   /** Waits until a condition holds, or until the time is over. */
-  private static void await(int timeoutMs, BooleanSupplier condition) throws Command.Failed {
+  private static void await(int timeoutMs, BooleanSupplier condition) throws ConsoleCommand.Failed {
     if (!new Await(Duration.ofMillis(timeoutMs), 50).until(condition::getAsBoolean)) {
       Await.failIfInterrupted("interrupted");
     }
@@ -299,7 +301,7 @@ final class Demo {
     }
 
     /** Reads all keys, through each replica in turn, and returns those with a wrong value. */
-    private List<String> missing() throws Command.Failed {
+    private List<String> missing() throws ConsoleCommand.Failed {
       List<String> missing = new ArrayList<>();
       int turn = 0;
       for (List<String> keys : requests()) {

@@ -27,8 +27,8 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.NonBlockingReader;
 import synod.base.UserText;
 import synod.client.Endpoint;
-import synod.tools.console.cluster.ClusterCommands;
 import synod.tools.console.cluster.MemberCommands;
+import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.load.LoadCommand;
 import synod.tools.console.remote.ClusterClient;
 
@@ -195,7 +195,7 @@ public final class Prompt {
           ? MemberCommands.CHANGES
           : MEMBER_CHANGES.contains(arguments.get(1)) ? ids(commands) : List.of();
     }
-    return index == 2 && name.equals("crash") ? ClusterCommands.ROLES : List.of();
+    return index == 2 && name.equals("crash") ? ReplicaCommands.ROLES : List.of();
   }
 
   private static List<String> ids(Commands commands) {

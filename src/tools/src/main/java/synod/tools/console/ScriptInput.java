@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import synod.base.TextInput;
 import synod.tools.console.shell.Await;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * The lines of a script on the standard input. It checks the encoding of all lines that are there
@@ -38,7 +38,7 @@ final class ScriptInput {
   }
 
   /** Waits for the next lines; none at the end of the input. */
-  List<String> next() throws IOException, Command.Failed {
+  List<String> next() throws IOException, ConsoleCommand.Failed {
     List<String> lines = new ArrayList<>();
     long size = 0;
     for (String line = text.readLine(); line != null; line = text.readLine()) {
@@ -56,11 +56,11 @@ final class ScriptInput {
     return new Await(Duration.ofMillis(withinMs), 1).until(text::ready);
   }
 
-  private String checked(String line, long number) throws Command.Failed {
+  private String checked(String line, long number) throws ConsoleCommand.Failed {
     try {
       return TextInput.checked(line, number);
     } catch (TextInput.NotText e) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           e.getMessage()
               + ", and write a byte as \\xHH. "
               + (returned == 0

@@ -29,13 +29,16 @@ public enum Forked {
     return switch (this) {
       case RESTORE ->
           OfflineCommand.run(
-              arguments, (file, rest) -> new synod.tools.restore.Main(file, rest, around).run());
+              arguments,
+              (file, rest) -> new synod.tools.restore.RestoreCommand(file, rest, around).run());
       case RECOVER ->
           OfflineCommand.run(
-              arguments, (file, rest) -> new synod.tools.recover.Main(file, rest, around).run());
-      case BACKUPS -> synod.tools.backups.Main.run(arguments, Times.ofMachine(), out, errors);
+              arguments,
+              (file, rest) -> new synod.tools.recover.RecoverCommand(file, rest, around).run());
+      case BACKUPS ->
+          synod.tools.backups.BackupsCommand.run(arguments, Times.ofMachine(), out, errors);
       case EXPORT -> BackupExport.run(arguments, out, errors);
-      case CERTIFICATES -> synod.tools.certificates.Main.run(arguments);
+      case CERTIFICATES -> synod.tools.certificates.CertificatesCommand.run(arguments);
     };
   }
 }

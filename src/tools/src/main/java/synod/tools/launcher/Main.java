@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import synod.backup.replay.Options;
-import synod.backup.replay.Options.WrongUse;
+import synod.backup.replay.ReplayOptions;
+import synod.backup.replay.ReplayOptions.WrongUse;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Access;
@@ -20,12 +20,12 @@ import synod.config.Settings;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
-import synod.tools.console.shell.CommandTable;
+import synod.tools.console.shell.HelpTable;
 import synod.tools.offline.Surroundings;
 
 /**
  * The commands of {@code run-cluster.sh} and of {@code java -jar target/synod.jar}. {@link
- * CommandTable} describes them.
+ * HelpTable} describes them.
  */
 public final class Main {
   private static final String START_SECONDS = "60";
@@ -35,7 +35,7 @@ public final class Main {
   private static final int MERGED_LINES = 60;
 
   private final Installation installation = Installation.find();
-  private final Processes processes = new Processes(installation.run());
+  private final StartedProcesses processes = new StartedProcesses(installation.run());
   private final Duration startLimit;
 
   /** Empty if the console talks to the configured replicas. */
@@ -73,7 +73,7 @@ public final class Main {
 
   private int run(String[] commandLine) throws Refused, IOException, WrongUse {
     List<String> arguments = new ArrayList<>(List.of(commandLine));
-    url = Target.takeUrl(arguments, installation.variable(Target.VARIABLE));
+    url = ConsoleTarget.takeUrl(arguments, installation.variable(ConsoleTarget.VARIABLE));
     String command = arguments.isEmpty() ? "" : arguments.remove(0);
     String first =
         arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).findFirst().orElse("");
@@ -133,7 +133,7 @@ public final class Main {
               : console(command, arguments);
       case "export" ->
           arguments.stream().filter(argument -> !argument.equals("--json")).count() > 1
-              ? StandardStreams.run(arguments, 1, programs::export)
+              ? DashArguments.run(arguments, 1, programs::export)
               : console(command, arguments);
       case "console" -> console(Terminal.isComplete() ? "console" : "script", List.of());
       case "exec" -> {
@@ -159,14 +159,14 @@ public final class Main {
       }
       case "restore" -> {
         require(!arguments.isEmpty(), "which backup?", command);
-        yield StandardStreams.run(arguments, 0, programs::restore);
+        yield DashArguments.run(arguments, 0, programs::restore);
       }
-      case "backups" -> StandardStreams.run(arguments, 0, programs::backups);
-      case "recover" -> programs.recover(StandardStreams.refuse(arguments));
-      case "migrate" -> StandardStreams.run(arguments, 0, programs::migrate);
+      case "backups" -> DashArguments.run(arguments, 0, programs::backups);
+      case "recover" -> programs.recover(DashArguments.refuse(arguments));
+      case "migrate" -> DashArguments.run(arguments, 0, programs::migrate);
       case "certificates" -> {
         require(!arguments.isEmpty(), "which directory?", command);
-        yield programs.certificates(StandardStreams.refuse(arguments));
+        yield programs.certificates(DashArguments.refuse(arguments));
       }
       case "check" -> {
         require(arguments.size() == 1, "which history?", command);
@@ -175,7 +175,7 @@ public final class Main {
       case "simulate" -> simulator(programs, "synod.tools.sim.Main", arguments);
       case "compare" -> simulator(programs, "synod.tools.sim.CompareMain", arguments);
       default -> {
-        if (Target.takesUrl(command)) {
+        if (ConsoleTarget.takesUrl(command)) {
           yield console(command, arguments);
         }
         throw usage(
@@ -188,20 +188,20 @@ public final class Main {
 
   private static int simulator(Programs programs, String program, List<String> arguments)
       throws Refused, IOException {
-    return StandardStreams.run(arguments, 0, given -> programs.simulator(program, given));
+    return DashArguments.run(arguments, 0, given -> programs.simulator(program, given));
   }
 
   /** For a service manager, which has no password, and must hear of an invalid file. */
   private int reloadBySignal(String pid) throws Refused, IOException {
     settings();
-    Processes.signal("HUP", Processes.replica(pid));
+    StartedProcesses.signal("HUP", StartedProcesses.replica(pid));
     System.out.println("the replica reads its file again; its log says what has changed");
     return 0;
   }
 
   private void require(boolean isRight, String problem, String command) throws Refused {
     if (!isRight) {
-      throw usage(problem + " usage: %s " + CommandTable.synopsis(command));
+      throw usage(problem + " usage: %s " + HelpTable.synopsis(command));
     }
   }
 
@@ -240,9 +240,9 @@ public final class Main {
   }
 
   private void start(List<String> arguments) throws Refused, IOException, WrongUse {
-    Options options = CommandTable.options("start", arguments);
+    ReplayOptions options = HelpTable.options("start", arguments);
     boolean waits = !options.flag(NO_WAIT);
-    start(options.rest(CommandTable.synopsis("start")), waits);
+    start(options.rest(HelpTable.synopsis("start")), waits);
   }
 
   private void start(List<String> wanted, boolean waits) throws Refused, IOException {
@@ -262,16 +262,16 @@ public final class Main {
   }
 
   private void join(List<String> arguments) throws Refused, IOException, WrongUse {
-    Options options = CommandTable.options("join", arguments);
+    ReplayOptions options = HelpTable.options("join", arguments);
     boolean waits = !options.flag(NO_WAIT);
-    List<String> wanted = options.rest(CommandTable.synopsis("join"));
+    List<String> wanted = options.rest(HelpTable.synopsis("join"));
     require(!wanted.isEmpty(), "which replica joins?", "join");
     installation.environment().put(Settings.JOIN, "true");
     start(wanted, waits);
     Replicas replicas = replicas();
     StringBuilder members = new StringBuilder();
     for (String id : wanted) {
-      members.append(' ').append(Target.asMember(replicas.member(id)));
+      members.append(' ').append(ConsoleTarget.asMember(replicas.member(id)));
     }
     System.out.printf(
         Locale.ROOT,
@@ -332,7 +332,7 @@ public final class Main {
 
   private void help(String command) {
     System.out.print(
-        CommandTable.help(command)
+        HelpTable.help(command)
             .replace("run-cluster.sh", installation.scriptName())
             .replace("target/synod.jar", installation.jarName())
             .replace("(conf/synod.conf)", "(" + installation.configuration() + ")")
@@ -394,12 +394,13 @@ public final class Main {
       certificates(settings)
           .ifPresent(dir -> installation.environment().put("SYNOD_TLS", dir.toString()));
     }
-    return Target.client(settings, Access.of(installation.environment()));
+    return ConsoleTarget.client(settings, Access.of(installation.environment()));
   }
 
   private int console(String mode, List<String> arguments) throws Refused, IOException {
     Path script = url.isEmpty() ? installation.script() : Launcher.NONE;
-    return new synod.tools.console.Main(client(), Terminal.screen(), script, installation.run())
+    return new synod.tools.console.ConsoleSession(
+            client(), Terminal.screen(), script, installation.run())
         .run(mode, arguments);
   }
 }

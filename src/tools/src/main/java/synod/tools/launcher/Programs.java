@@ -92,7 +92,7 @@ record Programs(Installation installation) {
   }
 
   private void needNoReplica(String then) throws Refused {
-    if (!new Processes(installation.run()).all().isEmpty()) {
+    if (!new StartedProcesses(installation.run()).all().isEmpty()) {
       throw new Refused(
           Refused.FAILED,
           "replicas run: stop them first ('" + installation.name() + " stop')" + then);

@@ -25,13 +25,13 @@ final class Replicas {
 
   private final Installation installation;
   private final Settings settings;
-  private final Processes processes;
+  private final StartedProcesses processes;
   private final Duration startLimit;
 
   Replicas(Installation installation, Settings settings, Duration startLimit) {
     this.installation = installation;
     this.settings = settings;
-    this.processes = new Processes(installation.run());
+    this.processes = new StartedProcesses(installation.run());
     this.startLimit = startLimit;
   }
 
@@ -100,8 +100,8 @@ final class Replicas {
   }
 
   private static void tellRunning(String id, ProcessHandle process) throws Refused, IOException {
-    if (Processes.isPaused(process)) {
-      Processes.signal("CONT", process);
+    if (StartedProcesses.isPaused(process)) {
+      StartedProcesses.signal("CONT", process);
       System.out.println("replica " + id + " goes on");
     } else {
       System.out.println("replica " + id + " runs already");
@@ -252,7 +252,7 @@ final class Replicas {
   static void stopAll(Installation installation) throws Refused, IOException {
     FileChannel lock = installation.lock();
     try (lock) {
-      List<ProcessHandle> running = new Processes(installation.run()).all();
+      List<ProcessHandle> running = new StartedProcesses(installation.run()).all();
       if (running.isEmpty()) {
         DataInUse.refuseAny(installation.run());
       }
@@ -265,7 +265,7 @@ final class Replicas {
     if (running.isEmpty()) {
       System.out.println("nothing runs");
     } else {
-      Processes.end(running);
+      StartedProcesses.end(running);
       System.out.println(
           "stopped: " + running.size() + (running.size() == 1 ? " process" : " processes"));
     }
@@ -276,7 +276,7 @@ final class Replicas {
     FileChannel lock = installation.lock();
     try (lock) {
       ProcessHandle process = running(id);
-      Processes.kill(List.of(process));
+      StartedProcesses.kill(List.of(process));
       Files.deleteIfExists(processes.pidFile(id));
       System.out.printf(
           Locale.ROOT,
@@ -290,7 +290,7 @@ final class Replicas {
 
   void pause(String id) throws Refused, IOException {
     member(id);
-    Processes.signal("STOP", running(id));
+    StartedProcesses.signal("STOP", running(id));
     System.out.printf(
         Locale.ROOT,
         "replica %s is paused; '%s resume %s' lets it go on%n",
@@ -301,7 +301,7 @@ final class Replicas {
 
   void resume(String id) throws Refused, IOException {
     member(id);
-    Processes.signal("CONT", running(id));
+    StartedProcesses.signal("CONT", running(id));
     System.out.println("replica " + id + " goes on");
   }
 

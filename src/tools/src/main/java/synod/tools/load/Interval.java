@@ -17,7 +17,7 @@ public record Interval(long fromNs, long toNs, Counts counts, Latency latency) {
   /** Percentiles of the successful requests in ms; 0 if there are none. */
   public record Latency(double p50, double p99, double p999, double max) {}
 
-  static Interval of(long fromNs, long toNs, Metrics.Sample sample) {
+  static Interval of(long fromNs, long toNs, Measurements.Sample sample) {
     Histogram latencies = sample.latencies();
     return new Interval(
         fromNs,

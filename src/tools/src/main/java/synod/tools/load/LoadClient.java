@@ -27,8 +27,8 @@ final class LoadClient implements Runnable {
   /** The value of {@link #sentNs} while no request is open. */
   private static final long NO_REQUEST = Long.MAX_VALUE;
 
-  private final Clients.Shared shared;
-  private final Requests requests;
+  private final LoadClients.Shared shared;
+  private final LoadRequests requests;
   private final SplittableRandom random;
   private final int replyBytes;
   private int replica;
@@ -36,9 +36,9 @@ final class LoadClient implements Runnable {
   private volatile long sentNs = NO_REQUEST;
 
   /** {@code number}: selects the first replica, and seeds the random choices. */
-  LoadClient(int number, Clients.Shared shared, ByteBuffer value) {
+  LoadClient(int number, LoadClients.Shared shared, ByteBuffer value) {
     this.shared = shared;
-    this.requests = new Requests(value);
+    this.requests = new LoadRequests(value);
     this.random = new SplittableRandom(number);
     this.replyBytes = shared.plan().kind().reads() ? shared.plan().valueBytes() : 0;
     this.replica = number;

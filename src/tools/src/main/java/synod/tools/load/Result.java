@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * @param firstUnknown why one of the first unknown outcomes is unknown; empty if there are none
  */
 public record Result(
-    Plan plan,
+    LoadPlan plan,
     Instant startedAt,
     Interval total,
     List<Interval> intervals,

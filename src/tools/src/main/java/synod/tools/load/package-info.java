@@ -9,8 +9,8 @@
  * <ul>
  *   <li>A request counts as done only after a successful reply. Refused requests and unknown
  *       outcomes are counted separately. No request is sent twice.
- *   <li>Only {@link synod.tools.load.LoadClient}, {@link synod.tools.load.Clients} and {@link
- *       synod.tools.load.Run} read the clock. Time is an argument everywhere else.
+ *   <li>Only {@link synod.tools.load.LoadClient}, {@link synod.tools.load.LoadClients} and {@link
+ *       synod.tools.load.LoadRun} read the clock. Time is an argument everywhere else.
  *   <li>A request allocates no memory: each client builds its bytes once, and all clients share one
  *       value.
  * </ul>

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.backup.replay.Options;
-import synod.backup.replay.Options.WrongUse;
+import synod.backup.replay.ReplayOptions;
+import synod.backup.replay.ReplayOptions.WrongUse;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.config.Settings;
@@ -22,7 +22,7 @@ import synod.store.SnapshotWriter;
 import synod.store.StateImport;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
-import synod.tools.console.shell.CommandTable;
+import synod.tools.console.shell.HelpTable;
 import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.Ports;
 
@@ -38,18 +38,18 @@ import synod.tools.offline.Ports;
  */
 public final class Migration {
   private final Settings settings;
-  private final Database.Opener databases;
+  private final OldDatabase.Opener databases;
 
   /** They stay locked until the process ends, so no replica starts while they are replaced. */
   private final List<OldDirectory> directories = new ArrayList<>();
 
-  private Migration(Settings settings, Database.Opener databases) {
+  private Migration(Settings settings, OldDatabase.Opener databases) {
     this.settings = settings;
     this.databases = databases;
   }
 
   /** See {@link Migration}. */
-  public static void main(String[] commandLine, Database.Opener databases) {
+  public static void main(String[] commandLine, OldDatabase.Opener databases) {
     System.exit(
         OfflineCommand.run(
             List.of(commandLine),
@@ -57,10 +57,10 @@ public final class Migration {
   }
 
   private void run(List<String> commandLine) throws WrongUse {
-    Options options = new Options(commandLine);
+    ReplayOptions options = new ReplayOptions(commandLine);
     Optional<Path> to =
         options.text("--to").map(name -> Path.of(name).toAbsolutePath().normalize());
-    List<String> arguments = options.rest(CommandTable.synopsis("migrate"));
+    List<String> arguments = options.rest(HelpTable.synopsis("migrate"));
     if (to.isPresent()) {
       export(arguments.stream().map(Path::of).toList(), to.get());
     } else if (arguments.isEmpty()) {
@@ -161,7 +161,7 @@ public final class Migration {
     }
     requireOneCluster();
     int quorum = settings.quorums().phase1();
-    return new Recovery(directories, quorum, Migration::say).recover();
+    return new OldRecovery(directories, quorum, Migration::say).recover();
   }
 
   private void requireOneCluster() {

@@ -32,13 +32,13 @@ final class OldBackup {
    *
    * @throws StoreException if it is not whole
    */
-  static StateImport read(Path path, Database.Opener databases) {
+  static StateImport read(Path path, OldDatabase.Opener databases) {
     try {
       check(path);
     } catch (IOException e) {
       throw new StoreException("cannot read the backup " + path + ": " + e.getMessage(), e);
     }
-    try (Database state = databases.open(path.resolve("state"), OldDirectory.STATE_TABLES)) {
+    try (OldDatabase state = databases.open(path.resolve("state"), OldDirectory.STATE_TABLES)) {
       return StateImport.read(state);
     }
   }

@@ -37,7 +37,7 @@ final class OldDirectory {
 
   private final Path path;
   private final OldIdentity identity;
-  private final Database.Opener databases;
+  private final OldDatabase.Opener databases;
 
   /** The lock lasts as long as this is reachable. */
   @SuppressWarnings("UnusedVariable")
@@ -51,7 +51,7 @@ final class OldDirectory {
    */
   record Log(OldBounds.Position position, long truncated, Map<ReplicaId, Incarnation> met) {}
 
-  private OldDirectory(Path path, Database.Opener databases, Optional<FileChannel> lock) {
+  private OldDirectory(Path path, OldDatabase.Opener databases, Optional<FileChannel> lock) {
     this.path = path;
     this.identity = OldIdentity.read(path);
     this.databases = databases;
@@ -63,7 +63,7 @@ final class OldDirectory {
    *
    * @throws StoreException if a replica runs on it, or if it is not of commit d908e0a
    */
-  static OldDirectory open(Path path, Database.Opener databases) {
+  static OldDirectory open(Path path, OldDatabase.Opener databases) {
     return new OldDirectory(path, databases, lock(path.resolve("lock")));
   }
 
@@ -89,7 +89,7 @@ final class OldDirectory {
   }
 
   /** Opens the newest state. */
-  Database openState() {
+  OldDatabase openState() {
     try (Stream<Path> states = Files.list(path.resolve("state"))) {
       Path newest =
           states
@@ -103,7 +103,7 @@ final class OldDirectory {
   }
 
   Log log() {
-    try (Database database = openLog()) {
+    try (OldDatabase database = openLog()) {
       Map<String, ByteBuffer> values = new TreeMap<>();
       Map<ReplicaId, Incarnation> met = new TreeMap<>();
       database.scan(
@@ -142,23 +142,23 @@ final class OldDirectory {
     return Optional.ofNullable(values.get(name)).map(OldBounds::ballot).orElse(Ballot.NONE);
   }
 
-  private Database openLog() {
+  private OldDatabase openLog() {
     return open(path.resolve("journal"), LOG_TABLES);
   }
 
-  private Database open(Path database, List<String> tables) {
+  private OldDatabase open(Path database, List<String> tables) {
     WriteAheadLogs.check(database);
     return databases.open(database, tables);
   }
 
   /** Reads all that the acceptor has accepted after a slot. */
   void accepted(long after, Consumer<ChosenSlots.Accepted> reader) {
-    try (Database database = openLog()) {
+    try (OldDatabase database = openLog()) {
       accepted(database, after, reader);
     }
   }
 
-  private static void accepted(Database log, long after, Consumer<ChosenSlots.Accepted> reader) {
+  private static void accepted(OldDatabase log, long after, Consumer<ChosenSlots.Accepted> reader) {
     Bytes from = Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(after + 1).array());
     log.scan(
         "accepted",

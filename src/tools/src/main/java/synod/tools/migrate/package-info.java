@@ -1,7 +1,7 @@
 /**
  * Turns data of commit d908e0a into today's format. That version kept each data directory in two
  * RocksDB databases. The server has no RocksDB, so {@code src/migrate} opens them, and passes them
- * in as {@link synod.tools.migrate.Database}.
+ * in as {@link synod.tools.migrate.OldDatabase}.
  *
  * <pre>
  *   data directories     OldDirectory     the identity, the bounds and the log of each

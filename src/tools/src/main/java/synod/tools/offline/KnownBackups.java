@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import synod.backup.BackupDirectory;
-import synod.backup.History;
-import synod.backup.Point;
+import synod.backup.BackupHistory;
+import synod.backup.RestorePoint;
 import synod.base.StoreException;
 import synod.config.Settings;
 
@@ -18,7 +18,7 @@ import synod.config.Settings;
  *
  * @param directories those that could be read
  */
-public record KnownBackups(List<Path> directories, List<History> histories) {
+public record KnownBackups(List<Path> directories, List<BackupHistory> histories) {
   public static final KnownBackups NONE = new KnownBackups(List.of(), List.of());
 
   /**
@@ -30,7 +30,7 @@ public record KnownBackups(List<Path> directories, List<History> histories) {
     Consumer<StoreException> leftOut =
         e -> warn.accept("warning: the backups are left out: " + e.getMessage());
     List<Path> read = new ArrayList<>();
-    List<History> found = new ArrayList<>();
+    List<BackupHistory> found = new ArrayList<>();
     for (Path directory :
         Stream.concat(settings.backup().directory().stream(), given.stream()).distinct().toList()) {
       try {
@@ -48,7 +48,7 @@ public record KnownBackups(List<Path> directories, List<History> histories) {
   }
 
   /** The copies of one history. */
-  public List<History> of(long clusterId) {
+  public List<BackupHistory> of(long clusterId) {
     return histories.stream().filter(history -> history.clusterId() == clusterId).toList();
   }
 
@@ -56,7 +56,7 @@ public record KnownBackups(List<Path> directories, List<History> histories) {
   public long lastSlot(long clusterId) {
     return of(clusterId).stream()
         .flatMap(history -> history.end().stream())
-        .mapToLong(Point::slot)
+        .mapToLong(RestorePoint::slot)
         .max()
         .orElse(0);
   }

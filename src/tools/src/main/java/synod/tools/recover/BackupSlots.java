@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import synod.backup.BackupHistory;
 import synod.backup.ChosenSlot;
-import synod.backup.History;
-import synod.backup.Point;
+import synod.backup.RestorePoint;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
 import synod.base.StoreException;
@@ -26,7 +26,7 @@ import synod.tools.offline.KnownBackups;
  * so they go before all that a survivor has merely accepted. Of damaged backups the whole part
  * counts.
  */
-record BackupSlots(KnownBackups backups, Report report) implements Recovery.Archive {
+record BackupSlots(KnownBackups backups, RecoveryReport report) implements Recovery.Archive {
 
   @Override
   public long lastSlot(long clusterId) {
@@ -37,15 +37,15 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
   @Override
   public Tables advance(long clusterId, Tables state) {
     Tables newest = state;
-    List<History> copies =
+    List<BackupHistory> copies =
         backups.of(clusterId).stream().sorted(Comparator.comparingLong(BackupSlots::end)).toList();
-    for (History history : copies) {
+    for (BackupHistory history : copies) {
       newest = snapshotAbove(StateSummary.read(newest).applied(), history).orElse(newest);
       applyLog(history, BackupReader.open(newest));
       report.backups(history.path(), end(history));
     }
     StateSummary reached = StateSummary.read(newest);
-    for (History history : backups.histories()) {
+    for (BackupHistory history : backups.histories()) {
       if (history.clusterId() == clusterId) {
         history.lossesAfter(reached.applied()).forEach(report::lost);
       } else {
@@ -58,7 +58,7 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
     return newest;
   }
 
-  private Optional<Tables> snapshotAbove(long slot, History history) {
+  private Optional<Tables> snapshotAbove(long slot, BackupHistory history) {
     List<StoredSnapshot> all = history.snapshots();
     for (int i = all.size() - 1; i >= 0 && all.get(i).point().slot() > slot; i--) {
       try {
@@ -72,7 +72,7 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
     return Optional.empty();
   }
 
-  private void applyLog(History history, KvStateMachine machine) {
+  private void applyLog(BackupHistory history, KvStateMachine machine) {
     try (SlotReader slots = history.slotsAfter(machine.applied())) {
       for (Optional<ChosenSlot> next = next(slots); next.isPresent(); next = next(slots)) {
         ChosenSlot slot = next.get();
@@ -96,7 +96,7 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
   }
 
   /** Two histories cannot be merged, so the operator chooses if the other one may be the store. */
-  private void consider(History other, Point end, StateSummary state) {
+  private void consider(BackupHistory other, RestorePoint end, StateSummary state) {
     if (state.applied() == 0) {
       throw new StoreException(
           "no directory has a state, but there are backups: 'backups "
@@ -104,7 +104,8 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
               + "' shows them, and 'restore' takes them");
     }
     Instant time = Instant.ofEpochMilli(state.timeOfDay());
-    Point start = other.snapshots().stream().map(StoredSnapshot::point).findFirst().orElse(end);
+    RestorePoint start =
+        other.snapshots().stream().map(StoredSnapshot::point).findFirst().orElse(end);
     boolean beganLater = !other.timeAfter(start).isBefore(time);
     if (beganLater && RestoreOffset.liesBetween(state.applied(), start.slot())) {
       throw refusal(
@@ -117,11 +118,11 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
     }
   }
 
-  private static long end(History history) {
-    return history.end().map(Point::slot).orElse(0L);
+  private static long end(BackupHistory history) {
+    return history.end().map(RestorePoint::slot).orElse(0L);
   }
 
-  private static StoreException refusal(History history, String difference) {
+  private static StoreException refusal(BackupHistory history, String difference) {
     return new StoreException(
         String.format(
             Locale.ROOT,
@@ -130,6 +131,6 @@ record BackupSlots(KnownBackups backups, Report report) implements Recovery.Arch
             history.path(),
             difference,
             UserText.quoteForShell(history.path().toString()),
-            Arguments.NO_BACKUPS));
+            RecoverOptions.NO_BACKUPS));
   }
 }

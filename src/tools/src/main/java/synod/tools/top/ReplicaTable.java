@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 
 /** The table with one row for each replica, and the chart of all puts. */
 record ReplicaTable(
-    List<Replica> replicas, Optional<Integer> leader, Line.Symbols symbols, View.Moment now) {
+    List<WatchedReplica> replicas,
+    Optional<Integer> leader,
+    Line.Symbols symbols,
+    View.Moment now) {
   private static final int ID = 2;
   private static final int PROCESS = 5;
   private static final int CLUSTER = 12;
@@ -38,7 +41,7 @@ record ReplicaTable(
   private static Line head() {
     Line line = new Line().padTo(ID).add("id", Line.Style.FAINT).padTo(PROCESS);
     line.add("proc", Line.Style.FAINT).padTo(CLUSTER).add("cluster", Line.Style.FAINT).padTo(ROLES);
-    for (String role : Replica.ROLES) {
+    for (String role : WatchedReplica.ROLES) {
       String initial = role.substring(0, 1).toUpperCase(Locale.ROOT);
       line.add(padded(initial, ROLE_WIDTH), Line.Style.FAINT);
     }
@@ -54,7 +57,7 @@ record ReplicaTable(
         .add("puts/s", Line.Style.FAINT);
   }
 
-  private Line row(Replica replica, int selected, long chosen) {
+  private Line row(WatchedReplica replica, int selected, long chosen) {
     boolean leads = leader.filter(id -> id == replica.id()).isPresent();
     Line line = new Line().add(replica.id() == selected ? "> " : "  ", Line.Style.STRONG);
     line.add(replica.id() + (leads ? symbols.leader : ""), Line.Style.STRONG).padTo(PROCESS);
@@ -67,7 +70,7 @@ record ReplicaTable(
         .padTo(CLUSTER)
         .add(cluster(replica))
         .padTo(ROLES);
-    Replica.ROLES.forEach(role -> addRole(line, replica, role));
+    WatchedReplica.ROLES.forEach(role -> addRole(line, replica, role));
     addSlots(line, replica.lastAnswer());
     long lag = Math.max(0, chosen - replica.lastAnswer().number("applied"));
     line.padTo(LAG).add(lagBar(lag), lag > 0 ? Line.Style.BAD : Line.Style.FAINT);
@@ -85,8 +88,8 @@ record ReplicaTable(
   }
 
   /** Its state in Akka Cluster as another replica sees it, and how many of the others reach it. */
-  private String cluster(Replica replica) {
-    List<Replica> others = up().filter(other -> other.id() != replica.id()).toList();
+  private String cluster(WatchedReplica replica) {
+    List<WatchedReplica> others = up().filter(other -> other.id() != replica.id()).toList();
     if (others.isEmpty()) {
       return "";
     }
@@ -102,12 +105,12 @@ record ReplicaTable(
     return word + " " + reaching + "/" + others.size();
   }
 
-  private Stream<Replica> up() {
-    return replicas.stream().filter(Replica::isUp);
+  private Stream<WatchedReplica> up() {
+    return replicas.stream().filter(WatchedReplica::isUp);
   }
 
   /** Adds the symbol for the state of a role, and the number of its restarts. */
-  private void addRole(Line line, Replica replica, String role) {
+  private void addRole(Line line, WatchedReplica replica, String role) {
     int restarts = replica.lastAnswer().restarts(role);
     String count = restarts == 0 ? "" : String.valueOf(Math.min(restarts, 9));
     String state = replica.lastAnswer().roleState(role);

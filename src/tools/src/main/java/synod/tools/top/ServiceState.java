@@ -17,16 +17,17 @@ import synod.tools.top.Voters.Standing;
  */
 record ServiceState(String headline, String reason, boolean serves, Optional<Integer> leader) {
 
-  static ServiceState of(Collection<Replica> replicas, Optional<Ring.Hop> token) {
+  static ServiceState of(Collection<WatchedReplica> replicas, Optional<RingView.Hop> token) {
     Map<Integer, ReplicaStatus> statuses = new TreeMap<>();
-    for (Replica one : replicas) {
+    for (WatchedReplica one : replicas) {
       statuses.put(
           one.id(), one.isUp() ? one.lastAnswer() : ReplicaStatus.withoutAnswer(one.presence(), 0));
     }
     return new Evaluation(List.copyOf(replicas), new Verdict(statuses, Set.of()), token).result();
   }
 
-  private record Evaluation(List<Replica> all, Verdict verdict, Optional<Ring.Hop> token) {
+  private record Evaluation(
+      List<WatchedReplica> all, Verdict verdict, Optional<RingView.Hop> token) {
 
     ServiceState result() {
       if (verdict.service() == Verdict.Service.UNKNOWN) {
@@ -35,7 +36,7 @@ record ServiceState(String headline, String reason, boolean serves, Optional<Int
             "Set SYNOD_PASSWORD, SYNOD_USER or SYNOD_TLS; status tells more.");
       }
       if (up().isEmpty()) {
-        boolean asked = all.stream().allMatch(Replica::wasAsked);
+        boolean asked = all.stream().allMatch(WatchedReplica::wasAsked);
         return notServing(
             asked ? "no replica answers" : "asking the replicas ...",
             asked ? "Select one with its number, and press s to start it." : "");
@@ -107,7 +108,7 @@ record ServiceState(String headline, String reason, boolean serves, Optional<Int
     }
 
     private String electionState() {
-      Optional<Replica> candidate =
+      Optional<WatchedReplica> candidate =
           up().stream()
               .filter(r -> r.lastAnswer().roleState("proposer").matches("preparing|recovering"))
               .findFirst();
@@ -123,8 +124,8 @@ record ServiceState(String headline, String reason, boolean serves, Optional<Int
           .orElse("No leader is known; a replica will send a token round the ring.");
     }
 
-    private List<Replica> up() {
-      return all.stream().filter(Replica::isUp).toList();
+    private List<WatchedReplica> up() {
+      return all.stream().filter(WatchedReplica::isUp).toList();
     }
 
     private ReplicaStatus.Quorums quorums() {

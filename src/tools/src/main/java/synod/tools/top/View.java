@@ -21,10 +21,10 @@ public final class View {
   private static final int MAX_PROBLEM_LINES = 4;
   private static final int MAX_MESSAGE_LINES = 3;
 
-  private final TreeMap<Integer, Replica> replicas = new TreeMap<>();
+  private final TreeMap<Integer, WatchedReplica> replicas = new TreeMap<>();
   private final Line.Symbols symbols;
   private final EventLog events = new EventLog();
-  private final Ring ring;
+  private final RingView ring;
   private int selected;
   private String message = "";
   private boolean showsHelp;
@@ -39,9 +39,9 @@ public final class View {
 
   /** Begins without any status. {@code ids}: the replicas in the order of the ring. */
   public View(List<Integer> ids, Line.Symbols symbols) {
-    this.ring = new Ring(ids);
+    this.ring = new RingView(ids);
     this.symbols = symbols;
-    ids.forEach(id -> replicas.put(id, new Replica(id)));
+    ids.forEach(id -> replicas.put(id, new WatchedReplica(id)));
     this.selected = ids.get(0);
   }
 
@@ -50,7 +50,7 @@ public final class View {
   /** The members have changed: shows these replicas, in the order of the ring. */
   public synchronized void follow(List<Integer> ids) {
     replicas.keySet().retainAll(ids);
-    ids.forEach(id -> replicas.computeIfAbsent(id, Replica::new));
+    ids.forEach(id -> replicas.computeIfAbsent(id, WatchedReplica::new));
     ring.follow(ids);
     selected = replicas.containsKey(selected) ? selected : ids.get(0);
   }
@@ -60,7 +60,7 @@ public final class View {
     if (!replicas.containsKey(id)) {
       return; // it has left while it was asked
     }
-    Replica replica = replica(id);
+    WatchedReplica replica = replica(id);
     ReplicaStatus.Presence before = replica.presence();
     boolean first = !replica.wasAsked();
     replica.update(status);
@@ -190,7 +190,7 @@ public final class View {
   private List<Line> problemLines(int width) {
     Map<Integer, ReplicaStatus> up = new TreeMap<>();
     replicas.values().stream()
-        .filter(Replica::isUp)
+        .filter(WatchedReplica::isUp)
         .forEach(replica -> up.put(replica.id(), replica.lastAnswer()));
     return Problem.of(up).stream()
         .flatMap(
@@ -277,8 +277,8 @@ public final class View {
         .toList();
   }
 
-  private Replica replica(int id) {
-    Replica replica = replicas.get(id);
+  private WatchedReplica replica(int id) {
+    WatchedReplica replica = replicas.get(id);
     if (replica == null) {
       throw new IllegalArgumentException("there is no replica " + id);
     }

@@ -50,7 +50,7 @@ final class BackupsTest {
     arguments.addAll(List.of(options));
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(printed, true, UTF_8);
-    int code = Main.run(arguments, new Times(ZoneOffset.UTC), out, out);
+    int code = BackupsCommand.run(arguments, new Times(ZoneOffset.UTC), out, out);
     output = printed.toString(UTF_8).replace(history.folder().toString(), "HISTORY");
     return code;
   }

@@ -17,7 +17,7 @@ import synod.client.Access;
 import synod.diagnostics.EventLine;
 import synod.diagnostics.EventText;
 import synod.paxos.Event;
-import synod.tools.console.cluster.ClusterCommands;
+import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.remote.Address;
 
 final class CommandsTest extends ConsoleFixture {
@@ -408,7 +408,7 @@ final class CommandsTest extends ConsoleFixture {
     assertEquals(List.of("1", "2"), Prompt.completions(commands, List.of("kill", ""), 1));
     assertEquals(List.of("1", "2"), Prompt.completions(commands, List.of("lead", ""), 1));
     assertEquals(List.of("1", "2", "any"), Prompt.completions(commands, List.of("use", ""), 1));
-    assertEquals(ClusterCommands.ROLES, Prompt.completions(commands, List.of("crash", "1", ""), 2));
+    assertEquals(ReplicaCommands.ROLES, Prompt.completions(commands, List.of("crash", "1", ""), 2));
     assertEquals(
         List.of("put", "get", "mix"), Prompt.completions(commands, List.of("load", ""), 1));
     assertTrue(Prompt.completions(commands, List.of("help", ""), 1).contains("put"));

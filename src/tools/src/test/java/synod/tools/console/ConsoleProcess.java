@@ -17,7 +17,7 @@ public final class ConsoleProcess {
 
   /** Takes {@code ID@PORT,... LAUNCHER DIRECTORY MODE [ARGUMENT...]}. */
   public static void main(String[] line) throws IOException {
-    Main console = of(line[0], line[1], line[2]);
+    ConsoleSession console = of(line[0], line[1], line[2]);
     System.exit(console.run(line[3], List.of(line).subList(4, line.length)));
   }
 
@@ -26,13 +26,14 @@ public final class ConsoleProcess {
     return of("1@" + port, "run-cluster.sh", "run").run(mode, List.of(arguments));
   }
 
-  private static Main of(String replicas, String launcher, String directory) {
+  private static ConsoleSession of(String replicas, String launcher, String directory) {
     List<Address> addresses =
         Stream.of(replicas.split(","))
             .map(one -> one.split("@"))
             .map(at -> new Address(Integer.parseInt(at[0]), "127.0.0.1", Integer.parseInt(at[1])))
             .toList();
     Screen screen = new Screen(new PrintStream(System.out, false, UTF_8), 0, Screen.Style.PLAIN);
-    return new Main(new ClusterClient(addresses), screen, Path.of(launcher), Path.of(directory));
+    return new ConsoleSession(
+        new ClusterClient(addresses), screen, Path.of(launcher), Path.of(directory));
   }
 }

@@ -15,11 +15,11 @@ import java.util.List;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import synod.fixtures.Awkward;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 final class ScriptInputTest extends ConsoleFixture {
   @Test
-  void readsAScriptHoweverItWasSaved() throws IOException, Command.Failed {
+  void readsAScriptHoweverItWasSaved() throws IOException, ConsoleCommand.Failed {
     for (Named<byte[]> file : Awkward.files("put a Grüße\n\nget a\n")) {
       ScriptInput script = new ScriptInput(new ByteArrayInputStream(file.getPayload()));
 
@@ -41,7 +41,7 @@ final class ScriptInputTest extends ConsoleFixture {
   }
 
   @Test
-  void aProgramOnAPipeGetsItsAnswerBeforeItSendsMore() throws IOException, Command.Failed {
+  void aProgramOnAPipeGetsItsAnswerBeforeItSendsMore() throws IOException, ConsoleCommand.Failed {
     try (PipedOutputStream program = new PipedOutputStream();
         PipedInputStream pipe = new PipedInputStream(program)) {
       program.write("get a\r\n".getBytes(UTF_8));
@@ -50,7 +50,7 @@ final class ScriptInputTest extends ConsoleFixture {
 
       program.write("get ä\n".getBytes(ISO_8859_1));
 
-      String message = assertThrows(Command.Failed.class, script::next).getMessage();
+      String message = assertThrows(ConsoleCommand.Failed.class, script::next).getMessage();
       assertTrue(message.matches("line 2 .* No line after line 1 has run"), message);
     }
   }

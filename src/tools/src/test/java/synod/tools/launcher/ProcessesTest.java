@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
-import synod.tools.launcher.Processes.State;
+import synod.tools.launcher.StartedProcesses.State;
 
 class ProcessesTest {
   private static State state(String name, char letter, int threads) {

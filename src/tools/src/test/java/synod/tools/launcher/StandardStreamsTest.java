@@ -33,7 +33,7 @@ final class StandardStreamsTest {
     List<String> got = new ArrayList<>();
 
     int exitCode =
-        StandardStreams.run(
+        DashArguments.run(
             List.of("-", "-", "--key", "-", "--to", "-"),
             1,
             arguments -> {

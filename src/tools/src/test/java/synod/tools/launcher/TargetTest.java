@@ -29,7 +29,7 @@ final class TargetTest {
   void onlyCommandsOfTheConsoleGoToAUrl(String typed, String url, String rest) throws Refused {
     List<String> line = split(typed);
 
-    assertEquals(url, Target.takeUrl(line, "redis://env").orElse("none"));
+    assertEquals(url, ConsoleTarget.takeUrl(line, "redis://env").orElse("none"));
     assertEquals(split(rest), line);
   }
 
@@ -45,7 +45,7 @@ final class TargetTest {
         "status --url"
       })
   void refusesWithoutThePassword(String typed) {
-    Refused refusal = assertThrows(Refused.class, () -> Target.takeUrl(split(typed), ""));
+    Refused refusal = assertThrows(Refused.class, () -> ConsoleTarget.takeUrl(split(typed), ""));
 
     assertFalse(refusal.getMessage().contains("hunter2"), refusal.getMessage());
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import synod.storage.disk.MortalDisk;
-import synod.tools.offline.Site;
+import synod.tools.offline.OperatorDirectory;
 
 /**
  * Follows the procedures of the manual in a random order. Each step may be left out, typed twice,
@@ -19,7 +19,7 @@ final class TiredOperator {
   /** A command takes up to about so many steps on the disk. */
   private static final int STEPS = 110;
 
-  private final Site site;
+  private final OperatorDirectory site;
   private final WriteLedger ledger;
   private final Random random;
 
@@ -33,7 +33,7 @@ final class TiredOperator {
 
   private String printedId = "00000000deadbeef";
 
-  TiredOperator(Site site, WriteLedger ledger, long seed) {
+  TiredOperator(OperatorDirectory site, WriteLedger ledger, long seed) {
     this.site = site;
     this.ledger = ledger;
     this.random = new Random(seed * 0x9e3779b97f4a7c15L);
@@ -202,13 +202,13 @@ final class TiredOperator {
 
   /** After a kill a service manager may start the replicas before the command is repeated. */
   private void type(String line) throws IOException {
-    Site.Result result = ledger.type(slips() ? mistyped(line) : line, kill());
-    if (result.exitCode() == Site.KILLED && random.nextBoolean()) {
+    OperatorDirectory.Result result = ledger.type(slips() ? mistyped(line) : line, kill());
+    if (result.exitCode() == OperatorDirectory.KILLED && random.nextBoolean()) {
       serve();
       stopAll();
     }
-    if (result.exitCode() == Site.KILLED ? !slips() : slips()) {
-      result = ledger.type(line, Site.NEVER);
+    if (result.exitCode() == OperatorDirectory.KILLED ? !slips() : slips()) {
+      result = ledger.type(line, OperatorDirectory.NEVER);
     }
     if (result.exitCode() == 0) {
       result.clusterId().ifPresent(id -> printedId = id);
@@ -235,7 +235,7 @@ final class TiredOperator {
         BooleanSupplier soon = MortalDisk.after(random.nextBoolean() ? 0 : random.nextInt(20));
         yield () -> ledger.isHalfDone() && soon.getAsBoolean();
       }
-      default -> Site.NEVER;
+      default -> OperatorDirectory.NEVER;
     };
   }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.config.BadSettings;
 import synod.fixtures.QuickSyncs;
-import synod.tools.offline.Site;
+import synod.tools.offline.OperatorDirectory;
 
 /**
  * A {@link TiredOperator} loses no acknowledged write unless a command has said so first. {@link
@@ -28,7 +28,7 @@ class TiredOperatorTest {
     for (int seed = 1; seed <= SEEDS; seed++) {
       Path directory = Files.createDirectory(root.resolve("seed-" + seed));
       boolean configuresBackups = seed % 2 == 0;
-      try (Site site = new Site(directory, configuresBackups)) {
+      try (OperatorDirectory site = new OperatorDirectory(directory, configuresBackups)) {
         WriteLedger ledger = new WriteLedger(site, configuresBackups, seen);
         TiredOperator operator = new TiredOperator(site, ledger, seed);
         try {

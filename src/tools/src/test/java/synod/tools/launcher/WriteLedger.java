@@ -26,7 +26,7 @@ import synod.base.StoreException;
 import synod.paxos.ReplicaId;
 import synod.tools.offline.HandReplicas;
 import synod.tools.offline.HandReplicas.Cluster;
-import synod.tools.offline.Site;
+import synod.tools.offline.OperatorDirectory;
 
 /**
  * Does what an operator types, and checks it against the writes that were acknowledged.
@@ -51,7 +51,7 @@ final class WriteLedger {
 
   private static final Pattern PRECIOUS = Pattern.compile("/(log|snapshots|backups)/|/file-");
 
-  private final Site site;
+  private final OperatorDirectory site;
   private final HandReplicas replicas;
   private final boolean hasBackups;
   private final Set<Seen> seen;
@@ -82,7 +82,7 @@ final class WriteLedger {
     SCRIPT
   }
 
-  WriteLedger(Site site, boolean hasBackups, Set<Seen> seen) {
+  WriteLedger(OperatorDirectory site, boolean hasBackups, Set<Seen> seen) {
     this.site = site;
     this.replicas = site.replicas();
     this.hasBackups = hasBackups;
@@ -149,13 +149,13 @@ final class WriteLedger {
 
   // ---------------------------------------------------------------- commands
 
-  Site.Result type(String line, BooleanSupplier kills) throws IOException {
+  OperatorDirectory.Result type(String line, BooleanSupplier kills) throws IOException {
     List<String> words = List.of(line.split(" ", -1));
     List<Integer> named = ALL.stream().filter(id -> isNamed(id, words)).toList();
     List<Integer> targets = named.isEmpty() ? ALL : named;
     Optional<Cluster> former = clusterOf(targets);
-    Site.Result result = keepingFiles(line, () -> site.type(line, kills));
-    see(Seen.KILLED_HALF_DONE, result.exitCode() == Site.KILLED && isHalfDone());
+    OperatorDirectory.Result result = keepingFiles(line, () -> site.type(line, kills));
+    see(Seen.KILLED_HALF_DONE, result.exitCode() == OperatorDirectory.KILLED && isHalfDone());
     see(Seen.REFUSED_RUNNING, result.exitCode() == 1);
     see(Seen.REFUSED_USED_ID, result.said().contains("in use already"));
     if (result.exitCode() == 0 && !words.contains("--dry-run")) {
@@ -179,7 +179,10 @@ final class WriteLedger {
 
   /** A result and an interrupted run have found their state earlier. */
   private Set<String> recovered(
-      List<String> words, Site.Result result, List<Integer> targets, Optional<Cluster> former) {
+      List<String> words,
+      OperatorDirectory.Result result,
+      List<Integer> targets,
+      Optional<Cluster> former) {
     see(Seen.RECOVERED_FROM_RESULT, words.contains("--from"));
     Set<String> keys = new TreeSet<>();
     if (!words.contains("--from") && !result.said().contains("was interrupted")) {
@@ -208,7 +211,7 @@ final class WriteLedger {
           }
           return answer == Answer.YES;
         };
-    Site.Program program =
+    OperatorDirectory.Program program =
         (settings, around) -> {
           Clean clean = new Clean(around.directory());
           try {
@@ -226,7 +229,7 @@ final class WriteLedger {
   }
 
   void bootstrap(int id, BooleanSupplier kills) throws IOException {
-    Site.Result result =
+    OperatorDirectory.Result result =
         keepingFiles(
             "bootstrap " + id,
             () ->
@@ -236,9 +239,10 @@ final class WriteLedger {
 
   // ---------------------------------------------------------------- files
 
-  private Site.Result keepingFiles(String line, Supplier<Site.Result> command) throws IOException {
+  private OperatorDirectory.Result keepingFiles(
+      String line, Supplier<OperatorDirectory.Result> command) throws IOException {
     Map<String, Path> before = preciousFiles();
-    Site.Result result = command.get();
+    OperatorDirectory.Result result = command.get();
     diary.add("$ " + line + "\n" + result.said().indent(2) + "  exit code " + result.exitCode());
     before.keySet().removeAll(preciousFiles().keySet());
     assertEquals(List.of(), List.copyOf(before.values()), "deleted or changed");

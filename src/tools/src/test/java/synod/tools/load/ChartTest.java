@@ -17,7 +17,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 final class ChartTest {
-  private static final Plan PLAN = new Plan(Plan.Kind.PUT, 64, 1, 100);
+  private static final LoadPlan PLAN = new LoadPlan(LoadPlan.Kind.PUT, 64, 1, 100);
   private static final long START = ms(777);
   private static final int INTERVALS = 10;
 

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 final class PlanTest {
   @Test
   void largeValuesHaveFewerKeys() {
-    assertEquals(10_000, new Plan(Plan.Kind.PUT, 1, 1, 100).keys());
-    assertEquals(10_000, new Plan(Plan.Kind.PUT, 1, 1, 6710).keys());
-    assertEquals(9999, new Plan(Plan.Kind.PUT, 1, 1, 6711).keys());
-    assertEquals(64, new Plan(Plan.Kind.PUT, 1, 1, Plan.MAX_VALUE_BYTES).keys());
+    assertEquals(10_000, new LoadPlan(LoadPlan.Kind.PUT, 1, 1, 100).keys());
+    assertEquals(10_000, new LoadPlan(LoadPlan.Kind.PUT, 1, 1, 6710).keys());
+    assertEquals(9999, new LoadPlan(LoadPlan.Kind.PUT, 1, 1, 6711).keys());
+    assertEquals(64, new LoadPlan(LoadPlan.Kind.PUT, 1, 1, LoadPlan.MAX_VALUE_BYTES).keys());
   }
 
   @Test
@@ -19,19 +19,21 @@ final class PlanTest {
     assertEquals(100, intervalMs(1));
     assertEquals(100, intervalMs(120));
     assertEquals(200, intervalMs(121));
-    assertEquals(3000, intervalMs(Plan.MAX_SECONDS));
+    assertEquals(3000, intervalMs(LoadPlan.MAX_SECONDS));
   }
 
   private static long intervalMs(int seconds) {
-    return TimeUnit.NANOSECONDS.toMillis(new Plan(Plan.Kind.PUT, 1, seconds, 1).intervalNs());
+    return TimeUnit.NANOSECONDS.toMillis(
+        new LoadPlan(LoadPlan.Kind.PUT, 1, seconds, 1).intervalNs());
   }
 
   @Test
   void describesItself() {
     assertEquals(
         "mix by 64 clients for 10 s, values of 100 bytes",
-        new Plan(Plan.Kind.MIX, 64, 10, 100).toString());
+        new LoadPlan(LoadPlan.Kind.MIX, 64, 10, 100).toString());
     assertEquals(
-        "get by 1 client for 1 s, values of 1 byte", new Plan(Plan.Kind.GET, 1, 1, 1).toString());
+        "get by 1 client for 1 s, values of 1 byte",
+        new LoadPlan(LoadPlan.Kind.GET, 1, 1, 1).toString());
   }
 }

@@ -18,8 +18,8 @@ final class RequestsTest {
 
   @Test
   void buildsRequestsInResp() {
-    Requests requests = new Requests(Requests.value(3));
-    String value = written(new ByteBuffer[] {Requests.value(3)});
+    LoadRequests requests = new LoadRequests(LoadRequests.value(3));
+    String value = written(new ByteBuffer[] {LoadRequests.value(3)});
 
     String put = written(requests.put(42));
     String get = written(requests.get(9999));
@@ -34,7 +34,7 @@ final class RequestsTest {
 
   @Test
   void namesKeysWithFiveDigits() {
-    assertEquals("synod:load:00042", Plan.keyName(42));
-    assertEquals("synod:load:09999", Plan.keyName(9999));
+    assertEquals("synod:load:00042", LoadPlan.keyName(42));
+    assertEquals("synod:load:09999", LoadPlan.keyName(9999));
   }
 }

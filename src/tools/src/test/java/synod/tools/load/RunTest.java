@@ -36,13 +36,13 @@ final class RunTest {
     };
   }
 
-  private static Run start(Plan.Kind kind, int clients, InetSocketAddress... servers) {
-    return Run.start(
-        new Plan(kind, clients, 600, 10), List.of(servers), Access.OPEN, progress -> {});
+  private static LoadRun start(LoadPlan.Kind kind, int clients, InetSocketAddress... servers) {
+    return LoadRun.start(
+        new LoadPlan(kind, clients, 600, 10), List.of(servers), Access.OPEN, progress -> {});
   }
 
   /** Stops a run after some requests. */
-  private Result resultOf(Run run) throws InterruptedException {
+  private Result resultOf(LoadRun run) throws InterruptedException {
     enough.await();
     return run.stop();
   }
@@ -50,7 +50,7 @@ final class RunTest {
   @Test
   void countsEveryReplyOnce() throws Exception {
     try (RespServer server = new RespServer(replying("+OK\r\n"))) {
-      Result result = resultOf(start(Plan.Kind.PUT, 4, server.address()));
+      Result result = resultOf(start(LoadPlan.Kind.PUT, 4, server.address()));
 
       assertEquals(answered.get(), result.total().counts().done());
       assertEquals(0, result.total().counts().errors());
@@ -69,7 +69,7 @@ final class RunTest {
               default -> replying("-UNKNOWN session=1 number=2 late\r\n").apply(arguments);
             };
     try (RespServer server = new RespServer(inTurn)) {
-      Result result = resultOf(start(Plan.Kind.PUT, 1, server.address()));
+      Result result = resultOf(start(LoadPlan.Kind.PUT, 1, server.address()));
 
       Interval.Counts counts = result.total().counts();
       assertEquals(new Interval.Counts(third(2), third(1), third(0)), counts);
@@ -96,7 +96,7 @@ final class RunTest {
         arguments -> dead.getCount() == 0 ? replying("+OK\r\n").apply(arguments) : "+OK\r\n";
     try (RespServer first = new RespServer(dying);
         RespServer second = new RespServer(living)) {
-      Run run = start(Plan.Kind.PUT, 4, first.address(), second.address());
+      LoadRun run = start(LoadPlan.Kind.PUT, 4, first.address(), second.address());
       some.await();
       first.die();
       dead.countDown();
@@ -112,7 +112,7 @@ final class RunTest {
   @Test
   void aLostConnectionLeavesTheOutcomeUnknown() throws Exception {
     try (RespServer server = new RespServer(replying(""))) {
-      Result result = resultOf(start(Plan.Kind.PUT, 4, server.address()));
+      Result result = resultOf(start(LoadPlan.Kind.PUT, 4, server.address()));
 
       assertEquals(0, result.total().counts().done());
       assertTrue(result.total().counts().unknown() >= ENOUGH);
@@ -130,9 +130,9 @@ final class RunTest {
           return "";
         };
     try (RespServer server = new RespServer(silent)) {
-      Plan plan = new Plan(Plan.Kind.PUT, 3, 1, 10);
+      LoadPlan plan = new LoadPlan(LoadPlan.Kind.PUT, 3, 1, 10);
       long began = System.nanoTime();
-      Run run = Run.start(plan, List.of(server.address()), Access.OPEN, progress -> {});
+      LoadRun run = LoadRun.start(plan, List.of(server.address()), Access.OPEN, progress -> {});
       run.done().await();
       Result result = run.stop();
 
@@ -157,7 +157,7 @@ final class RunTest {
 
   @Test
   void sendsTheRequestsOfThePlan() throws Exception {
-    for (Plan.Kind kind : Plan.Kind.values()) {
+    for (LoadPlan.Kind kind : LoadPlan.Kind.values()) {
       Set<String> verbs = ConcurrentHashMap.newKeySet();
       Set<String> keys = ConcurrentHashMap.newKeySet();
       CountDownLatch many = new CountDownLatch(ENOUGH);
@@ -169,7 +169,7 @@ final class RunTest {
             return arguments.get(0).equals("GET") ? "$10\r\n0123456789\r\n" : "+OK\r\n";
           };
       try (RespServer server = new RespServer(answers)) {
-        Run run = start(kind, 2, server.address());
+        LoadRun run = start(kind, 2, server.address());
         many.await();
         run.stop();
       }
@@ -182,7 +182,8 @@ final class RunTest {
           };
       assertEquals(expected, verbs);
       assertTrue(keys.size() > ENOUGH / 2, keys::toString);
-      assertTrue(keys.stream().allMatch(key -> key.startsWith(Plan.KEY_PREFIX)), keys::toString);
+      assertTrue(
+          keys.stream().allMatch(key -> key.startsWith(LoadPlan.KEY_PREFIX)), keys::toString);
     }
   }
 
@@ -196,12 +197,12 @@ final class RunTest {
           return "+OK\r\n";
         };
     try (RespServer server = new RespServer(answers)) {
-      Plan plan = new Plan(Plan.Kind.PUT, 2, 1, Plan.MAX_VALUE_BYTES);
-      Run run = Run.start(plan, List.of(server.address()), Access.OPEN, progress -> {});
+      LoadPlan plan = new LoadPlan(LoadPlan.Kind.PUT, 2, 1, LoadPlan.MAX_VALUE_BYTES);
+      LoadRun run = LoadRun.start(plan, List.of(server.address()), Access.OPEN, progress -> {});
       run.done().await();
 
       assertEquals(answered.get(), run.stop().total().counts().done());
-      assertEquals(Set.of(Plan.MAX_VALUE_BYTES), lengths);
+      assertEquals(Set.of(LoadPlan.MAX_VALUE_BYTES), lengths);
     }
   }
 
@@ -211,8 +212,8 @@ final class RunTest {
     try (RespServer server = new RespServer(replying("+OK\r\n"))) {
       closedPort = server.address();
     }
-    Plan plan = new Plan(Plan.Kind.PUT, 3, 1, 10);
-    Run run = Run.start(plan, List.of(closedPort), Access.OPEN, progress -> {});
+    LoadPlan plan = new LoadPlan(LoadPlan.Kind.PUT, 3, 1, 10);
+    LoadRun run = LoadRun.start(plan, List.of(closedPort), Access.OPEN, progress -> {});
     run.done().await();
 
     assertEquals(new Interval.Counts(0, 0, 0), run.stop().total().counts());

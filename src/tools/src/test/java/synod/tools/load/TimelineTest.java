@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@link Timeline} and {@link Metrics} with given times. */
+/** Tests {@link Intervals} and {@link Measurements} with given times. */
 final class TimelineTest {
   private static final long START = ms(5000);
   private static final long INTERVAL = ms(100);
 
-  private final Metrics metrics = new Metrics();
-  private final Timeline timeline = new Timeline(metrics, INTERVAL, START);
+  private final Measurements metrics = new Measurements();
+  private final Intervals timeline = new Intervals(metrics, INTERVAL, START);
 
   TimelineTest() {
     metrics.start(START);

@@ -21,13 +21,13 @@ import synod.fixtures.QuickSyncs;
 
 /** A command that was killed is typed again. The stopped cluster has the key k1. */
 class InterruptedCommandTest {
-  private Site site;
+  private OperatorDirectory site;
   private HandReplicas replicas;
   private String file;
 
   @BeforeEach
   void serveAndStop(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
-    site = new Site(root, false);
+    site = new OperatorDirectory(root, false);
     replicas = site.replicas();
     site.startAll();
     replicas.write();
@@ -41,7 +41,7 @@ class InterruptedCommandTest {
   }
 
   private void killWhen(String line, String appears) {
-    site.type(line, () -> exists(appears)).is(Site.KILLED);
+    site.type(line, () -> exists(appears)).is(OperatorDirectory.KILLED);
   }
 
   /**
@@ -51,11 +51,11 @@ class InterruptedCommandTest {
   private void killAtEachStep(String line, String decided) {
     for (int steps = 0; !exists(decided); steps++) {
       BooleanSupplier late = after(steps);
-      site.type(line, () -> late.getAsBoolean() || exists(decided)).is(Site.KILLED);
+      site.type(line, () -> late.getAsBoolean() || exists(decided)).is(OperatorDirectory.KILLED);
     }
     for (int runs = 0; runs < 100; runs++) {
-      Site.Result result = site.type(line, after(stepsToLock(line) + 1));
-      if (result.exitCode() != Site.KILLED) {
+      OperatorDirectory.Result result = site.type(line, after(stepsToLock(line) + 1));
+      if (result.exitCode() != OperatorDirectory.KILLED) {
         result.is(0);
         return;
       }

@@ -16,19 +16,19 @@ import synod.backup.StoredSnapshot;
 import synod.backup.replay.WrittenHistory;
 import synod.fixtures.QuickSyncs;
 import synod.tools.offline.HandReplicas;
-import synod.tools.offline.Site;
+import synod.tools.offline.OperatorDirectory;
 
 /** Replica 3 was stopped after the key k1 in slot 2. The others have gone on to k3 in slot 4. */
 class RecoverBesideBackupsTest {
   private static final String LOSS = "WRITES MAY BE LOST";
 
-  private Site site;
+  private OperatorDirectory site;
   private HandReplicas replicas;
   private WrittenHistory backups;
 
   @BeforeEach
   void leaveOneBehind(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
-    site = new Site(root, true);
+    site = new OperatorDirectory(root, true);
     replicas = site.replicas();
     site.startAll();
     replicas.write();

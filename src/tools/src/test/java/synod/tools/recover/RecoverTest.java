@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import synod.backup.replay.Options.WrongUse;
+import synod.backup.replay.ReplayOptions.WrongUse;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.StoreException;
@@ -405,7 +405,7 @@ class RecoverTest {
         (file, here) ->
             file.members().replicas().stream()
                 .collect(Collectors.toMap(id -> id, id -> Presence.ABSENT));
-    new Main(
+    new RecoverCommand(
             settings, List.of(arguments), new Surroundings(root, Clock.systemUTC(), none, out, out))
         .run();
     return said.toString(UTF_8);

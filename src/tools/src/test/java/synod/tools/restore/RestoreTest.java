@@ -18,20 +18,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.QuickSyncs;
 import synod.tools.offline.HandReplicas;
-import synod.tools.offline.Site;
+import synod.tools.offline.OperatorDirectory;
 
 /** A cluster serves the keys k1 and k2. Last night's backup has only k1. */
 class RestoreTest {
   private static final String ONE_DISK = "member replace N";
   private static final String NOT_PRINTED = "no restore of this state has printed";
 
-  private Site site;
+  private OperatorDirectory site;
   private HandReplicas replicas;
   private String nightly;
 
   @BeforeEach
   void serve(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
-    site = new Site(root, false);
+    site = new OperatorDirectory(root, false);
     replicas = site.replicas();
     site.startAll();
     replicas.write();
@@ -44,7 +44,7 @@ class RestoreTest {
     site.close();
   }
 
-  private Site.Result restore(String arguments) {
+  private OperatorDirectory.Result restore(String arguments) {
     return site.type("restore " + nightly + " " + arguments);
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import synod.benchmarks.Cluster;
-import synod.benchmarks.Network;
+import synod.benchmarks.Placement;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
 import synod.benchmarks.Workspace;
@@ -49,7 +49,7 @@ public final class EtcdStore implements Store {
               "--logger=zap",
               "--log-level=warn"));
     }
-    cluster = new Cluster(workspace.newDirectory("etcd"), servers, Network.LOOPBACK);
+    cluster = new Cluster(workspace.newDirectory("etcd"), servers, Placement.LOOPBACK);
   }
 
   private static List<String> newUrls(Workspace workspace) throws IOException {

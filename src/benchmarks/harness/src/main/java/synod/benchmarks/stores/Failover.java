@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import synod.benchmarks.Benchmark;
+import synod.benchmarks.Figures;
 import synod.benchmarks.Load;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
-import synod.benchmarks.Samples;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
-import synod.benchmarks.Table;
 import synod.benchmarks.Workload;
 import synod.benchmarks.Workspace;
 
@@ -32,9 +32,9 @@ final class Failover implements Benchmark {
         gaps.add(killLeader(contender, store, options).toNanos() / 1e9);
       }
       store.cluster().kill();
-      cells.add(Samples.of(gaps).range());
+      cells.add(Figures.of(gaps).range());
     }
-    Table.print("the leader is killed", Contender.names(contenders))
+    MarkdownTable.print("the leader is killed", Contender.names(contenders))
         .row("longest time without a put, seconds", cells);
   }
 

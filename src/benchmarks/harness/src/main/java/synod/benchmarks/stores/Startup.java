@@ -3,12 +3,12 @@ package synod.benchmarks.stores;
 import java.util.ArrayList;
 import java.util.List;
 import synod.benchmarks.Benchmark;
+import synod.benchmarks.Figures;
 import synod.benchmarks.Load;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
-import synod.benchmarks.Samples;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
-import synod.benchmarks.Table;
 import synod.benchmarks.Turn;
 import synod.benchmarks.Workload;
 import synod.benchmarks.Workspace;
@@ -29,10 +29,10 @@ final class Startup implements Benchmark {
       while (starts.size() < options.rounds(3)) {
         starts.add(start(contender, options));
       }
-      times.add(Samples.of(starts, Start::seconds).range());
-      rates.add(Samples.of(starts, start -> start.firstTurn().rate()).median());
+      times.add(Figures.of(starts, Start::seconds).range());
+      rates.add(Figures.of(starts, start -> start.firstTurn().rate()).median());
     }
-    Table table = Table.print("after a start", Contender.names(contenders));
+    MarkdownTable table = MarkdownTable.print("after a start", Contender.names(contenders));
     table.row("seconds to the first put", times);
     table.row("puts a second of 64 clients, median", rates);
   }

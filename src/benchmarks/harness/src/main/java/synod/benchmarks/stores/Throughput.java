@@ -9,12 +9,12 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import synod.benchmarks.Cluster;
+import synod.benchmarks.Figures;
 import synod.benchmarks.Load;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
-import synod.benchmarks.Samples;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
-import synod.benchmarks.Table;
 import synod.benchmarks.Turn;
 import synod.benchmarks.Workload;
 
@@ -37,7 +37,7 @@ final class Throughput {
   /** One turn of each store. */
   private record Round(List<Turn> turns) {
     double stolenCores() {
-      return Samples.of(turns, Turn::stolenCores).max();
+      return Figures.of(turns, Turn::stolenCores).max();
     }
   }
 
@@ -56,7 +56,7 @@ final class Throughput {
       columns.add("in single rounds");
     }
     columns.add("most stolen cores");
-    Table rates = Table.print("operations a second", columns);
+    MarkdownTable rates = MarkdownTable.print("operations a second", columns);
     for (Workload workload : workloads) {
       List<Round> rounds = new ArrayList<>();
       while (rounds.size() < options.rounds(5)) {
@@ -65,9 +65,9 @@ final class Throughput {
       results.put(workload, rounds);
       rates.row(workload.title, rateCells(rounds));
     }
-    print("99th percentile in ms", turns -> Samples.of(turns, t -> t.latencyMs(99)).median());
-    print("CPU of all servers in µs", turns -> Samples.of(turns, Turn::cpuMicros).mean());
-    print("MB of a server", turns -> Samples.of(turns, t -> t.usage().residentMb()).mean());
+    print("99th percentile in ms", turns -> Figures.of(turns, t -> t.latencyMs(99)).median());
+    print("CPU of all servers in µs", turns -> Figures.of(turns, Turn::cpuMicros).mean());
+    print("MB of a server", turns -> Figures.of(turns, t -> t.usage().residentMb()).mean());
     print("failed operations", turns -> turns.stream().mapToLong(Turn::failures).sum());
   }
 
@@ -95,24 +95,24 @@ final class Throughput {
   }
 
   private List<Object> rateCells(List<Round> rounds) {
-    List<Double> means = ofEachStore(rounds, turns -> Samples.of(turns, Turn::rate).mean());
+    List<Double> means = ofEachStore(rounds, turns -> Figures.of(turns, Turn::rate).mean());
     List<Object> cells = new ArrayList<>(means);
     if (stores.size() > 1) {
       ToDoubleFunction<Round> ratio = r -> ratio(r.turns().stream().map(Turn::rate).toList());
       cells.add(ratio(means));
-      cells.add(Samples.of(rounds, ratio).range());
+      cells.add(Figures.of(rounds, ratio).range());
     }
-    cells.add(Samples.of(rounds, Round::stolenCores).max());
+    cells.add(Figures.of(rounds, Round::stolenCores).max());
     return cells;
   }
 
   private static double ratio(List<Double> rates) {
     int last = rates.size() - 1;
-    return rates.get(last) / Samples.of(rates.subList(0, last)).max();
+    return rates.get(last) / Figures.of(rates.subList(0, last)).max();
   }
 
   private void print(String title, Function<List<Turn>, Number> figure) {
-    Table table = Table.print(title, Contender.names(contenders));
+    MarkdownTable table = MarkdownTable.print(title, Contender.names(contenders));
     results.forEach((workload, rounds) -> table.row(workload.title, ofEachStore(rounds, figure)));
   }
 

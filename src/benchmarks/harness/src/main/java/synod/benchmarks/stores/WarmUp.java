@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import synod.benchmarks.Benchmark;
 import synod.benchmarks.Load;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
-import synod.benchmarks.Table;
 import synod.benchmarks.Turn;
 import synod.benchmarks.Workload;
 import synod.benchmarks.Workspace;
@@ -26,8 +26,9 @@ final class WarmUp implements Benchmark {
   }
 
   private static void measure(Contender contender) throws Exception {
-    Table table =
-        Table.print("JDK " + Runtime.version().feature(), Contender.names(List.of(contender)));
+    MarkdownTable table =
+        MarkdownTable.print(
+            "JDK " + Runtime.version().feature(), Contender.names(List.of(contender)));
     Store store = contender.newStore();
     table.row("seconds to the first put", List.of(contender.start(store)));
     Driver driver = contender.connect(store, Workload.PUT_64.clients);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import synod.benchmarks.Cluster;
-import synod.benchmarks.Network;
+import synod.benchmarks.Placement;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
 import synod.benchmarks.Workspace;
@@ -22,7 +22,7 @@ public final class JRaftStore implements Store {
     for (String address : addresses) {
       servers.add(workspace.java("jraft", MapServer.class, address, String.join(",", addresses)));
     }
-    cluster = new Cluster(workspace.newDirectory("jraft"), servers, Network.LOOPBACK);
+    cluster = new Cluster(workspace.newDirectory("jraft"), servers, Placement.LOOPBACK);
   }
 
   @Override

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import synod.benchmarks.Benchmark;
 import synod.benchmarks.Cluster;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
-import synod.benchmarks.Table;
 import synod.benchmarks.Workspace;
 import synod.benchmarks.redis.RedisServers;
 import synod.benchmarks.redis.Servers;
@@ -99,8 +99,8 @@ final class LockBenchmark implements Benchmark {
         library.turn(options.turn(6));
       }
     }
-    Table table =
-        Table.print(
+    MarkdownTable table =
+        MarkdownTable.print(
             "ms",
             List.of("lock and unlock", "99th percentile", "to the next owner", "99th percentile"));
     libraries.forEach(library -> table.row(library.name(), library.figures()));

@@ -17,7 +17,7 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 import synod.benchmarks.Cluster;
-import synod.benchmarks.Network;
+import synod.benchmarks.Placement;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
 import synod.benchmarks.Workspace;
@@ -40,7 +40,7 @@ public final class RatisStore implements Store {
     for (int id = 0; id < Cluster.SIZE; id++) {
       servers.add(workspace.java("ratis", MapServer.class, Integer.toString(id), ports));
     }
-    cluster = new Cluster(workspace.newDirectory("ratis"), servers, Network.LOOPBACK);
+    cluster = new Cluster(workspace.newDirectory("ratis"), servers, Placement.LOOPBACK);
   }
 
   @Override

@@ -5,9 +5,9 @@ import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.List;
 import synod.benchmarks.Cluster;
+import synod.benchmarks.Figures;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
-import synod.benchmarks.Samples;
-import synod.benchmarks.Table;
 import synod.benchmarks.Workspace;
 import synod.benchmarks.redis.RedisTools.Result;
 
@@ -23,7 +23,7 @@ final class BesideRedis {
   private final long setsInATurn;
   private final SynodStore synod;
   private final List<Servers> stores;
-  private final Table table;
+  private final MarkdownTable table;
 
   private interface Figure {
     double measure(Servers servers) throws Exception;
@@ -35,7 +35,7 @@ final class BesideRedis {
     this.setsInATurn = SETS_A_SECOND * options.turn(4).toSeconds();
     this.synod = new SynodStore(workspace);
     this.stores = List.of(RedisServers.durableRedis(workspace), synod);
-    this.table = Table.print("what", List.of("Redis", "Synod"));
+    this.table = MarkdownTable.print("what", List.of("Redis", "Synod"));
   }
 
   void run() throws Exception {
@@ -68,7 +68,7 @@ final class BesideRedis {
       while (values.size() < options.rounds(3)) {
         values.add(figure.measure(servers));
       }
-      cells.add(Samples.of(values).range());
+      cells.add(Figures.of(values).range());
     }
     table.row(title, cells);
   }
@@ -98,13 +98,13 @@ final class BesideRedis {
     }
     table.row(
         "SETs a second with " + PIPELINES,
-        turns.stream().map(own -> Samples.of(own, Result::rate).median()).toList());
+        turns.stream().map(own -> Figures.of(own, Result::rate).median()).toList());
     table.row(
         "µs of CPU for one of them",
-        turns.stream().map(own -> Samples.of(own, Result::cpuMicros).median()).toList());
+        turns.stream().map(own -> Figures.of(own, Result::cpuMicros).median()).toList());
   }
 
-  private Samples followerReturns() throws Exception {
+  private Figures followerReturns() throws Exception {
     int follower = (synod.leader() + 1) % Cluster.SIZE;
     Process load =
         RedisTools.benchmark(synod, "-c 64 -l")
@@ -124,6 +124,6 @@ final class BesideRedis {
       throw new IOException("redis-benchmark ended while the follower was starting");
     }
     load.destroyForcibly().waitFor();
-    return Samples.of(seconds);
+    return Figures.of(seconds);
   }
 }

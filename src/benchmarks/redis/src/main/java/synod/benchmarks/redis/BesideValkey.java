@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import synod.benchmarks.Cluster;
-import synod.benchmarks.Network;
+import synod.benchmarks.Figures;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
-import synod.benchmarks.Samples;
-import synod.benchmarks.Table;
+import synod.benchmarks.Placement;
 import synod.benchmarks.Turn;
 import synod.benchmarks.Workspace;
 
@@ -66,7 +66,7 @@ final class BesideValkey {
     void print(String title, Pipelines load) throws Exception;
   }
 
-  private BesideValkey(Workspace workspace, Options options, Network network) throws Exception {
+  private BesideValkey(Workspace workspace, Options options, Placement network) throws Exception {
     this.options = options;
     valkey = RedisServers.durableValkeys(workspace, network);
     synod = new SynodStore(workspace, network, false);
@@ -82,7 +82,7 @@ final class BesideValkey {
   }
 
   static void onOneHost(Workspace workspace, Options options) throws Exception {
-    new BesideValkey(workspace, options, Network.LOOPBACK).printRates();
+    new BesideValkey(workspace, options, Placement.LOOPBACK).printRates();
   }
 
   static void inZones(Workspace workspace, Options options) throws Exception {
@@ -90,8 +90,8 @@ final class BesideValkey {
   }
 
   private void printRates() throws Exception {
-    Table table =
-        Table.print(
+    MarkdownTable table =
+        MarkdownTable.print(
             "operations a second; connections x depth",
             List.of(
                 "five Valkeys",
@@ -117,8 +117,8 @@ final class BesideValkey {
 
   /** The median latency divided by the round-trip time is the number of round trips. */
   private void printRoundTrips() throws Exception {
-    Table table =
-        Table.print(
+    MarkdownTable table =
+        MarkdownTable.print(
             "round trips; connections x depth",
             List.of("five Valkeys", "Synod's leader", "Synod's follower"));
     List<Target> targets =
@@ -156,6 +156,6 @@ final class BesideValkey {
   }
 
   private static List<Double> medians(List<List<Turn>> turns, ToDoubleFunction<Turn> figure) {
-    return turns.stream().map(ofTarget -> Samples.of(ofTarget, figure).median()).toList();
+    return turns.stream().map(ofTarget -> Figures.of(ofTarget, figure).median()).toList();
   }
 }

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import synod.benchmarks.Benchmark;
 import synod.benchmarks.Cluster;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
-import synod.benchmarks.Table;
 import synod.benchmarks.Workspace;
 
 /**
@@ -40,13 +40,13 @@ final class HitRate implements Benchmark {
 
   /** The connections to one store, and what it has found. */
   private static final class Cache {
-    private final List<Client> clients = new ArrayList<>();
+    private final List<BlockingClient> clients = new ArrayList<>();
     private int turn;
     private long hits;
 
     /** Returns how many of the keys were there. */
     int use(List<String> keys) {
-      Client client = clients.get(turn++ % clients.size());
+      BlockingClient client = clients.get(turn++ % clients.size());
       keys.forEach(key -> client.send("GET", key));
       List<Object> values = client.receive();
       int found = 0;
@@ -85,7 +85,8 @@ final class HitRate implements Benchmark {
       synod.clients.add(five.open(server));
     }
     setSizes();
-    Table table = Table.print("load", List.of("hits: Synod", "Valkey", "keys: Synod", "Valkey"));
+    MarkdownTable table =
+        MarkdownTable.print("load", List.of("hits: Synod", "Valkey", "keys: Synod", "Valkey"));
     for (Load load : LOADS) {
       run(load);
       table.row(

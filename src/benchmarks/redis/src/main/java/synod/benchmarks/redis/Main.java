@@ -11,7 +11,7 @@ final class Main {
     Benchmark benchmark =
         switch (arguments[0]) {
           case "redis" -> (workspace, options) -> new BesideRedis(workspace, options).run();
-          case "disk" -> new Disk();
+          case "disk" -> new DiskCosts();
           case "scale" -> new Scale();
           case "queues" -> new Queues();
           case "hits" -> new HitRate();

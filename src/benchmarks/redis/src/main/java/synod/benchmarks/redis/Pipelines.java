@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import org.HdrHistogram.Histogram;
+import synod.benchmarks.ResourceUsage;
 import synod.benchmarks.Turn;
-import synod.benchmarks.Usage;
 import synod.benchmarks.Workload;
 
 /**
@@ -33,16 +33,16 @@ record Pipelines(Shape shape, int connections, int depth) {
     boolean waitsForReplicas = servers instanceof RedisServers && shape != Shape.GET;
     List<Callable<Histogram>> loops = new ArrayList<>();
     while (loops.size() < connections) {
-      Client client = servers.open(server);
+      BlockingClient client = servers.open(server);
       loops.add(() -> loop(client, sha, waitsForReplicas, length));
     }
     ExecutorService threads = Executors.newCachedThreadPool();
     Histogram latencies = new Histogram(3);
-    Usage before = servers.cluster().usage();
+    ResourceUsage before = servers.cluster().usage();
     long start = System.nanoTime();
     List<Future<Histogram>> ended = threads.invokeAll(loops);
     double seconds = (System.nanoTime() - start) / 1e9;
-    Usage usage = servers.cluster().usage().since(before);
+    ResourceUsage usage = servers.cluster().usage().since(before);
     threads.shutdown();
     for (Future<Histogram> loop : ended) {
       latencies.add(loop.get());
@@ -50,7 +50,8 @@ record Pipelines(Shape shape, int connections, int depth) {
     return new Turn(seconds, latencies.getTotalCount() * depth, 0, latencies, usage);
   }
 
-  private Histogram loop(Client client, String sha, boolean waitsForReplicas, Duration length) {
+  private Histogram loop(
+      BlockingClient client, String sha, boolean waitsForReplicas, Duration length) {
     Histogram latencies = new Histogram(3);
     long end = System.nanoTime() + length.toNanos();
     try (client) {
@@ -68,7 +69,7 @@ record Pipelines(Shape shape, int connections, int depth) {
     return latencies;
   }
 
-  private void waitForReplicas(Client client) {
+  private void waitForReplicas(BlockingClient client) {
     if (connections > 1) {
       client.send("WAITAOF", "1", REPLICAS, "0");
     } else {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.SocketFactory;
 import synod.benchmarks.Cluster;
-import synod.benchmarks.Network;
+import synod.benchmarks.Placement;
 import synod.benchmarks.Workspace;
 
 /** A primary of Redis or Valkey, and its replicas if there are any. */
@@ -16,10 +16,10 @@ public final class RedisServers implements Servers {
       List.of("--appendonly", "yes", "--appendfsync", "always");
 
   private final List<Integer> ports;
-  private final Network network;
+  private final Placement network;
   private final Cluster cluster;
 
-  private RedisServers(Workspace workspace, List<String> program, int count, Network network)
+  private RedisServers(Workspace workspace, List<String> program, int count, Placement network)
       throws IOException {
     this.ports = workspace.newPorts(count);
     this.network = network;
@@ -30,7 +30,7 @@ public final class RedisServers implements Servers {
       Path data = Files.createDirectory(directory.resolve("data-" + id));
       command.addAll(List.of("--bind", network.host(id), "--port", ports.get(id).toString()));
       command.addAll(List.of("--dir", data.toString(), "--save", ""));
-      if (network != Network.LOOPBACK) {
+      if (network != Placement.LOOPBACK) {
         command.addAll(List.of("--protected-mode", "no"));
       }
       if (id > 0) {
@@ -43,22 +43,22 @@ public final class RedisServers implements Servers {
 
   /** One Redis that writes nothing to its disk. */
   public static RedisServers redisInMemory(Workspace workspace) throws IOException {
-    return new RedisServers(workspace, List.of("redis-server"), 1, Network.LOOPBACK);
+    return new RedisServers(workspace, List.of("redis-server"), 1, Placement.LOOPBACK);
   }
 
   static RedisServers valkeyInMemory(Workspace workspace) throws IOException {
-    return new RedisServers(workspace, List.of("valkey-server"), 1, Network.LOOPBACK);
+    return new RedisServers(workspace, List.of("valkey-server"), 1, Placement.LOOPBACK);
   }
 
   static RedisServers durableRedis(Workspace workspace) throws IOException {
-    return new RedisServers(workspace, durable("redis-server"), 1, Network.LOOPBACK);
+    return new RedisServers(workspace, durable("redis-server"), 1, Placement.LOOPBACK);
   }
 
   static RedisServers durableValkey(Workspace workspace) throws IOException {
-    return new RedisServers(workspace, durable("valkey-server"), 1, Network.LOOPBACK);
+    return new RedisServers(workspace, durable("valkey-server"), 1, Placement.LOOPBACK);
   }
 
-  static RedisServers durableValkeys(Workspace workspace, Network network) throws IOException {
+  static RedisServers durableValkeys(Workspace workspace, Placement network) throws IOException {
     return new RedisServers(workspace, durable("valkey-server"), Cluster.SIZE, network);
   }
 
@@ -79,9 +79,10 @@ public final class RedisServers implements Servers {
   }
 
   @Override
-  public Client open(int server) throws Exception {
+  public BlockingClient open(int server) throws Exception {
     return network.at(
-        server, () -> new Client(network.host(server), port(server), SocketFactory.getDefault()));
+        server,
+        () -> new BlockingClient(network.host(server), port(server), SocketFactory.getDefault()));
   }
 
   @Override

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import synod.benchmarks.Usage;
+import synod.benchmarks.ResourceUsage;
 import synod.benchmarks.Workspace;
 
 /** The programs {@code redis-benchmark} and {@code redis-cli}, at the leader of a cluster. */
@@ -27,7 +27,7 @@ final class RedisTools {
 
   static Result sets(Servers servers, long count, String options) throws Exception {
     ProcessBuilder program = benchmark(servers, "-n " + count + " " + options);
-    Usage before = servers.cluster().usage();
+    ResourceUsage before = servers.cluster().usage();
     String output = Workspace.output(program);
     double cpuSeconds = servers.cluster().usage().since(before).cpuSeconds();
     // The columns are test, rate, and the latencies mean, min, p50, p95, p99 and max.

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import synod.benchmarks.Benchmark;
-import synod.benchmarks.Network;
+import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
-import synod.benchmarks.Table;
+import synod.benchmarks.Placement;
 import synod.benchmarks.Workspace;
 
 /** What clients and operators feel with millions of keys. A change of the ballot fails it. */
@@ -41,23 +41,24 @@ final class Scale implements Benchmark {
 
   private static SynodStore synod(Workspace workspace, int replicas, String heap) throws Exception {
     var size = new SynodStore.Size(replicas, heap + GC_LOG);
-    SynodStore synod = new SynodStore(workspace, Network.LOOPBACK, false, size);
+    SynodStore synod = new SynodStore(workspace, Placement.LOOPBACK, false, size);
     synod.start();
-    synod.call(0, "SET", Probe.KEY, Probe.VALUE);
+    synod.call(0, "SET", WaitProbe.KEY, WaitProbe.VALUE);
     return synod;
   }
 
   private static void valkey(Workspace workspace, int keys) throws Exception {
     Servers valkey = RedisServers.durableValkey(workspace);
     valkey.start();
-    Table table = Table.print(keys + " keys", List.of("Valkey"));
+    MarkdownTable table = MarkdownTable.print(keys + " keys", List.of("Valkey"));
     write(valkey, keys, table);
     table.row("seconds until it serves after kill -9", List.of(restart(valkey, 0)));
     valkey.cluster().kill();
   }
 
   private static void replicas(SynodStore synod, int replicas, int keys) throws Exception {
-    Table table = Table.print(keys + " keys", List.of("Synod, replicas: " + replicas));
+    MarkdownTable table =
+        MarkdownTable.print(keys + " keys", List.of("Synod, replicas: " + replicas));
     String ballot = status(synod, 0, "ballot");
     write(synod, keys, table);
     requireBallot(synod, 0, ballot);
@@ -67,7 +68,7 @@ final class Scale implements Benchmark {
     if (replicas > 1) {
       synod.cluster().kill(follower);
       Workspace.delete(synod.directory().resolve("run/data/" + (follower + 1)));
-      Probe loss = Probe.beside(synod, synod.leader(), () -> restart(synod, follower));
+      WaitProbe loss = WaitProbe.beside(synod, synod.leader(), () -> restart(synod, follower));
       table.row("seconds until it serves after the loss of its disk", List.of(loss.seconds()));
       table.row("ms for the longest wait at the leader meanwhile", List.of(loss.longestMs()));
     }
@@ -80,12 +81,12 @@ final class Scale implements Benchmark {
   }
 
   /** Writes each key, and then replaces half as many at random. */
-  private static void write(Servers servers, int keys, Table table) throws Exception {
+  private static void write(Servers servers, int keys, MarkdownTable table) throws Exception {
     for (boolean fills : List.of(true, false)) {
       int count = fills ? keys : keys / 2;
       ProcessBuilder sets =
           sets(servers, keys, SMALL_VALUE, "-n " + count + (fills ? " --sequential" : ""));
-      Probe probe = Probe.beside(servers, 0, () -> Workspace.output(sets));
+      WaitProbe probe = WaitProbe.beside(servers, 0, () -> Workspace.output(sets));
       String what = fills ? "new keys" : "replaced values";
       table.row(what + " a second", List.of(count / probe.seconds()));
       table.row("ms for the longest wait beside them", List.of(probe.longestMs()));
@@ -95,7 +96,8 @@ final class Scale implements Benchmark {
 
   /** A follower with a full state falls behind the log, and takes a snapshot under load. */
   private static void full(SynodStore synod) throws Exception {
-    Table table = Table.print(LIMIT_MB + " MiB for each process", List.of("Synod, replicas: 3"));
+    MarkdownTable table =
+        MarkdownTable.print(LIMIT_MB + " MiB for each process", List.of("Synod, replicas: 3"));
     int leader = synod.leader();
     int follower = followerOf(leader);
     String ballot = status(synod, leader, "ballot");
@@ -108,7 +110,7 @@ final class Scale implements Benchmark {
             .redirectErrorStream(true)
             .redirectOutput(Redirect.DISCARD)
             .start();
-    Probe back = Probe.beside(synod, leader, () -> restart(synod, follower));
+    WaitProbe back = WaitProbe.beside(synod, leader, () -> restart(synod, follower));
     require(load.isAlive(), "the load has ended early");
     load.destroyForcibly().waitFor();
     Path log = synod.directory().resolve("run/logs/replica-" + (follower + 1) + ".log");
@@ -152,13 +154,13 @@ final class Scale implements Benchmark {
     servers.cluster().kill(server);
     long began = System.nanoTime();
     servers.cluster().start(server);
-    String value = servers.cluster().await(() -> servers.call(server, "GET", Probe.KEY));
-    require(value.equals(Probe.VALUE), "the key of the probe is lost");
+    String value = servers.cluster().await(() -> servers.call(server, "GET", WaitProbe.KEY));
+    require(value.equals(WaitProbe.VALUE), "the key of the probe is lost");
     return (System.nanoTime() - began) / 1e9;
   }
 
   private static String status(Servers synod, int server, String field) throws Exception {
-    try (Client client = synod.open(server)) {
+    try (BlockingClient client = synod.open(server)) {
       List<String> fields = client.callForList("SYNOD", "STATUS");
       return fields.get(fields.indexOf(field) + 1);
     }

@@ -9,7 +9,7 @@ public interface Servers {
   int port(int server);
 
   /** Opens a connection from the server's own host. */
-  Client open(int server) throws Exception;
+  BlockingClient open(int server) throws Exception;
 
   int leader() throws Exception;
 
@@ -18,7 +18,7 @@ public interface Servers {
 
   /** Sends one command on a new connection. */
   default String call(int server, String... command) throws Exception {
-    try (Client client = open(server)) {
+    try (BlockingClient client = open(server)) {
       return client.call(command);
     }
   }

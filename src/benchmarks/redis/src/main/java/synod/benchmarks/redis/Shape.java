@@ -29,7 +29,7 @@ enum Shape {
   private static final String VALUE = "v".repeat(100);
 
   /** Adds an operation to the client's pipeline, in which it has this position. */
-  void send(Client client, int key, int position, String limiterSha) {
+  void send(BlockingClient client, int key, int position, String limiterSha) {
     switch (this) {
       case SET -> client.send("SET", "s" + key, VALUE);
       case GET -> client.send("GET", "s" + key);

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import synod.benchmarks.Cluster;
-import synod.benchmarks.Network;
+import synod.benchmarks.Placement;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
 import synod.benchmarks.Workspace;
@@ -26,7 +26,7 @@ import synod.benchmarks.Workspace;
 public sealed class SynodStore implements Store, Servers {
   private static final int CONNECTIONS = 16;
 
-  private final Network network;
+  private final Placement network;
   private final Size size;
   private final Path directory;
   private final List<Integer> ports;
@@ -36,28 +36,28 @@ public sealed class SynodStore implements Store, Servers {
   /** With TLS between the replicas, and to the clients. */
   public static final class WithTls extends SynodStore {
     public WithTls(Workspace workspace) throws Exception {
-      super(workspace, Network.LOOPBACK, true);
+      super(workspace, Placement.LOOPBACK, true);
     }
   }
 
   public SynodStore(Workspace workspace) throws Exception {
-    this(workspace, Network.LOOPBACK, false);
+    this(workspace, Placement.LOOPBACK, false);
   }
 
-  SynodStore(Workspace workspace, Network network, boolean tls) throws Exception {
+  SynodStore(Workspace workspace, Placement network, boolean tls) throws Exception {
     this(workspace, network, tls, new Size(Cluster.SIZE, Cluster.HEAP));
   }
 
   /** {@code SYNOD_JAVA_OPTS} in the environment replaces the options. */
   record Size(int replicas, String javaOptions) {}
 
-  SynodStore(Workspace workspace, Network network, boolean tls, Size size) throws Exception {
+  SynodStore(Workspace workspace, Placement network, boolean tls, Size size) throws Exception {
     this.network = network;
     this.size = size;
     this.ports = workspace.newPorts(size.replicas());
     this.directory = workspace.newDirectory("synod");
     List<String> settings = new ArrayList<>(members(workspace));
-    settings.add("insecure = " + (network != Network.LOOPBACK));
+    settings.add("insecure = " + (network != Placement.LOOPBACK));
     Path file = Files.write(directory.resolve("synod.conf"), settings);
     if (tls) {
       Path certificates = directory.resolve("certificates");
@@ -134,9 +134,10 @@ public sealed class SynodStore implements Store, Servers {
   }
 
   @Override
-  public Client open(int server) throws Exception {
+  public BlockingClient open(int server) throws Exception {
     SocketFactory sockets = sockets();
-    return network.at(server, () -> new Client(network.host(server), port(server), sockets));
+    return network.at(
+        server, () -> new BlockingClient(network.host(server), port(server), sockets));
   }
 
   private SocketFactory sockets() throws GeneralSecurityException {

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import synod.benchmarks.Cluster;
-import synod.benchmarks.Network;
+import synod.benchmarks.Placement;
 
 /**
  * Five network namespaces, with a delay for each packet between two of them. This needs root.
@@ -19,7 +19,7 @@ import synod.benchmarks.Network;
  * a thread, and nothing remains when the process ends. Packets pass through this process, since
  * many kernels are built without netem.
  */
-final class Zones implements Network {
+final class Zones implements Placement {
   private static final String SUBNET = "10.77.0.";
   private static final int MOST_PACKETS = 65_536;
   private static final int IPV4_HEADER_BYTES = 20;

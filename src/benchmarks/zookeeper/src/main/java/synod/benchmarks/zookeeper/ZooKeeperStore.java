@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import synod.benchmarks.Cluster;
-import synod.benchmarks.Network;
+import synod.benchmarks.Placement;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
 import synod.benchmarks.Workspace;
@@ -46,7 +46,7 @@ public final class ZooKeeperStore implements Store {
       Path configuration = Files.write(data.resolve("zoo.cfg"), lines);
       servers.add(workspace.java("zookeeper", QuorumPeerMain.class, configuration.toString()));
     }
-    cluster = new Cluster(directory, servers, Network.LOOPBACK);
+    cluster = new Cluster(directory, servers, Placement.LOOPBACK);
   }
 
   @Override

@@ -7,10 +7,10 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import synod.base.Invariant;
 import synod.store.log.Command.SessionRequest;
+import synod.tools.check.CheckResult;
 import synod.tools.check.Checker;
 import synod.tools.check.KeyValues;
 import synod.tools.check.Operation;
-import synod.tools.check.Verdict;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
 import synod.tools.sim.world.Observer;
@@ -187,7 +187,7 @@ public final class SimulatedClients implements Observer {
    * each connection.
    */
   public void check() {
-    Verdict verdict = new Checker<>(new KeyValues()).check(history);
-    Invariant.check(verdict instanceof Verdict.Linearizable, "I10: %s", verdict);
+    CheckResult verdict = new Checker<>(new KeyValues()).check(history);
+    Invariant.check(verdict instanceof CheckResult.Linearizable, "I10: %s", verdict);
   }
 }

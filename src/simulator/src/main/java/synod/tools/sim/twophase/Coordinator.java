@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import synod.tools.sim.twophase.Message.Transaction;
+import synod.tools.sim.twophase.CommitMessage.Transaction;
 import synod.tools.sim.twophase.Site.LogRecord;
 
 /**
@@ -67,17 +67,17 @@ public final class Coordinator {
 
   public void begin(Transaction transaction, Consumer<Verdict> client) {
     votes.put(transaction.number(), new Vote(transaction, client, site.now()));
-    participants.forEach(to -> site.send(to, new Message.VoteRequest(transaction)));
+    participants.forEach(to -> site.send(to, new CommitMessage.VoteRequest(transaction)));
   }
 
-  public void receive(int from, Message message) {
-    if (message instanceof Message.VoteYes yes) {
+  public void receive(int from, CommitMessage message) {
+    if (message instanceof CommitMessage.VoteYes yes) {
       voteYes(from, yes.number());
-    } else if (message instanceof Message.VoteNo no) {
+    } else if (message instanceof CommitMessage.VoteNo no) {
       abort(no.number(), new Verdict.Aborted(no.holder(), no.key()));
-    } else if (message instanceof Message.Ack ack) {
+    } else if (message instanceof CommitMessage.Ack ack) {
       acknowledge(from, ack.number());
-    } else if (message instanceof Message.DecisionRequest request
+    } else if (message instanceof CommitMessage.DecisionRequest request
         && request.coordinator() == self) {
       answer(from, request.number());
     }
@@ -101,7 +101,7 @@ public final class Coordinator {
     votes.remove(number);
     unacknowledged.put(number, new TreeSet<>(participants));
     site.happened("Decided", number, "commit");
-    participants.forEach(to -> site.send(to, new Message.Commit(number)));
+    participants.forEach(to -> site.send(to, new CommitMessage.Commit(number)));
     vote.client.accept(new Verdict.Committed());
   }
 
@@ -111,7 +111,7 @@ public final class Coordinator {
       return;
     }
     votes.remove(number);
-    participants.forEach(to -> site.send(to, new Message.Abort(number)));
+    participants.forEach(to -> site.send(to, new CommitMessage.Abort(number)));
     vote.client.accept(reason);
   }
 
@@ -125,16 +125,17 @@ public final class Coordinator {
 
   private void answer(int to, long number) {
     if (unacknowledged.containsKey(number)) {
-      site.send(to, new Message.Commit(number));
+      site.send(to, new CommitMessage.Commit(number));
     } else if (!votes.containsKey(number)) {
-      site.send(to, new Message.Abort(number));
+      site.send(to, new CommitMessage.Abort(number));
     }
   }
 
   /** Repeats commits that are not acknowledged, and aborts transactions whose votes are late. */
   public void tick() {
     unacknowledged.forEach(
-        (number, missing) -> missing.forEach(to -> site.send(to, new Message.Commit(number))));
+        (number, missing) ->
+            missing.forEach(to -> site.send(to, new CommitMessage.Commit(number))));
     List<Vote> late =
         votes.values().stream().filter(vote -> site.now() - vote.since > VOTE_TIMEOUT).toList();
     late.forEach(vote -> abort(vote.transaction.number(), new Verdict.Aborted(0, "")));

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.base.Invariant;
-import synod.tools.sim.twophase.Message.Transaction;
+import synod.tools.sim.twophase.CommitMessage.Transaction;
 import synod.tools.sim.twophase.Site.LogRecord;
 
 /**
@@ -64,17 +64,17 @@ public final class Participant {
     prepared.values().forEach(transaction -> lock(transaction).voted = true);
   }
 
-  public void receive(int from, Message message) {
+  public void receive(int from, CommitMessage message) {
     long number = message.number();
-    if (message instanceof Message.VoteRequest request) {
+    if (message instanceof CommitMessage.VoteRequest request) {
       vote(from, request.transaction());
-    } else if (message instanceof Message.Commit) {
+    } else if (message instanceof CommitMessage.Commit) {
       commit(from, number);
-    } else if (message instanceof Message.Abort) {
+    } else if (message instanceof CommitMessage.Abort) {
       abort(number);
-    } else if (message instanceof Message.DecisionRequest) {
+    } else if (message instanceof CommitMessage.DecisionRequest) {
       answer(from, number);
-    } else if (message instanceof Message.Uncertain) {
+    } else if (message instanceof CommitMessage.Uncertain) {
       isUncertain(from, number);
     }
   }
@@ -89,7 +89,7 @@ public final class Participant {
     if (taken.isPresent()) {
       long holder = locks.getOrDefault(taken.get(), 0L);
       decisions.put(number, false);
-      site.send(from, new Message.VoteNo(number, holder, taken.get()));
+      site.send(from, new CommitMessage.VoteNo(number, holder, taken.get()));
     } else {
       OpenTransaction one = lock(transaction);
       site.write(new LogRecord.Prepared(transaction), () -> voteYes(from, one));
@@ -99,9 +99,9 @@ public final class Participant {
   private void voteAgain(int from, long number) {
     OpenTransaction one = open.get(number);
     if (one != null && one.voted) {
-      site.send(from, new Message.VoteYes(number));
+      site.send(from, new CommitMessage.VoteYes(number));
     } else if (Boolean.FALSE.equals(decisions.get(number))) {
-      site.send(from, new Message.VoteNo(number, 0, ""));
+      site.send(from, new CommitMessage.VoteNo(number, 0, ""));
     }
   }
 
@@ -120,7 +120,7 @@ public final class Participant {
     if (open.get(number) == one) {
       one.voted = true;
       one.since = site.now();
-      site.send(coordinator, new Message.VoteYes(number));
+      site.send(coordinator, new CommitMessage.VoteYes(number));
     }
   }
 
@@ -132,7 +132,7 @@ public final class Participant {
           "%s is told to commit %s, and has not voted yes",
           self,
           number);
-      site.send(from, new Message.Ack(number));
+      site.send(from, new CommitMessage.Ack(number));
     } else if (!one.committing) {
       one.committing = true;
       site.write(new LogRecord.Outcome(number, true), () -> close(one, true, from));
@@ -166,7 +166,7 @@ public final class Participant {
       site.happened("Unlocked", number, key);
     }
     if (commit) {
-      site.send(from, new Message.Ack(number));
+      site.send(from, new CommitMessage.Ack(number));
     }
   }
 
@@ -177,13 +177,15 @@ public final class Participant {
     Boolean decision = decisions.get(number);
     OpenTransaction one = open.get(number);
     if (decision != null) {
-      site.send(from, decision ? new Message.Commit(number) : new Message.Abort(number));
+      site.send(
+          from, decision ? new CommitMessage.Commit(number) : new CommitMessage.Abort(number));
     } else if (one == null) {
       decisions.put(number, false);
       site.write(
-          new LogRecord.Outcome(number, false), () -> site.send(from, new Message.Abort(number)));
+          new LogRecord.Outcome(number, false),
+          () -> site.send(from, new CommitMessage.Abort(number)));
     } else if (one.voted) {
-      site.send(from, new Message.Uncertain(number));
+      site.send(from, new CommitMessage.Uncertain(number));
     }
   }
 
@@ -200,7 +202,8 @@ public final class Participant {
       if (one.voted && site.now() - one.since >= DECISION_TIMEOUT) {
         one.since = site.now();
         int coordinator = one.transaction.coordinator();
-        Message request = new Message.DecisionRequest(one.transaction.number(), coordinator);
+        CommitMessage request =
+            new CommitMessage.DecisionRequest(one.transaction.number(), coordinator);
         site.send(coordinator, request);
         all.stream().filter(other -> other != self).forEach(other -> site.send(other, request));
       }

@@ -23,7 +23,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import synod.fixtures.Sources;
-import synod.tools.sim.Run;
+import synod.tools.sim.Simulation;
 import synod.tools.sim.swarm.Swarm;
 
 /**
@@ -174,12 +174,12 @@ public final class PatchedLoader extends ClassLoader {
   public static final class SeedRun implements LongFunction<List<String>> {
     @Override
     public List<String> apply(long seed) {
-      return failure(Run.of(Swarm.draw(seed)));
+      return failure(Simulation.of(Swarm.draw(seed)));
     }
   }
 
   /** The name and the text of the failure, or nothing. */
-  public static List<String> failure(Run.Result result) {
+  public static List<String> failure(Simulation.Result result) {
     return result
         .failure()
         .map(failure -> List.of(failure.name(), failure.message()))

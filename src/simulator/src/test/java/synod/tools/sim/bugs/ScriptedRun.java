@@ -3,7 +3,7 @@ package synod.tools.sim.bugs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongFunction;
-import synod.tools.sim.Run;
+import synod.tools.sim.Simulation;
 import synod.tools.sim.script.Script;
 
 /**
@@ -22,6 +22,6 @@ public final class ScriptedRun implements LongFunction<List<String>> {
     Script script =
         Script.parse(
             lines.stream().map(line -> line.replaceFirst("seed=\\d+", "seed=" + seed)).toList());
-    return PatchedLoader.failure(Run.of(script));
+    return PatchedLoader.failure(Simulation.of(script));
   }
 }

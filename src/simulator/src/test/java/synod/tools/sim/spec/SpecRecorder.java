@@ -23,7 +23,7 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
-import synod.tools.sim.Run;
+import synod.tools.sim.Simulation;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.script.WorldSettings;
@@ -89,7 +89,7 @@ public final class SpecRecorder implements Observer {
   public static SpecTrace record(long seed, int most) {
     Script script = Swarm.drawPlain(seed);
     SpecRecorder recorder = new SpecRecorder(script.settings(), most);
-    Run.Result result = new Run(script, recorder::host, List.of(recorder)).go();
+    Simulation.Result result = new Simulation(script, recorder::host, List.of(recorder)).go();
     result
         .failure()
         .ifPresent(

@@ -8,10 +8,10 @@ import java.util.Map;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 
 /** Shows the caches, and names the databases and prefixes whose keys may be evicted. */
 public final class CacheCommand {
@@ -29,22 +29,22 @@ public final class CacheCommand {
     this.screen = screen;
   }
 
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "cache",
         List.of("[add|remove]", "[ARGUMENT...]"),
         "what may be evicted: DATABASE [prefix P] [size S]",
         this::run);
   }
 
-  private void run(List<String> arguments) throws Command.Failed {
+  private void run(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.isEmpty()) {
       show();
       return;
     }
     String verb = arguments.get(0).toLowerCase(Locale.ROOT);
     if (!List.of("add", "remove").contains(verb) || arguments.size() % 2 != 0) {
-      throw new Command.Failed(USAGE);
+      throw new ConsoleCommand.Failed(USAGE);
     }
     check(arguments);
     List<String> request = new ArrayList<>(List.of("SYNOD", "CACHE"));
@@ -56,18 +56,19 @@ public final class CacheCommand {
     } else if (isChange) {
       screen.print("ok: " + keys + " are no cache of their own any more");
     } else {
-      throw new Command.Failed(keys + " are no cache of their own: 'cache' lists the caches");
+      throw new ConsoleCommand.Failed(
+          keys + " are no cache of their own: 'cache' lists the caches");
     }
   }
 
   /** A forgotten unit would empty the cache at once. */
-  private static void check(List<String> arguments) throws Command.Failed {
+  private static void check(List<String> arguments) throws ConsoleCommand.Failed {
     if (!arguments.get(1).matches("\\d+")) {
-      throw new Command.Failed("the number of a database comes first: " + USAGE);
+      throw new ConsoleCommand.Failed("the number of a database comes first: " + USAGE);
     }
     for (int at = 2; at < arguments.size(); at += 2) {
       if (arguments.get(at).equalsIgnoreCase("size") && arguments.get(at + 1).matches("\\d+")) {
-        throw new Command.Failed("a size needs its unit, such as 200mb or 2GiB");
+        throw new ConsoleCommand.Failed("a size needs its unit, such as 200mb or 2GiB");
       }
     }
   }
@@ -82,14 +83,15 @@ public final class CacheCommand {
     return keys;
   }
 
-  private void show() throws Command.Failed {
+  private void show() throws ConsoleCommand.Failed {
     RespReply reply = client.callRepeatable("SYNOD", "CACHES");
     List<RespReply> caches = reply instanceof RespReply.Items all ? all.items() : List.of();
     if (caches.isEmpty()) {
       screen.print("no key may be evicted: 'cache add DATABASE' names a cache");
       return;
     }
-    Table table = new Table("database", "prefix", "policy", "size", "memory", "keys", "evicted");
+    TextTable table =
+        new TextTable("database", "prefix", "policy", "size", "memory", "keys", "evicted");
     caches.forEach(cache -> table.add(row(fields(cache))));
     screen.print(table);
   }

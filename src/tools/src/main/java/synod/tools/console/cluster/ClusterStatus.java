@@ -18,7 +18,7 @@ import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 import synod.tools.top.Problem;
 import synod.tools.top.ReplicaStatus;
 import synod.tools.top.Verdict;
@@ -206,11 +206,11 @@ public final class ClusterStatus {
         .max(Comparator.comparing(one -> leader().equals(Optional.of(one.id()))));
   }
 
-  Table table() {
+  TextTable table() {
     List<String> head = new ArrayList<>();
     head.addAll(List.of("id", "state", "ballot", "promised", "chosen", "applied", "lag", "keys"));
-    head.addAll(ClusterCommands.ROLES);
-    Table table = new Table(head.toArray(String[]::new));
+    head.addAll(ReplicaCommands.ROLES);
+    TextTable table = new TextTable(head.toArray(String[]::new));
     long chosen = up.values().stream().mapToLong(r -> r.leadingNumber("chosen")).max().orElse(0);
     replicas.forEach(replica -> table.add(row(replica.id(), chosen)));
     return table;
@@ -222,7 +222,7 @@ public final class ClusterStatus {
     List.of("ballot", "promised", "chosen", "applied").forEach(name -> row.add(replica.text(name)));
     row.add(up.containsKey(id) ? String.valueOf(chosen - replica.leadingNumber("applied")) : "");
     row.add(replica.text("keys"));
-    ClusterCommands.ROLES.forEach(role -> row.add(shortened(replica.text("role." + role))));
+    ReplicaCommands.ROLES.forEach(role -> row.add(shortened(replica.text("role." + role))));
     return row;
   }
 

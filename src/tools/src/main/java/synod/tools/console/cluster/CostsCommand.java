@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 
 /**
  * {@code costs}: which clients, commands and keys kept the replicas busy in the last minute. Each
@@ -57,27 +57,27 @@ final class CostsCommand {
       try {
         List<String> words = name.startsWith("\"") ? RawText.parseWords(name) : List.of();
         return words.size() == 1 ? words.get(0) : raw;
-      } catch (Command.Failed notQuoted) {
+      } catch (ConsoleCommand.Failed notQuoted) {
         return raw;
       }
     }
   }
 
-  void run(List<String> arguments) throws Command.Failed {
+  void run(List<String> arguments) throws ConsoleCommand.Failed {
     String count = arguments.isEmpty() ? String.valueOf(DEFAULT_ROWS) : arguments.get(0);
     if (!count.matches("[1-9][0-9]{0,2}")) {
-      throw new Command.Failed("usage: costs, or costs 20 for more lines");
+      throw new ConsoleCommand.Failed("usage: costs, or costs 20 for more lines");
     }
     Map<Integer, RespReply> replies =
         client.askAll(TIMEOUT_MS, "SYNOD", "COSTS", String.valueOf(MAX_ROWS));
     if (replies.isEmpty()) {
-      throw new Command.Failed(ClusterClient.NO_REPLICA);
+      throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
     }
     screen.print(table(replies, Integer.parseInt(count)));
   }
 
   /** {@code replies}: to {@code SYNOD COSTS}, by replica. */
-  static Table table(Map<Integer, RespReply> replies, int rows) {
+  static TextTable table(Map<Integer, RespReply> replies, int rows) {
     Map<String, Cost> costs = new LinkedHashMap<>();
     replies.forEach(
         (id, reply) -> {
@@ -92,7 +92,7 @@ final class CostsCommand {
             }
           }
         });
-    Table table = new Table("what", "ms", "calls", "failed", "replica", "name");
+    TextTable table = new TextTable("what", "ms", "calls", "failed", "replica", "name");
     for (String kind : List.of("client", "command", "key")) {
       List<Cost> sorted = new ArrayList<>(costs.values());
       sorted.sort(Comparator.comparingLong(Cost::micros).reversed());

@@ -16,7 +16,7 @@ import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Await;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /**
@@ -65,12 +65,12 @@ final class EpochChange {
   }
 
   /** Prints what the change would do. */
-  void explain() throws Command.Failed {
+  void explain() throws ConsoleCommand.Failed {
     atAnyMember(this::explainAt);
   }
 
   /** Prints what the change does, and returns when exactly that is in force. */
-  void explainAndMake() throws Command.Failed {
+  void explainAndMake() throws ConsoleCommand.Failed {
     atAnyMember(
         replica -> {
           RespReply plan = explained.isPresent() ? new RespReply.Nil() : explainAt(replica);
@@ -79,26 +79,26 @@ final class EpochChange {
   }
 
   /** Returns when the change is in force. */
-  void make() throws Command.Failed {
+  void make() throws ConsoleCommand.Failed {
     atAnyMember(replica -> makeAt(replica, request));
   }
 
   /** The same through this replica alone. */
-  void make(Address replica) throws Command.Failed {
+  void make(Address replica) throws ConsoleCommand.Failed {
     atFirstThatCan(List.of(replica), one -> makeAt(one, request));
   }
 
   /** Returns {@link RespReply.Nil} if the replica cannot be reached. */
   private interface Step {
-    RespReply at(Address replica) throws Command.Failed;
+    RespReply at(Address replica) throws ConsoleCommand.Failed;
   }
 
-  private void atAnyMember(Step step) throws Command.Failed {
+  private void atAnyMember(Step step) throws ConsoleCommand.Failed {
     client.replicas();
     atFirstThatCan(client.candidates(), step);
   }
 
-  private void atFirstThatCan(List<Address> replicas, Step step) throws Command.Failed {
+  private void atFirstThatCan(List<Address> replicas, Step step) throws ConsoleCommand.Failed {
     String reason =
         replicas.size() == 1 ? replicas.get(0) + " gave no answer" : ClusterClient.NO_REPLICA;
     for (Address replica : replicas) {
@@ -112,7 +112,7 @@ final class EpochChange {
         return;
       }
     }
-    throw new Command.Failed(reason);
+    throw new ConsoleCommand.Failed(reason);
   }
 
   private static String unknown(RespReply.Failure failure) {
@@ -153,7 +153,7 @@ final class EpochChange {
     return Poll.ask(replica, QUESTION_TIMEOUT_MS, arguments.toArray(String[]::new));
   }
 
-  private RespReply makeAt(Address replica, List<String> arguments) throws Command.Failed {
+  private RespReply makeAt(Address replica, List<String> arguments) throws ConsoleCommand.Failed {
     client.forgetMembers();
     Await await = new Await(patience, PAUSE_MS);
     RespReply first = sendWhileUnready(replica, arguments, await);
@@ -166,7 +166,7 @@ final class EpochChange {
   }
 
   private RespReply sendWhileUnready(Address replica, List<String> arguments, Await await)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     RespReply reply = sendOnce(replica, arguments);
     if (reply instanceof RespReply.Failure failure && failure.is(ErrorCode.TRYAGAIN)) {
       screen.print("trying for up to " + patience.toSeconds() + " s: " + failure.detail());
@@ -178,7 +178,8 @@ final class EpochChange {
   }
 
   /** A ping comes first, because the system accepts connections for a paused process too. */
-  private static RespReply sendOnce(Address replica, List<String> arguments) throws Command.Failed {
+  private static RespReply sendOnce(Address replica, List<String> arguments)
+      throws ConsoleCommand.Failed {
     boolean isSent = false;
     try (RespConnection connection = new RespConnection(replica, QUESTION_TIMEOUT_MS)) {
       if (connection.call(List.of("PING")) instanceof RespReply.Failure refused) {
@@ -189,7 +190,7 @@ final class EpochChange {
       return connection.call(arguments);
     } catch (IOException e) {
       if (isSent) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "the outcome is unknown: "
                 + replica
                 + " gave no answer. The change may still come: erase nothing, and look at the"

@@ -8,9 +8,9 @@ import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 
 /** Shows whether the cluster reads under leases, and turns them on or off. */
 public final class LeasesCommand {
@@ -24,12 +24,12 @@ public final class LeasesCommand {
     this.screen = screen;
   }
 
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "leases", List.of("[on|off]"), "reads without a round trip, which trust clocks", this::run);
   }
 
-  private void run(List<String> arguments) throws Command.Failed {
+  private void run(List<String> arguments) throws ConsoleCommand.Failed {
     String choice = String.join(" ", arguments).toLowerCase(Locale.ROOT);
     switch (choice) {
       case "" -> show();
@@ -39,21 +39,21 @@ public final class LeasesCommand {
               "ok: leases are on. A leader whose clock stands still, as in a frozen virtual"
                   + " machine, may answer with old values");
       case "off" -> turn("OFF", "ok: leases are off. A quorum confirms every read");
-      default -> throw new Command.Failed("say 'leases', 'leases on' or 'leases off'");
+      default -> throw new ConsoleCommand.Failed("say 'leases', 'leases on' or 'leases off'");
     }
   }
 
-  private void turn(String choice, String result) throws Command.Failed {
+  private void turn(String choice, String result) throws ConsoleCommand.Failed {
     new EpochChange(client, screen, List.of("SYNOD", "LEASES", choice)).make();
     screen.print(result);
   }
 
-  private void show() throws Command.Failed {
+  private void show() throws ConsoleCommand.Failed {
     Map<Integer, RespReply> answers = client.askAll(TIMEOUT_MS, "SYNOD", "LEASES");
     if (answers.isEmpty()) {
-      throw new Command.Failed(ClusterClient.NO_REPLICA);
+      throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
     }
-    Table table = new Table("id", "leases", "lease left", "reads under a lease");
+    TextTable table = new TextTable("id", "leases", "lease left", "reads under a lease");
     for (Address replica : client.replicas()) {
       table.add(row(replica.id(), Optional.ofNullable(answers.get(replica.id()))));
     }

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.MemberFields;
 import synod.tools.console.remote.ReplicaFields;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 
 /** The commands that show and change the members of the cluster. */
 public final class MemberCommands {
@@ -39,16 +39,16 @@ public final class MemberCommands {
     this.screen = screen;
   }
 
-  public List<Command> all() {
+  public List<ConsoleCommand> all() {
     return List.of(
-        new Command(
+        new ConsoleCommand(
             "members", List.of(), "the members, and where they are", arguments -> members()),
-        new Command(
+        new ConsoleCommand(
             "member",
             List.of("[" + String.join("|", CHANGES) + "]", "[ID...]"),
             "change the members; 'member' alone explains it",
             this::member),
-        new Command(
+        new ConsoleCommand(
             "quorums",
             List.of("PHASE1", "PHASE2", "[dryrun]"),
             "how many replicas an election and a write need",
@@ -57,10 +57,11 @@ public final class MemberCommands {
 
   // ---------------------------------------------------------------- members
 
-  private void members() throws Command.Failed {
+  private void members() throws ConsoleCommand.Failed {
     ReplicaFields answer = client.members();
-    Table table =
-        new Table("id", "role", "reached", "host", "artery", "link", "client", "priority", "disk");
+    TextTable table =
+        new TextTable(
+            "id", "role", "reached", "host", "artery", "link", "client", "priority", "disk");
     for (String name : MemberFields.memberNames(answer)) {
       Map<String, String> member = MemberFields.parts(answer.text(name));
       List<String> row = new ArrayList<>(List.of(name.substring(MemberFields.MEMBER.length())));
@@ -113,7 +114,7 @@ public final class MemberCommands {
 
   // ---------------------------------------------------------------- changes
 
-  private void member(List<String> arguments) throws Command.Failed {
+  private void member(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.isEmpty()) {
       HELP.lines().forEach(screen::print);
     } else {
@@ -122,7 +123,7 @@ public final class MemberCommands {
   }
 
   /** First tells what the change does, then makes it. */
-  private void change(String command, List<String> arguments) throws Command.Failed {
+  private void change(String command, List<String> arguments) throws ConsoleCommand.Failed {
     boolean isDryRun = arguments.get(arguments.size() - 1).equalsIgnoreCase(DRY_RUN);
     List<String> request = new ArrayList<>(List.of("SYNOD", command));
     request.addAll(isDryRun ? arguments.subList(0, arguments.size() - 1) : arguments);

@@ -7,7 +7,7 @@ import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /**
@@ -26,12 +26,12 @@ final class MetricsCommand {
     this.screen = screen;
   }
 
-  void run(List<String> arguments) throws Command.Failed {
+  void run(List<String> arguments) throws ConsoleCommand.Failed {
     List<Address> replicas =
         arguments.isEmpty() ? client.replicas() : List.of(client.find(arguments.get(0)));
     Map<Integer, RespReply> replies = Poll.ask(replicas, TIMEOUT_MS, "SYNOD", "METRICS");
     if (replies.isEmpty()) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           arguments.isEmpty() ? ClusterClient.NO_REPLICA : replicas.get(0) + " does not answer");
     }
     Map<String, StringBuilder> metrics = new LinkedHashMap<>();

@@ -11,7 +11,7 @@ import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.shell.Await;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 import synod.tools.top.ReplicaStatus;
 
@@ -33,14 +33,18 @@ public final class RepairCommand {
   private final Screen screen;
   private final Launcher launcher;
   private final Path run;
-  private final Command.Action member;
+  private final ConsoleCommand.Action member;
 
   /**
    * @param run the directory in which the launcher notes the replicas that it has started
    * @param member the console's command {@code member}
    */
   public RepairCommand(
-      ClusterClient client, Screen screen, Launcher launcher, Path run, Command.Action member) {
+      ClusterClient client,
+      Screen screen,
+      Launcher launcher,
+      Path run,
+      ConsoleCommand.Action member) {
     this.client = client;
     this.screen = screen;
     this.launcher = launcher;
@@ -48,19 +52,19 @@ public final class RepairCommand {
     this.member = member;
   }
 
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "repair",
         List.of("REPLICA"),
         "give a diverged replica the state of the others",
         arguments -> repair(client.find(arguments.get(0))));
   }
 
-  private void repair(Address replica) throws Command.Failed {
+  private void repair(Address replica) throws ConsoleCommand.Failed {
     String id = String.valueOf(replica.id());
     ClusterStatus cluster = ClusterStatus.queryAfterElection(client.replicas());
     if (!cluster.serves()) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "the store does not serve, so no replica can give replica "
               + id
               + " a state: 'status' says what to do");
@@ -85,11 +89,11 @@ public final class RepairCommand {
   }
 
   /** Only a leader tells whether the replica is a member. */
-  private void giveVote(Address replica) throws Command.Failed {
+  private void giveVote(Address replica) throws ConsoleCommand.Failed {
     String id = String.valueOf(replica.id());
     ClusterStatus cluster = ClusterStatus.queryAfterElection(client.replicas());
     if (!cluster.serves()) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "the store does not serve: type 'member replace " + id + "' when it does");
     }
     if (cluster.isMember(replica.id())) {
@@ -100,9 +104,10 @@ public final class RepairCommand {
   }
 
   /** The replica may end before its answer has left. */
-  private void askToEnd(Address replica, String incarnation) throws Command.Failed {
+  private void askToEnd(Address replica, String incarnation) throws ConsoleCommand.Failed {
     if (incarnation.isEmpty()) {
-      throw new Command.Failed("replica " + replica.id() + " does not answer: start it first");
+      throw new ConsoleCommand.Failed(
+          "replica " + replica.id() + " does not answer: start it first");
     }
     Poll.ask(replica, TIMEOUT_MS, "SYNOD", "REPAIR").orFail();
     await(
@@ -112,7 +117,7 @@ public final class RepairCommand {
         "has not ended: see its log");
   }
 
-  private void start(Address replica) throws Command.Failed {
+  private void start(Address replica) throws ConsoleCommand.Failed {
     String id = String.valueOf(replica.id());
     if (Files.exists(run.resolve("pids").resolve(id + ".pid"))) {
       launcher.run(List.of("restart", id, "--no-wait"));
@@ -123,10 +128,10 @@ public final class RepairCommand {
 
   private static void await(
       Address replica, long seconds, Predicate<ReplicaFields> done, String otherwise)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     if (!new Await(Duration.ofSeconds(seconds), POLL_MS).until(() -> done.test(status(replica)))) {
       Await.failIfInterrupted("interrupted: type 'repair " + replica.id() + "' again");
-      throw new Command.Failed("replica " + replica.id() + " " + otherwise);
+      throw new ConsoleCommand.Failed("replica " + replica.id() + " " + otherwise);
     }
   }
 

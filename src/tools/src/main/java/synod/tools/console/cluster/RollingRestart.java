@@ -10,7 +10,7 @@ import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Await;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /**
@@ -35,18 +35,20 @@ public final class RollingRestart {
     this.launcher = launcher;
   }
 
-  public void run() throws Command.Failed {
+  public void run() throws ConsoleCommand.Failed {
     requireLines();
     ClusterStatus status = ClusterStatus.queryAfterElection(client.replicas());
     int leader =
         status
             .leader()
             .orElseThrow(
-                () -> new Command.Failed("there is no leader, so nothing was restarted: 'status'"));
+                () ->
+                    new ConsoleCommand.Failed(
+                        "there is no leader, so nothing was restarted: 'status'"));
     for (Address replica : client.replicas()) {
       Optional<String> reason = whyNotVoting(replica);
       if (reason.isPresent()) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "nothing was restarted, since replica "
                 + replica.id()
                 + " does not vote: "
@@ -78,10 +80,10 @@ public final class RollingRestart {
   }
 
   /** The launcher takes each replica from the configuration file. */
-  private void requireLines() throws Command.Failed {
+  private void requireLines() throws ConsoleCommand.Failed {
     for (Address member : client.replicas()) {
       if (client.configured().stream().noneMatch(line -> line.id() == member.id())) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "nothing was restarted, since the configuration file does not list "
                 + member
                 + ", which is a member: add its line, with the ports that 'members' shows");
@@ -89,13 +91,13 @@ public final class RollingRestart {
     }
   }
 
-  private void restart(Address replica) throws Command.Failed {
+  private void restart(Address replica) throws ConsoleCommand.Failed {
     launcher.run("restart", replica);
     Optional<String> reason =
         new Await(VOTES_WITHIN, POLL_MS).answer(() -> whyNotVoting(replica), Optional::isEmpty);
     if (reason.isPresent()) {
       Await.failIfInterrupted("interrupted");
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "replica "
               + replica.id()
               + " does not vote again, so no other one is restarted: "

@@ -14,9 +14,9 @@ import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 
 /** Shows and changes the settings of all members, or of the one that {@code use} has selected. */
 public final class SettingsCommands {
@@ -31,21 +31,21 @@ public final class SettingsCommands {
     this.screen = screen;
   }
 
-  public List<Command> all() {
+  public List<ConsoleCommand> all() {
     return List.of(
-        new Command(
+        new ConsoleCommand(
             "config",
             List.of("get|set", "[ARGUMENT...]"),
             "get [PATTERN]; set NAME VALUE..., until a restart",
             this::config),
-        new Command(
+        new ConsoleCommand(
             "reload",
             List.of("[REPLICA]"),
             "the replicas read their files of settings again",
             this::reload));
   }
 
-  private void config(List<String> arguments) throws Command.Failed {
+  private void config(List<String> arguments) throws ConsoleCommand.Failed {
     String verb = arguments.get(0).toLowerCase(Locale.ROOT);
     List<String> rest = arguments.subList(1, arguments.size());
     if (verb.equals("get")) {
@@ -53,11 +53,11 @@ public final class SettingsCommands {
     } else if (verb.equals("set") && !rest.isEmpty() && rest.size() % 2 == 0) {
       change(addressed(), request("SYNOD", "CONFIGURE", rest));
     } else {
-      throw new Command.Failed(USAGE + "; a value with a blank needs quotes");
+      throw new ConsoleCommand.Failed(USAGE + "; a value with a blank needs quotes");
     }
   }
 
-  private void reload(List<String> arguments) throws Command.Failed {
+  private void reload(List<String> arguments) throws ConsoleCommand.Failed {
     change(
         arguments.isEmpty() ? addressed() : List.of(client.find(arguments.get(0))),
         "SYNOD",
@@ -75,7 +75,7 @@ public final class SettingsCommands {
   // ---------------------------------------------------------------- showing
 
   /** One row for each value of a setting, so that replicas that differ stand out. */
-  private void show(List<String> patterns) throws Command.Failed {
+  private void show(List<String> patterns) throws ConsoleCommand.Failed {
     Map<Integer, RespReply> replies = client.askAll(TIMEOUT_MS, request("CONFIG", "GET", patterns));
     Map<String, Map<String, List<Integer>>> settings = new TreeMap<>();
     List<String> missing = new ArrayList<>();
@@ -92,10 +92,10 @@ public final class SettingsCommands {
       }
     }
     if (settings.isEmpty()) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           missing.isEmpty() ? "no setting has such a name" : String.join("; ", missing));
     }
-    Table table = new Table("setting", "value", "at");
+    TextTable table = new TextTable("setting", "value", "at");
     settings.forEach(
         (name, values) ->
             values.forEach(
@@ -111,7 +111,7 @@ public final class SettingsCommands {
   // ---------------------------------------------------------------- changing
 
   /** Asks one replica after the other, so that the last one knows the cluster's limit of memory. */
-  private void change(List<Address> replicas, String... request) throws Command.Failed {
+  private void change(List<Address> replicas, String... request) throws ConsoleCommand.Failed {
     Map<String, List<Integer>> done = new LinkedHashMap<>();
     Map<String, List<Integer>> failed = new LinkedHashMap<>();
     List<String> unreached = new ArrayList<>();
@@ -123,7 +123,7 @@ public final class SettingsCommands {
           add(done, answer.text("line." + i), replica);
         }
         memory = answer.has("maxmemory") ? Optional.of(answer.number("maxmemory")) : memory;
-      } catch (Command.Failed e) {
+      } catch (ConsoleCommand.Failed e) {
         if (e.code().isPresent()) {
           add(failed, e.getMessage(), replica);
         } else {
@@ -135,7 +135,7 @@ public final class SettingsCommands {
     memory.map(LiveSettings.Memory::ofCluster).ifPresent(screen::print);
     List<String> errors = Stream.concat(lines(failed).stream(), unreached.stream()).toList();
     if (!errors.isEmpty()) {
-      throw new Command.Failed(String.join("; ", errors));
+      throw new ConsoleCommand.Failed(String.join("; ", errors));
     }
   }
 

@@ -9,9 +9,9 @@ import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 
 /** Shows which versions run, and ends an upgrade. */
 public final class UpgradeCommand {
@@ -25,15 +25,15 @@ public final class UpgradeCommand {
     this.screen = screen;
   }
 
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "upgrade",
         List.of("[finish]"),
         "levels of log and versions; 'finish' ends an upgrade",
         this::run);
   }
 
-  private void run(List<String> arguments) throws Command.Failed {
+  private void run(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.isEmpty()) {
       show();
     } else if (arguments.get(0).equalsIgnoreCase("finish")) {
@@ -41,23 +41,23 @@ public final class UpgradeCommand {
       new EpochChange(client, screen, List.of("SYNOD", "UPGRADE", "FINISH")).make();
       screen.print("ok: the log has the newest level, and versions without it cannot return");
     } else {
-      throw new Command.Failed("say 'upgrade', or 'upgrade finish'");
+      throw new ConsoleCommand.Failed("say 'upgrade', or 'upgrade finish'");
     }
   }
 
   /** A replica of an older version would answer OK: it knows no higher level than the log has. */
-  private void requireNoOldVersion() throws Command.Failed {
+  private void requireNoOldVersion() throws ConsoleCommand.Failed {
     for (ReplicaFields replica : levels().values()) {
       if (replica.has("version") && replica.number("version") < Level.NEWEST) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "replica " + replica.id() + " runs an older version: upgrade it first");
       }
     }
   }
 
-  private void show() throws Command.Failed {
+  private void show() throws ConsoleCommand.Failed {
     Map<Integer, ReplicaFields> answers = levels();
-    Table table = new Table("id", "level of the log", "newest level of the version");
+    TextTable table = new TextTable("id", "level of the log", "newest level of the version");
     for (Address replica : client.replicas()) {
       Optional<ReplicaFields> levels = Optional.ofNullable(answers.get(replica.id()));
       table.add(
@@ -70,7 +70,7 @@ public final class UpgradeCommand {
   }
 
   /** Of the members that answer, by their ids. */
-  private Map<Integer, ReplicaFields> levels() throws Command.Failed {
+  private Map<Integer, ReplicaFields> levels() throws ConsoleCommand.Failed {
     Map<Integer, ReplicaFields> levels = new TreeMap<>();
     client
         .askAll(TIMEOUT_MS, "SYNOD", "UPGRADE")

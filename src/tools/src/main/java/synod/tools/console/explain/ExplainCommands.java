@@ -12,7 +12,7 @@ import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 
@@ -30,14 +30,14 @@ public final class ExplainCommands {
     this.screen = screen;
   }
 
-  public List<Command> all() {
+  public List<ConsoleCommand> all() {
     return List.of(
-        new Command(
+        new ConsoleCommand(
             "explain",
             List.of("WHAT", "[KEY]"),
             "a SLOT, 'leader' or a KEY; a key called 42: key 42",
             this::explain),
-        new Command(
+        new ConsoleCommand(
             "history",
             List.of("[COUNT]"),
             "elections, crashes and restarts of the last hour",
@@ -46,11 +46,11 @@ public final class ExplainCommands {
 
   // ---------------------------------------------------------------- explain
 
-  private void explain(List<String> arguments) throws Command.Failed {
+  private void explain(List<String> arguments) throws ConsoleCommand.Failed {
     String subject = arguments.get(0);
     if (arguments.size() == 2) {
       if (!subject.equals("key")) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "usage: explain SLOT, explain leader, explain KEY; a key that is a number or is called"
                 + " leader: explain key 42");
       }
@@ -68,7 +68,7 @@ public final class ExplainCommands {
     return client.replicas().stream().map(Address::id).toList();
   }
 
-  private List<ReplicaFields> query(String... arguments) throws Command.Failed {
+  private List<ReplicaFields> query(String... arguments) throws ConsoleCommand.Failed {
     List<String> request = new ArrayList<>(List.of("SYNOD", "EXPLAIN"));
     request.addAll(List.of(arguments));
     Map<Integer, RespReply> replies = client.askAll(TIMEOUT_MS, request.toArray(String[]::new));
@@ -78,18 +78,18 @@ public final class ExplainCommands {
         .toList();
   }
 
-  private void explainSlot(long slot) throws Command.Failed {
+  private void explainSlot(long slot) throws ConsoleCommand.Failed {
     if (slot < 1) {
-      throw new Command.Failed("the first slot is 1; 'log' lists the last ones");
+      throw new ConsoleCommand.Failed("the first slot is 1; 'log' lists the last ones");
     }
     List<ReplicaFields> answers = query("SLOT", String.valueOf(slot));
     if (answers.isEmpty()) {
-      throw new Command.Failed(ClusterClient.NO_REPLICA);
+      throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
     }
     SlotExplanation.lines(slot, ids(), answers).forEach(screen::print);
   }
 
-  private void explainKey(String key) throws Command.Failed {
+  private void explainKey(String key) throws ConsoleCommand.Failed {
     Map<String, String> answer = client.callRepeatable("SYNOD", "EXPLAIN", "KEY", key).fields();
     ReplicaFields fields = new ReplicaFields(0, answer);
     keyLines(key, fields).forEach(screen::print);
@@ -192,12 +192,12 @@ public final class ExplainCommands {
 
   // ---------------------------------------------------------------- history
 
-  private void history(List<String> arguments) throws Command.Failed {
+  private void history(List<String> arguments) throws ConsoleCommand.Failed {
     int count = arguments.isEmpty() ? DEFAULT_LINES : parseCount(arguments.get(0));
     Map<Integer, RespReply> replies =
         client.askAll(TIMEOUT_MS, "SYNOD", "HISTORY", String.valueOf(MAX_ENTRIES));
     if (replies.isEmpty()) {
-      throw new Command.Failed(ClusterClient.NO_REPLICA);
+      throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
     }
     History history = new History();
     replies.forEach(
@@ -212,9 +212,9 @@ public final class ExplainCommands {
         .forEach(replica -> screen.print("replica " + replica.id() + " does not answer now"));
   }
 
-  private static int parseCount(String argument) throws Command.Failed {
+  private static int parseCount(String argument) throws ConsoleCommand.Failed {
     if (!argument.matches("[1-9][0-9]{0,5}")) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "'" + RawText.decode(argument) + "' is not a number of lines; try: history 50");
     }
     return Integer.parseInt(argument);

@@ -42,7 +42,7 @@ final class CommandStream {
 
   private final DiskQueue queue;
   private final InputStream in;
-  private Position position;
+  private StreamPosition position;
 
   /**
    * A command of the stream.
@@ -50,7 +50,7 @@ final class CommandStream {
    * @param isComplete false if it was too large for this process: then later arguments are missing
    * @param after the position after it
    */
-  record Received(List<String> arguments, boolean isComplete, Position after) {
+  record Received(List<String> arguments, boolean isComplete, StreamPosition after) {
     String name() {
       return arguments.get(0).toUpperCase(Locale.ROOT);
     }
@@ -71,13 +71,13 @@ final class CommandStream {
     }
   }
 
-  CommandStream(DiskQueue queue, Position start) {
+  CommandStream(DiskQueue queue, StreamPosition start) {
     this.queue = queue;
     this.in = new BufferedInputStream(queue, SpoolFile.Blocks.BYTES);
     this.position = start;
   }
 
-  Position position() {
+  StreamPosition position() {
     return position;
   }
 
@@ -121,7 +121,8 @@ final class CommandStream {
     boolean selects = arguments.size() == 2 && arguments.get(0).equalsIgnoreCase("SELECT");
     int database = selects ? number(arguments.get(1)) : position.database();
     position =
-        new Position(position.replicationId(), position.offset() + reader.position(), database);
+        new StreamPosition(
+            position.replicationId(), position.offset() + reader.position(), database);
     return new Received(arguments, arguments.size() == count, position);
   }
 

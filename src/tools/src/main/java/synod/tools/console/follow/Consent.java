@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 
 /**
@@ -39,8 +39,8 @@ final class Consent {
    * @param wanted the databases that the import needs
    * @param own those that it has filled itself
    */
-  void ask(Pipeline store, Collection<Integer> wanted, Set<Integer> own, Question question)
-      throws Command.Failed {
+  void ask(CommandSender store, Collection<Integer> wanted, Set<Integer> own, Question question)
+      throws ConsoleCommand.Failed {
     List<Integer> databases = new ArrayList<>(wanted);
     databases.removeAll(own);
     databases.addAll(deletes ? own : List.of());
@@ -54,11 +54,11 @@ final class Consent {
       throw occupied(shown);
     }
     if (!shown.isEmpty() && !isYes && !question.ask("replace the " + describe(shown))) {
-      throw new Command.Failed("nothing was imported");
+      throw new ConsoleCommand.Failed("nothing was imported");
     }
   }
 
-  private static long count(Pipeline store, int database) throws Command.Failed {
+  private static long count(CommandSender store, int database) throws ConsoleCommand.Failed {
     store.select(database);
     return KeyReader.number(store.callSure("DBSIZE"));
   }
@@ -69,8 +69,8 @@ final class Consent {
         .collect(Collectors.joining(" and "));
   }
 
-  private static Command.Failed occupied(Map<Integer, Long> keys) {
-    return new Command.Failed(
+  private static ConsoleCommand.Failed occupied(Map<Integer, Long> keys) {
+    return new ConsoleCommand.Failed(
         "the store has "
             + describe(keys)
             + ", which --follow would make equal to the source. Add --delete, or follow one"
@@ -83,7 +83,7 @@ final class Consent {
   }
 
   /** Makes the import hold a database, and deletes the keys that others have written to it. */
-  void take(int database, FencedStore fence, Pipeline store) throws Command.Failed {
+  void take(int database, FencedStore fence, CommandSender store) throws ConsoleCommand.Failed {
     if (!fence.state().databases().contains(database)) {
       long most = !deletes ? 0 : isYes ? Long.MAX_VALUE : shown.getOrDefault(database, 0L);
       long keys = count(store, database);

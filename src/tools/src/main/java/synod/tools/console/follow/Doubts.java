@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import synod.tools.console.follow.CommandStream.Received;
-import synod.tools.console.follow.Scope.SourceKey;
+import synod.tools.console.follow.DatabaseMapping.SourceKey;
 import synod.tools.console.follow.Translator.Effect;
 import synod.tools.console.follow.Translator.Rest;
 

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import synod.tools.console.keys.Pipeline;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * The store as the classes that copy keys see it. Their writes become steps of the import, and
  * answer {@code OK} unless they are refused. State: the selected database.
  */
-final class FencedCopy implements Pipeline {
+final class FencedCopy implements CommandSender {
   private static final RespReply OK = new RespReply.Text("OK");
   private static final List<String> WRITES =
       List.of("RESTORE", "DEL", "PEXPIRE", "PEXPIREAT", "PERSIST", "EVAL");
@@ -21,23 +21,23 @@ final class FencedCopy implements Pipeline {
   private static final int NUMBERING = 6;
 
   private final FencedStore fence;
-  private final Pipeline store;
+  private final CommandSender store;
   private int database;
 
   /** {@code store}: a connection for reads. The first call must be {@link #select}. */
-  FencedCopy(FencedStore fence, Pipeline store) {
+  FencedCopy(FencedStore fence, CommandSender store) {
     this.fence = fence;
     this.store = store;
   }
 
   @Override
-  public void select(int next) throws Command.Failed {
+  public void select(int next) throws ConsoleCommand.Failed {
     store.select(next);
     database = next;
   }
 
   @Override
-  public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
+  public List<RespReply> call(List<List<String>> commands) throws ConsoleCommand.Failed {
     List<String> first = commands.isEmpty() ? List.of("") : commands.get(0);
     if (first.get(0).equals("MULTI")) {
       List<RespReply> replies = new ArrayList<>(Collections.nCopies(commands.size() - 1, OK));
@@ -51,7 +51,7 @@ final class FencedCopy implements Pipeline {
   }
 
   /** A step is refused whole, so its halves are tried until the refused commands are alone. */
-  private List<RespReply> write(List<List<String>> commands) throws Command.Failed {
+  private List<RespReply> write(List<List<String>> commands) throws ConsoleCommand.Failed {
     List<Write> writes = commands.stream().map(command -> new Write(database, command)).toList();
     RespReply reply = fence.commit(writes, Map.of()).map(RespReply.class::cast).orElse(OK);
     if (reply.equals(OK) || commands.size() <= 1) {

@@ -12,7 +12,7 @@ import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Writes to the store exactly once, and only while this run owns the import. Each transaction is a
@@ -39,7 +39,8 @@ final class FencedStore {
    * Begins an import, or takes it from the run that has it. Nothing else may use {@code store}
    * afterwards.
    */
-  static FencedStore takeOver(StoreWriter store, Scope scope) throws Command.Failed {
+  static FencedStore takeOver(StoreWriter store, DatabaseMapping scope)
+      throws ConsoleCommand.Failed {
     String name = scope.importName();
     store.select(scope.home());
     // Each attempt has a step of its own: a late copy can end this run, but repeats none of it.
@@ -81,14 +82,14 @@ final class FencedStore {
     }
   }
 
-  void saveNotes() throws Command.Failed {
+  void saveNotes() throws ConsoleCommand.Failed {
     if (!unsaved.isEmpty()) {
       commitSure(List.of());
     }
   }
 
   /** Holds a database that has at most so many keys. */
-  void hold(int database, long mostKeys, boolean empties) throws Command.Failed {
+  void hold(int database, long mostKeys, boolean empties) throws ConsoleCommand.Failed {
     Write hold = Write.of(database, "SYNOD", "IMPORT", "HOLD", String.valueOf(mostKeys));
     commitSure(empties ? List.of(hold, Write.of(database, "FLUSHDB")) : List.of(hold));
     state.databases().add(database);
@@ -96,7 +97,7 @@ final class FencedStore {
 
   /** Applies the writes and saves the notes, or returns why it has done neither. */
   Optional<RespReply.Failure> commit(List<Write> writes, Map<String, String> notes)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     String next = run + ":" + ++steps;
     List<List<String>> commands = transaction(next, writes, notes);
     RespReply reply = store.repeat(connection -> attempt(connection, commands));
@@ -115,7 +116,7 @@ final class FencedStore {
     return Optional.empty();
   }
 
-  void commitSure(List<Write> writes) throws Command.Failed {
+  void commitSure(List<Write> writes) throws ConsoleCommand.Failed {
     Optional<RespReply.Failure> refused = commit(writes, Map.of());
     if (refused.isPresent()) {
       throw refusal(refused.get());
@@ -123,7 +124,7 @@ final class FencedStore {
   }
 
   /** Ends the import, unless another run owns it. */
-  void end() throws Command.Failed {
+  void end() throws ConsoleCommand.Failed {
     List<List<String>> commands =
         List.of(
             List.of("MULTI"),
@@ -179,7 +180,7 @@ final class FencedStore {
 
   /** Returns the first error, or else the reply to {@code EXEC}. */
   private static RespReply attempt(RespConnection connection, List<List<String>> commands)
-      throws IOException, Command.Failed {
+      throws IOException, ConsoleCommand.Failed {
     List<RespReply> replies = connection.callAll(commands);
     for (RespReply reply : replies) {
       if (reply instanceof RespReply.Failure failure) {
@@ -191,7 +192,7 @@ final class FencedStore {
   }
 
   /** Throws unless a smaller transaction, or another one, may succeed. */
-  private static void check(RespReply.Failure failure) throws IOException, Command.Failed {
+  private static void check(RespReply.Failure failure) throws IOException, ConsoleCommand.Failed {
     if (StoreWriter.mayPass(failure) || failure.is(ErrorCode.ANSWERLOST)) {
       throw new IOException(failure.message());
     }
@@ -202,12 +203,12 @@ final class FencedStore {
     }
   }
 
-  static Command.Failed refusal(RespReply.Failure failure) {
-    return new Command.Failed("the store refuses the data: " + failure.display());
+  static ConsoleCommand.Failed refusal(RespReply.Failure failure) {
+    return new ConsoleCommand.Failed("the store refuses the data: " + failure.display());
   }
 
-  private static Command.Failed lost(Optional<ImportState> found) {
-    return new Command.Failed(
+  private static ConsoleCommand.Failed lost(Optional<ImportState> found) {
+    return new ConsoleCommand.Failed(
         found.isPresent()
             ? "another import has taken over; this one ends"
             : "another import has finished, or this one was abandoned");

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import synod.backup.replay.Options;
+import synod.backup.replay.ReplayOptions;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.shell.Command;
-import synod.tools.console.shell.CommandTable;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -52,23 +52,23 @@ public final class FollowCommand {
   }
 
   /** The command {@code import}. Without {@code --follow}, {@link ImportCommand} does the work. */
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "import",
         List.of("SOURCE[/DB]", "[--delete]", "[--yes]", "[--follow", "[--finish|--abandon]]"),
         "copy a Redis (HOST:PORT) or its dump.rdb",
         this::run);
   }
 
-  private void run(List<String> arguments) throws Command.Failed {
-    Options options = CommandTable.options("import", arguments);
+  private void run(List<String> arguments) throws ConsoleCommand.Failed {
+    ReplayOptions options = HelpTable.options("import", arguments);
     boolean follows = options.flag(FOLLOW);
     boolean finishes = options.flag(FINISH);
     boolean abandons = options.flag(ABANDON);
     var deletion = new ImportCommand.Deletion(options.flag("--delete"), options.flag(Question.YES));
     List<String> sources = sources(options);
     if (!follows && (finishes || abandons)) {
-      throw new Command.Failed(FINISH + " and " + ABANDON + " need " + FOLLOW);
+      throw new ConsoleCommand.Failed(FINISH + " and " + ABANDON + " need " + FOLLOW);
     }
     if (!follows && sources.equals(arguments.subList(0, 1))) {
       new ImportCommand(client, screen, question, environment).run(sources.get(0), deletion);
@@ -76,37 +76,38 @@ public final class FollowCommand {
       abandon();
     } else if (follows && !abandons && sources.size() == 1) {
       if (ImportFile.of(sources.get(0)).isPresent()) {
-        throw new Command.Failed("a file has no changes to follow: import it without " + FOLLOW);
+        throw new ConsoleCommand.Failed(
+            "a file has no changes to follow: import it without " + FOLLOW);
       }
-      try (Report report = new Report(screen);
+      try (ImportReport report = new ImportReport(screen);
           Source source = new Source(RawText.decode(sources.get(0)), environment, report)) {
         follow(source, report, new Consent(deletion.isWanted(), deletion.isConfirmed()), finishes);
       }
     } else {
-      throw new Command.Failed("usage: " + command().usage());
+      throw new ConsoleCommand.Failed("usage: " + command().usage());
     }
   }
 
   /** The error does not repeat the option, whose value may be a password. */
-  private List<String> sources(Options options) throws Command.Failed {
+  private List<String> sources(ReplayOptions options) throws ConsoleCommand.Failed {
     try {
       return options.rest("");
-    } catch (Options.WrongUse e) {
-      throw new Command.Failed("import has no such option; usage: " + command().usage());
+    } catch (ReplayOptions.WrongUse e) {
+      throw new ConsoleCommand.Failed("import has no such option; usage: " + command().usage());
     }
   }
 
-  private void follow(Source source, Report report, Consent consent, boolean finishes)
-      throws Command.Failed {
+  private void follow(Source source, ImportReport report, Consent consent, boolean finishes)
+      throws ConsoleCommand.Failed {
     try (StoreWriter reader = new StoreWriter(client);
         StoreWriter writer = new StoreWriter(client)) {
       if (!ImportState.areKnown(reader)) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "--follow needs level 9 of the log: type 'upgrade finish' once all replicas run this"
                 + " version. An unfinished import continues after that");
       }
       Preflight.checkFollowing(reader);
-      Scope scope = Scope.of(source.onlyDatabase(), client.database(), reader);
+      DatabaseMapping scope = DatabaseMapping.of(source.onlyDatabase(), client.database(), reader);
       Optional<OldImport> old = OldImport.covering(reader, scope.home());
       SortedSet<Integer> wanted = wanted(source, scope);
       // A mistaken command must end no other run, so all checks come before this one takes over.
@@ -119,7 +120,7 @@ public final class FollowCommand {
       try {
         begin(target, source, old.isPresent() ? Set.of() : wanted);
         new Follower(source, target, report, old).run(finish(finishes), screen);
-      } catch (Command.Failed e) {
+      } catch (ConsoleCommand.Failed e) {
         endIfUnused(target.fence());
         throw e;
       }
@@ -127,17 +128,18 @@ public final class FollowCommand {
   }
 
   /** The databases of the store for which the source has keys; at least one. */
-  private static SortedSet<Integer> wanted(Source source, Scope scope) throws Command.Failed {
+  private static SortedSet<Integer> wanted(Source source, DatabaseMapping scope)
+      throws ConsoleCommand.Failed {
     SortedSet<Integer> wanted = new TreeSet<>();
     source.inspect().forEach(database -> wanted.add(scope.target(database)));
-    wanted.remove(Scope.NONE);
+    wanted.remove(DatabaseMapping.NONE);
     return wanted.isEmpty() ? new TreeSet<>(List.of(scope.home())) : wanted;
   }
 
   /** The databases that earlier runs of this import have filled. Fails if another is in the way. */
   private static Set<Integer> ownDatabases(
-      Scope scope, Set<Integer> wanted, Optional<OldImport> old, Pipeline store)
-      throws Command.Failed {
+      DatabaseMapping scope, Set<Integer> wanted, Optional<OldImport> old, CommandSender store)
+      throws ConsoleCommand.Failed {
     Set<Integer> own = new TreeSet<>();
     for (ImportState other : ImportState.all(store, ImportState.SCOPE)) {
       String its = other.note(ImportState.SCOPE);
@@ -155,10 +157,10 @@ public final class FollowCommand {
     return own;
   }
 
-  private static Command.Failed unfinished(String scope, String into) {
-    return new Command.Failed(
+  private static ConsoleCommand.Failed unfinished(String scope, String into) {
+    return new ConsoleCommand.Failed(
         "an import of "
-            + (scope.equals(Scope.ALL)
+            + (scope.equals(DatabaseMapping.ALL)
                 ? "all databases"
                 : "database " + RawText.display(scope) + " into " + into.replaceAll("[\\[\\]]", ""))
             + " is not finished. Continue it, or use '--follow --abandon'");
@@ -166,7 +168,7 @@ public final class FollowCommand {
 
   /** A database with keys that the user has given up waits until its replacement is readable. */
   private static void begin(Target target, Source source, Set<Integer> wanted)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     target.fence().note(ImportState.SCOPE, target.scope().name());
     if (target.state().note(ImportState.SOURCE).isEmpty()) {
       target.fence().note(ImportState.SOURCE, RawText.encode(source.name()));
@@ -184,7 +186,7 @@ public final class FollowCommand {
       if (fence.state().positions().isEmpty()) {
         fence.end();
       }
-    } catch (Command.Failed secondary) {
+    } catch (ConsoleCommand.Failed secondary) {
       // The first error is the one to show.
     }
   }
@@ -202,22 +204,23 @@ public final class FollowCommand {
   // ---------------------------------------------------------------- --abandon
 
   /** Needs no source, which may be lost. */
-  private void abandon() throws Command.Failed {
+  private void abandon() throws ConsoleCommand.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
       Optional<ImportState> state =
           ImportState.areKnown(store) ? selected(store) : Optional.empty();
       Optional<OldImport> old = OldImport.covering(store, client.database());
       if (state.isEmpty() && old.isEmpty()) {
-        throw new Command.Failed("no import follows a source into database " + client.database());
+        throw new ConsoleCommand.Failed(
+            "no import follows a source into database " + client.database());
       }
-      List<Position> positions = List.of();
+      List<StreamPosition> positions = List.of();
       if (state.isPresent()) {
         store.callSure("SYNOD", "IMPORT", "END", state.get().name());
         positions = state.get().positions();
       }
       if (old.isPresent()) {
         OldImport last = old.get().takeOver(store);
-        try (Report report = new Report(screen)) {
+        try (ImportReport report = new ImportReport(screen)) {
           last.release(store, last.databases(store), 0, report);
         }
         positions = positions.isEmpty() ? last.positions() : positions;
@@ -228,14 +231,15 @@ public final class FollowCommand {
   }
 
   /** The import into the database of the console, or else that of all databases. */
-  private Optional<ImportState> selected(Pipeline store) throws Command.Failed {
+  private Optional<ImportState> selected(CommandSender store) throws ConsoleCommand.Failed {
     Optional<ImportState> one =
-        ImportState.find(store, new Scope(Optional.of(0), client.database(), 0).importName());
-    return one.isPresent() ? one : ImportState.find(store, Scope.ALL);
+        ImportState.find(
+            store, new DatabaseMapping(Optional.of(0), client.database(), 0).importName());
+    return one.isPresent() ? one : ImportState.find(store, DatabaseMapping.ALL);
   }
 
-  private static String kept(List<Position> positions) {
-    if (positions.isEmpty() || positions.stream().anyMatch(Position::isCopying)) {
+  private static String kept(List<StreamPosition> positions) {
+    if (positions.isEmpty() || positions.stream().anyMatch(StreamPosition::isCopying)) {
       return "a part of the keys, since the copy was not complete";
     }
     return positions.size() == 1

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.transfer.RdbSurvey;
@@ -32,10 +32,10 @@ final class Follower {
 
   private final Source source;
   private final Target target;
-  private final Report report;
+  private final ImportReport report;
   private final Doubts doubts;
-  private final Changes changes;
-  private final Comparison comparison;
+  private final ChangeApplier changes;
+  private final KeyComparison comparison;
 
   private Optional<OldImport> old;
   private int copies;
@@ -55,18 +55,18 @@ final class Follower {
   record Finish(BooleanSupplier isWanted, String howTo) {}
 
   /** {@code old}: what version 0.2.0 has left of this import. */
-  Follower(Source source, Target target, Report report, Optional<OldImport> old) {
+  Follower(Source source, Target target, ImportReport report, Optional<OldImport> old) {
     this.source = source;
     this.target = target;
     this.report = report;
     this.old = old;
     this.doubts = new Doubts(target.fence());
-    this.changes = new Changes(source, target, doubts, report);
-    this.comparison = new Comparison(source, target, changes, doubts);
+    this.changes = new ChangeApplier(source, target, doubts, report);
+    this.comparison = new KeyComparison(source, target, changes, doubts);
   }
 
   /** Follows, and then switches over. Fails unless the store has all that the source has. */
-  void run(Finish finish, Screen screen) throws Command.Failed {
+  void run(Finish finish, Screen screen) throws ConsoleCommand.Failed {
     while (!isDone()) {
       Interruption.check();
       boolean hasWork = takeWhatHasArrived();
@@ -77,21 +77,22 @@ final class Follower {
       }
       report.progress(describe());
       if (!hasWork) {
-        LockSupport.parkNanos(Changes.POLL_NS);
+        LockSupport.parkNanos(ChangeApplier.POLL_NS);
       }
     }
     announce(finish);
     new Switchover(source, target, report, screen).run(comparison, doubts, changes);
   }
 
-  private boolean takeWhatHasArrived() throws Command.Failed {
-    List<Position> known = target.state().positions();
+  private boolean takeWhatHasArrived() throws ConsoleCommand.Failed {
+    List<StreamPosition> known = target.state().positions();
     source.connect(
         target.reader(), known.isEmpty() && old.isPresent() ? old.get().positions() : known);
     boolean hasWork = false;
     for (Upstream server : source.links()) {
       try {
-        Optional<Position> start = server.isStreaming() ? Optional.empty() : server.link().start();
+        Optional<StreamPosition> start =
+            server.isStreaming() ? Optional.empty() : server.link().start();
         if (start.isPresent()) {
           begin(server, start.get());
         }
@@ -105,8 +106,9 @@ final class Follower {
 
   // ---------------------------------------------------------------- a new link
 
-  private void begin(Upstream server, Position start) throws IOException, Command.Failed {
-    Position at = start;
+  private void begin(Upstream server, StreamPosition start)
+      throws IOException, ConsoleCommand.Failed {
+    StreamPosition at = start;
     if (start.isCopying()) {
       at = copy(server, start);
     } else {
@@ -123,9 +125,10 @@ final class Follower {
     hasCaughtUp = false;
   }
 
-  private Position copy(Upstream server, Position start) throws IOException, Command.Failed {
+  private StreamPosition copy(Upstream server, StreamPosition start)
+      throws IOException, ConsoleCommand.Failed {
     if (++copies > MOST_COPIES * source.masters().all().size()) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           MOST_COPIES
               + " full copies in a row were too old to go on from. Raise repl-backlog-size at the"
               + " source, or import when it has fewer writes");
@@ -154,7 +157,7 @@ final class Follower {
     return copy.load(survey, start);
   }
 
-  private void adoptOldImport(Upstream server) throws Command.Failed {
+  private void adoptOldImport(Upstream server) throws ConsoleCommand.Failed {
     if (old.isPresent()) {
       old.get().adopt(target, server.times().clockShift(), report);
       old = Optional.empty();
@@ -162,9 +165,9 @@ final class Follower {
   }
 
   /** The position replaces the one that this server had before. */
-  private void save(Upstream server, Position at) throws Command.Failed {
+  private void save(Upstream server, StreamPosition at) throws ConsoleCommand.Failed {
     FencedStore fence = target.fence();
-    List<Position> replaced =
+    List<StreamPosition> replaced =
         source.masters().isCluster() ? server.from().stream().toList() : fence.state().positions();
     replaced.forEach(position -> fence.note(position.noteName(), ""));
     at.note().forEach(fence::note);
@@ -174,7 +177,7 @@ final class Follower {
 
   // ---------------------------------------------------------------- how far it is
 
-  private void measure(Finish finish) throws Command.Failed {
+  private void measure(Finish finish) throws ConsoleCommand.Failed {
     long now = System.nanoTime();
     if (now - refreshedAt >= REFRESH_NS) {
       refreshedAt = now;
@@ -233,7 +236,7 @@ final class Follower {
     return System.nanoTime() - changes.writtenAt() > SAMPLE_NS;
   }
 
-  private boolean isDone() throws Command.Failed {
+  private boolean isDone() throws ConsoleCommand.Failed {
     return isIdleAndSettled() && areSlotsSteady() && changes.catchUp() && isIdleAndSettled();
   }
 
@@ -259,7 +262,7 @@ final class Follower {
     }
     if (!source.isStreaming()) {
       long bytes = source.links().stream().mapToLong(server -> server.link().rdb().size()).sum();
-      return "waiting for the source: " + Report.bytes(bytes) + " received";
+      return "waiting for the source: " + ImportReport.bytes(bytes) + " received";
     }
     long now = System.nanoTime();
     return "following: "

@@ -2,9 +2,9 @@ package synod.tools.console.follow;
 
 import java.io.IOException;
 import java.util.List;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.transfer.ImportTally;
 import synod.tools.console.transfer.RdbLoader;
@@ -19,9 +19,9 @@ final class FullCopy {
   private final Source source;
   private final Upstream server;
   private final Target target;
-  private final Report report;
+  private final ImportReport report;
 
-  FullCopy(Source source, Upstream server, Target target, Report report) {
+  FullCopy(Source source, Upstream server, Target target, ImportReport report) {
     this.source = source;
     this.server = server;
     this.target = target;
@@ -29,7 +29,7 @@ final class FullCopy {
   }
 
   /** Reads the RDB, and changes nothing. */
-  RdbSurvey survey() throws IOException, Command.Failed {
+  RdbSurvey survey() throws IOException, ConsoleCommand.Failed {
     return RdbSurvey.of(
         server.link().rdb().open(), target.reader(), target.scope()::target, progress("checking"));
   }
@@ -38,7 +38,7 @@ final class FullCopy {
    * Without consent, a copy replaces keys only if it results from the changes that the store has
    * missed, and if these have left most keys.
    */
-  void checkAllowed(RdbSurvey survey, Position copy) throws Command.Failed {
+  void checkAllowed(RdbSurvey survey, StreamPosition copy) throws ConsoleCommand.Failed {
     if (target.consent().allowsCopyOf(server)) {
       return;
     }
@@ -47,7 +47,7 @@ final class FullCopy {
     boolean continues =
         server.continuesWith(copy) && target.state().note(ImportState.SHARED).isEmpty();
     if (keys > 0 && !(continues && 2 * lost[0] <= keys)) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           reason(continues)
               + ", so a full copy would replace the "
               + KeyReader.counted(keys)
@@ -68,7 +68,8 @@ final class FullCopy {
   }
 
   /** Returns the position at the end of the copy. */
-  Position load(RdbSurvey survey, Position copy) throws IOException, Command.Failed {
+  StreamPosition load(RdbSurvey survey, StreamPosition copy)
+      throws IOException, ConsoleCommand.Failed {
     long began = System.nanoTime();
     for (int database : target.consent().databases()) {
       target.take(database);
@@ -76,8 +77,8 @@ final class FullCopy {
     for (int database : survey.databases()) {
       target.take(database);
     }
-    visitLeftovers(survey, Pipeline::delete);
-    Scope scope = target.scope();
+    visitLeftovers(survey, CommandSender::delete);
+    DatabaseMapping scope = target.scope();
     // The loader itself lists the keys of databases that the store does not have.
     RdbLoader.Options options =
         new RdbLoader.Options(
@@ -90,7 +91,7 @@ final class FullCopy {
             .load(server.link().rdb().open(), progress("copying"));
     loaded.notes().forEach(report::event);
     String keys = KeyReader.counted(tally.copied() + tally.same());
-    report.event("copied " + keys + " in " + Report.seconds(System.nanoTime() - began));
+    report.event("copied " + keys + " in " + ImportReport.seconds(System.nanoTime() - began));
     tally
         .refused()
         .forEach(
@@ -102,14 +103,14 @@ final class FullCopy {
   }
 
   private interface Leftovers {
-    void accept(Pipeline database, List<String> names) throws Command.Failed;
+    void accept(CommandSender database, List<String> names) throws ConsoleCommand.Failed;
   }
 
   /** Returns how many keys of this server the store has. */
-  private long visitLeftovers(RdbSurvey survey, Leftovers visitor) throws Command.Failed {
+  private long visitLeftovers(RdbSurvey survey, Leftovers visitor) throws ConsoleCommand.Failed {
     long[] keys = {0};
     for (int database : target.state().databases()) {
-      Pipeline store = target.in(database);
+      CommandSender store = target.in(database);
       new KeyReader(store)
           .scan(
               "",

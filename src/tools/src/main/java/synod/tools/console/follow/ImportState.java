@@ -9,10 +9,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.client.ErrorCode;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * An unfinished import, as the store has it.
@@ -28,19 +28,19 @@ record ImportState(
   /** The address from which the keys were copied. */
   static final String SOURCE = ABOUT + "source";
 
-  /** See {@link Scope#name}. */
+  /** See {@link DatabaseMapping#name}. */
   static final String SCOPE = ABOUT + "scope";
 
   /** It is there if other clients could write, because version 0.2.0 has begun the import. */
   static final String SHARED = ABOUT + "shared";
 
   /** Whether the level of the store has imports. */
-  static boolean areKnown(Pipeline store) throws Command.Failed {
+  static boolean areKnown(CommandSender store) throws ConsoleCommand.Failed {
     return !store.callOne("SYNOD", "IMPORTS").is(ErrorCode.ERR);
   }
 
   /** With the notes whose names have this prefix. */
-  static List<ImportState> all(Pipeline store, String prefix) throws Command.Failed {
+  static List<ImportState> all(CommandSender store, String prefix) throws ConsoleCommand.Failed {
     List<ImportState> all = new ArrayList<>();
     for (RespReply each : KeyReader.items(store.callSure("SYNOD", "IMPORTS", prefix))) {
       List<RespReply> parts = KeyReader.items(each);
@@ -57,7 +57,7 @@ record ImportState(
   }
 
   /** With all of its notes. */
-  static Optional<ImportState> find(Pipeline store, String name) throws Command.Failed {
+  static Optional<ImportState> find(CommandSender store, String name) throws ConsoleCommand.Failed {
     return all(store, "").stream().filter(state -> state.name.equals(name)).findFirst();
   }
 
@@ -76,7 +76,7 @@ record ImportState(
   }
 
   /** One for each server that is or was followed. */
-  List<Position> positions() {
-    return notesWith(Position.NOTE).entrySet().stream().map(Position::of).toList();
+  List<StreamPosition> positions() {
+    return notesWith(StreamPosition.NOTE).entrySet().stream().map(StreamPosition::of).toList();
   }
 }

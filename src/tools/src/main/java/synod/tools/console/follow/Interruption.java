@@ -1,14 +1,14 @@
 package synod.tools.console.follow;
 
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** Ctrl-C, which the console turns into an interrupt of the thread. */
 final class Interruption {
   private Interruption() {}
 
-  static void check() throws Command.Failed {
+  static void check() throws ConsoleCommand.Failed {
     if (Thread.interrupted()) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "interrupted. The imported databases take no writes until the import ends. The same"
               + " command continues it, and '--follow --abandon' ends it");
     }

@@ -51,9 +51,9 @@ final class Lag {
     if (ahead.isEmpty()) {
       return isSmall(now) ? "up to date" : "the source does not tell how far it is";
     }
-    return Report.bytes(ahead.getLast().offset() - applied)
+    return ImportReport.bytes(ahead.getLast().offset() - applied)
         + " and "
-        + Report.seconds(now - ahead.element().askedAt())
+        + ImportReport.seconds(now - ahead.element().askedAt())
         + " behind";
   }
 }

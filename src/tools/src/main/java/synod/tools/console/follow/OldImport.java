@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.HashPieces;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -53,13 +53,14 @@ record OldImport(int database, Map<String, String> fields) {
           """;
 
   /** The import of all databases, or else the one into this database. */
-  static Optional<OldImport> covering(Pipeline store, int database) throws Command.Failed {
+  static Optional<OldImport> covering(CommandSender store, int database)
+      throws ConsoleCommand.Failed {
     Optional<OldImport> whole = in(store, 0).filter(OldImport::isWhole);
     return whole.isPresent() ? whole : in(store, database);
   }
 
   /** Empty also if the user may not read it. */
-  static Optional<OldImport> in(Pipeline store, int database) throws Command.Failed {
+  static Optional<OldImport> in(CommandSender store, int database) throws ConsoleCommand.Failed {
     store.select(database);
     return Optional.of(new OldImport(database, store.callOne("HGETALL", BOOKMARK).fields()))
         .filter(found -> !found.source().isEmpty());
@@ -69,21 +70,21 @@ record OldImport(int database, Map<String, String> fields) {
     return fields.getOrDefault("source", "");
   }
 
-  /** See {@link Scope#name}. */
+  /** See {@link DatabaseMapping#name}. */
   String scope() {
     return fields.getOrDefault("scope", "");
   }
 
   boolean isWhole() {
-    return scope().equals(Scope.ALL);
+    return scope().equals(DatabaseMapping.ALL);
   }
 
   /** None if the copy is not complete. */
-  List<Position> positions() {
+  List<StreamPosition> positions() {
     String id = fields.getOrDefault("replication-id", "");
     return id.isEmpty()
         ? List.of()
-        : List.of(new Position(id, number("offset"), (int) number("database")));
+        : List.of(new StreamPosition(id, number("offset"), (int) number("database")));
   }
 
   private long number(String name) {
@@ -91,26 +92,27 @@ record OldImport(int database, Map<String, String> fields) {
     return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
   }
 
-  List<Integer> databases(Pipeline store) throws Command.Failed {
+  List<Integer> databases(CommandSender store) throws ConsoleCommand.Failed {
     return isWhole() ? store.databases() : List.of(database);
   }
 
   /** Ends a run of version 0.2.0, and returns the import as that has left it. */
-  OldImport takeOver(Pipeline store) throws Command.Failed {
+  OldImport takeOver(CommandSender store) throws ConsoleCommand.Failed {
     store.select(database);
     store.callOne("HSET", BOOKMARK, "owner", UUID.randomUUID().toString());
-    return in(store, database).orElseThrow(() -> new Command.Failed("another import has finished"));
+    return in(store, database)
+        .orElseThrow(() -> new ConsoleCommand.Failed("another import has finished"));
   }
 
-  static Command.Failed cannotContinue() {
-    return new Command.Failed(
+  static ConsoleCommand.Failed cannotContinue() {
+    return new ConsoleCommand.Failed(
         "the source cannot continue the import that version 0.2.0 has begun, and programs may have"
             + " written to Synod since. Nothing was replaced: '--follow --abandon' keeps the keys"
             + " and ends the import, and '--follow --delete' replaces them by those of the source");
   }
 
   /** Makes it an import of this version. That can be repeated after an interruption. */
-  void adopt(Target target, long clockShift, Report report) throws Command.Failed {
+  void adopt(Target target, long clockShift, ImportReport report) throws ConsoleCommand.Failed {
     FencedStore fence = target.fence();
     if (fence.state().positions().isEmpty()) {
       fence.note(ImportState.SOURCE, RawText.encode(source()));
@@ -125,8 +127,8 @@ record OldImport(int database, Map<String, String> fields) {
   }
 
   /** Gives all keys and fields their true times, and deletes the keys of the import. */
-  void release(Pipeline store, List<Integer> databases, long clockShift, Report report)
-      throws Command.Failed {
+  void release(CommandSender store, List<Integer> databases, long clockShift, ImportReport report)
+      throws ConsoleCommand.Failed {
     String change = String.valueOf(clockShift - DELAY);
     long[] keys = {0};
     for (int each : databases) {
@@ -146,8 +148,8 @@ record OldImport(int database, Map<String, String> fields) {
     store.callSure("DEL", BOOKMARK);
   }
 
-  private static void release(Pipeline store, List<String> names, String change)
-      throws Command.Failed {
+  private static void release(CommandSender store, List<String> names, String change)
+      throws ConsoleCommand.Failed {
     KeyReader reader = new KeyReader(store);
     List<List<String>> calls = new ArrayList<>();
     for (KeyReader.Entry key : reader.describe(names)) {
@@ -177,7 +179,8 @@ record OldImport(int database, Map<String, String> fields) {
     return call;
   }
 
-  private static void send(Pipeline store, List<List<String>> calls) throws Command.Failed {
+  private static void send(CommandSender store, List<List<String>> calls)
+      throws ConsoleCommand.Failed {
     for (RespReply reply : store.call(calls)) {
       if (reply instanceof RespReply.Failure failure) {
         throw FencedStore.refusal(failure);

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import synod.tools.console.follow.Scope.SourceKey;
+import synod.tools.console.follow.DatabaseMapping.SourceKey;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Names all keys of the masters, page by page, and then those that only the store has. A sample
@@ -32,7 +32,7 @@ final class Pass {
   /** A database of the source; at a master, or else in the store. */
   private record Part(Optional<Upstream> server, int database) {}
 
-  Pass(Source source, Target target, boolean isSample) throws Command.Failed {
+  Pass(Source source, Target target, boolean isSample) throws ConsoleCommand.Failed {
     this.source = source;
     this.target = target;
     this.isSample = isSample;
@@ -61,7 +61,7 @@ final class Pass {
   }
 
   /** The page may be empty. */
-  List<SourceKey> next() throws Command.Failed {
+  List<SourceKey> next() throws ConsoleCommand.Failed {
     Part part = parts.element();
     List<String> names;
     if (part.server().isPresent()) {
@@ -84,13 +84,14 @@ final class Pass {
     return names.stream().map(name -> new SourceKey(part.database(), name)).toList();
   }
 
-  private List<String> scan(Pipeline server) throws Command.Failed {
+  private List<String> scan(CommandSender server) throws ConsoleCommand.Failed {
     List<RespReply> page = KeyReader.items(server.callSure("SCAN", cursor, "COUNT", PAGE));
     cursor = KeyReader.raw(page.get(0));
     return KeyReader.items(page.get(1)).stream().map(KeyReader::raw).toList();
   }
 
-  private List<String> small(Pipeline server, List<String> names) throws Command.Failed {
+  private List<String> small(CommandSender server, List<String> names)
+      throws ConsoleCommand.Failed {
     List<RespReply> sizes =
         server.call(names.stream().map(name -> List.of("MEMORY", "USAGE", name)).toList());
     List<String> small = new ArrayList<>();
@@ -103,7 +104,7 @@ final class Pass {
     return small;
   }
 
-  private List<String> onlyInStore(int database, List<String> names) throws Command.Failed {
+  private List<String> onlyInStore(int database, List<String> names) throws ConsoleCommand.Failed {
     List<String> absent = new ArrayList<>();
     for (Upstream server : source.links()) {
       List<String> own = names.stream().filter(name -> source.owns(server, name)).toList();

@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import synod.tools.console.follow.Scope.SourceKey;
+import synod.tools.console.follow.DatabaseMapping.SourceKey;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyComparer;
 import synod.tools.console.keys.KeyComparer.Difference;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.transfer.ImportTally;
 import synod.tools.console.transfer.KeyCopier;
 
@@ -26,7 +26,7 @@ final class Repair {
 
   private final Source source;
   private final Target target;
-  private final Changes changes;
+  private final ChangeApplier changes;
   private final Doubts doubts;
   private long copied;
 
@@ -37,7 +37,7 @@ final class Repair {
     }
   }
 
-  Repair(Source source, Target target, Changes changes, Doubts doubts) {
+  Repair(Source source, Target target, ChangeApplier changes, Doubts doubts) {
     this.source = source;
     this.target = target;
     this.changes = changes;
@@ -50,7 +50,7 @@ final class Repair {
   }
 
   /** Each key is found equal or in doubt afterwards, unless this returns false. */
-  boolean settle(List<SourceKey> keys) throws Command.Failed {
+  boolean settle(List<SourceKey> keys) throws ConsoleCommand.Failed {
     List<SourceKey> open = keys;
     for (int copies = 0; !open.isEmpty(); copies++) {
       if (!changes.catchUp()) {
@@ -84,11 +84,11 @@ final class Repair {
     return groups;
   }
 
-  private void compare(Group group, Map<SourceKey, Difference> found) throws Command.Failed {
+  private void compare(Group group, Map<SourceKey, Difference> found) throws ConsoleCommand.Failed {
     Map<String, Difference> differences;
     try {
       differences = differences(group);
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       String problem = KeyReader.problemOfKey(e);
       for (String name : group.names()) {
         if (group.names().size() == 1) {
@@ -110,7 +110,7 @@ final class Repair {
     }
   }
 
-  private Map<String, Difference> differences(Group group) throws Command.Failed {
+  private Map<String, Difference> differences(Group group) throws ConsoleCommand.Failed {
     group.server().select(group.database());
     int database = target.scope().target(group.database());
     if (!target.state().databases().contains(database)) {
@@ -126,11 +126,11 @@ final class Repair {
 
   /** Returns the keys that were copied. */
   private List<SourceKey> copy(Map<SourceKey, Difference> found, boolean givesUp)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     List<SourceKey> keys = new ArrayList<>();
     found.forEach(
         (key, difference) -> {
-          if (target.scope().target(key.database()) == Scope.NONE) {
+          if (target.scope().target(key.database()) == DatabaseMapping.NONE) {
             doubts.fail(key, "databases beyond clients.databases");
           } else if (givesUp || mayBeOfAProgram(key, difference)) {
             doubts.fail(key, difference.description());
@@ -163,9 +163,10 @@ final class Repair {
         && !doubts.hasMissedAChange(key);
   }
 
-  private boolean copy(Upstream server, SourceKey key, boolean isExtra) throws Command.Failed {
+  private boolean copy(Upstream server, SourceKey key, boolean isExtra)
+      throws ConsoleCommand.Failed {
     Interruption.check();
-    Pipeline store = target.in(target.scope().target(key.database()));
+    CommandSender store = target.in(target.scope().target(key.database()));
     ImportTally tally = new ImportTally();
     if (isExtra) {
       store.delete(List.of(key.name()));

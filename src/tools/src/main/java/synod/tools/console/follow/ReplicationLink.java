@@ -55,7 +55,7 @@ final class ReplicationLink implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final DiskQueue commands = new DiskQueue();
   private final SpoolFile rdb;
-  private volatile Optional<Position> start = Optional.empty();
+  private volatile Optional<StreamPosition> start = Optional.empty();
 
   /** Negative until the RDB has arrived, and 0 until the store has it. */
   private volatile long applied = -1;
@@ -79,7 +79,7 @@ final class ReplicationLink implements AutoCloseable {
    * @param connection logged in, with a timeout that is longer than the time between two PINGs. The
    *     link closes it
    */
-  ReplicationLink(RespConnection connection, Optional<Position> from) throws IOException {
+  ReplicationLink(RespConnection connection, Optional<StreamPosition> from) throws IOException {
     this.connection = connection;
     this.in = connection.input();
     this.rdb = new SpoolFile();
@@ -87,10 +87,10 @@ final class ReplicationLink implements AutoCloseable {
   }
 
   /**
-   * Where the commands begin; {@linkplain Position#isCopying copying} if an {@link #rdb} comes
-   * first. Empty until that has arrived.
+   * Where the commands begin; {@linkplain StreamPosition#isCopying copying} if an {@link #rdb}
+   * comes first. Empty until that has arrived.
    */
-  Optional<Position> start() throws IOException {
+  Optional<StreamPosition> start() throws IOException {
     if (start.isEmpty()) {
       commands.checkEnd();
     }
@@ -107,9 +107,9 @@ final class ReplicationLink implements AutoCloseable {
 
   // ---------------------------------------------------------------- the thread that receives
 
-  private void receive(Optional<Position> from) {
+  private void receive(Optional<StreamPosition> from) {
     try {
-      Position first = resume(from);
+      StreamPosition first = resume(from);
       Daemon.start("import-acknowledge", this::keepAlive);
       if (first.isCopying()) {
         receiveRdb();
@@ -129,7 +129,7 @@ final class ReplicationLink implements AutoCloseable {
     }
   }
 
-  private Position resume(Optional<Position> from) throws IOException {
+  private StreamPosition resume(Optional<StreamPosition> from) throws IOException {
     // A server that refuses an option works without it. Valkey wants a version before it sends
     // fields that expire.
     connection.call(List.of("REPLCONF", "capa", "eof", "capa", "psync2"));
@@ -142,10 +142,11 @@ final class ReplicationLink implements AutoCloseable {
     Matcher full = FULL.matcher(answer);
     if (partial.matches() && from.isPresent()) {
       String id = Optional.ofNullable(partial.group(1)).orElse(from.get().replicationId());
-      return new Position(id, from.get().offset(), from.get().database());
+      return new StreamPosition(id, from.get().offset(), from.get().database());
     }
     if (full.matches()) {
-      return new Position(full.group(1), Long.parseLong(full.group(2)), Position.COPYING);
+      return new StreamPosition(
+          full.group(1), Long.parseLong(full.group(2)), StreamPosition.COPYING);
     }
     throw NOT_NOW.matcher(answer).matches()
         ? new IOException(RawText.display(answer.substring(1)))

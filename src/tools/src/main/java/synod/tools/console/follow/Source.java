@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import synod.tools.console.keys.Pipeline;
-import synod.tools.console.shell.Command;
+import synod.tools.console.keys.CommandSender;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.transfer.ImportSource;
 import synod.tools.console.transfer.Masters;
 import synod.tools.console.transfer.Masters.Master;
@@ -23,7 +23,7 @@ final class Source implements AutoCloseable {
   private static final long RECONNECT_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final ImportSource named;
-  private final Report report;
+  private final ImportReport report;
 
   /** By the id of the master. */
   private final Map<String, Upstream> links = new LinkedHashMap<>();
@@ -33,11 +33,12 @@ final class Source implements AutoCloseable {
   private long connectAt = System.nanoTime();
 
   /** See {@link ImportSource#open}. */
-  Source(String address, Map<String, String> environment, Report report) throws Command.Failed {
+  Source(String address, Map<String, String> environment, ImportReport report)
+      throws ConsoleCommand.Failed {
     this.report = report;
     try (ImportSource first = ImportSource.open(address, environment)) {
       if (first.info("server").containsKey("synod_version")) {
-        throw new Command.Failed("the source is a Synod, which has no replication stream");
+        throw new ConsoleCommand.Failed("the source is a Synod, which has no replication stream");
       }
       this.named = first;
       this.masters = Masters.of(first).complete();
@@ -62,7 +63,7 @@ final class Source implements AutoCloseable {
   }
 
   /** Checks the rights at all masters, and returns the databases in which they have keys. */
-  SortedSet<Integer> inspect() throws Command.Failed {
+  SortedSet<Integer> inspect() throws ConsoleCommand.Failed {
     SortedSet<Integer> used = new TreeSet<>();
     for (Master master : masters.all()) {
       try (ImportSource server = named.at(master)) {
@@ -85,7 +86,7 @@ final class Source implements AutoCloseable {
           links().stream().filter(this::hasLeft).forEach(this::remove);
         }
         return hasChanged;
-      } catch (Command.Failed unreachable) {
+      } catch (ConsoleCommand.Failed unreachable) {
         // The next one may know which replica has taken its place.
       }
     }
@@ -99,7 +100,7 @@ final class Source implements AutoCloseable {
         if (!masters.isSteady(master, node)) {
           return false;
         }
-      } catch (Command.Failed unreachable) {
+      } catch (ConsoleCommand.Failed unreachable) {
         return false;
       }
     }
@@ -115,7 +116,7 @@ final class Source implements AutoCloseable {
   // ---------------------------------------------------------------- links
 
   /** Opens the links that are missing, unless that has just failed. */
-  void connect(Pipeline store, List<Position> known) throws Command.Failed {
+  void connect(CommandSender store, List<StreamPosition> known) throws ConsoleCommand.Failed {
     if (System.nanoTime() - connectAt < 0) {
       return;
     }
@@ -131,7 +132,7 @@ final class Source implements AutoCloseable {
   }
 
   /** A link has broken. The next one begins at the position that the store has. */
-  void drop(Upstream server, IOException cause) throws Command.Failed {
+  void drop(Upstream server, IOException cause) throws ConsoleCommand.Failed {
     remove(server);
     failed(cause);
   }
@@ -141,11 +142,11 @@ final class Source implements AutoCloseable {
     server.close();
   }
 
-  private void failed(IOException cause) throws Command.Failed {
+  private void failed(IOException cause) throws ConsoleCommand.Failed {
     Interruption.check();
     String reason = String.valueOf(cause.getMessage());
     if (cause instanceof ReplicationLink.Refused || cause instanceof SpoolFile.Unusable) {
-      throw new Command.Failed(reason);
+      throw new ConsoleCommand.Failed(reason);
     }
     if (!reason.equals(problem)) {
       report.event("no link to the source, trying again: " + reason);

@@ -9,18 +9,19 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import synod.tools.console.follow.CommandStream.Received;
-import synod.tools.console.follow.Scope.SourceKey;
+import synod.tools.console.follow.DatabaseMapping.SourceKey;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 import synod.tools.console.transfer.ImportTally;
 
 /** The end of an import whose source is idle. Its databases are released only if all is equal. */
-record Switchover(Source source, Target target, Report report, Screen screen) {
+record Switchover(Source source, Target target, ImportReport report, Screen screen) {
   private static final int NAMED = 5;
 
-  void run(Comparison comparison, Doubts doubts, Changes changes) throws Command.Failed {
+  void run(KeyComparison comparison, Doubts doubts, ChangeApplier changes)
+      throws ConsoleCommand.Failed {
     report.close();
     print(comparison, doubts);
     if (!doubts.areNone() || !comparison.otherLibraries().isEmpty()) {
@@ -32,12 +33,12 @@ record Switchover(Source source, Target target, Report report, Screen screen) {
       Optional<String> late = lateWrite(server, changes.translatorOf(server));
       if (late.isPresent()) {
         screen.print(late.get());
-        throw new Command.Failed("writes may be missing in Synod: see above");
+        throw new ConsoleCommand.Failed("writes may be missing in Synod: see above");
       }
     }
   }
 
-  private void print(Comparison comparison, Doubts doubts) {
+  private void print(KeyComparison comparison, Doubts doubts) {
     if (doubts.hasComparedAll()) {
       long keys = Long.parseLong(target.state().note(Doubts.COMPARED));
       screen.print("compared", keys, "compared: " + keys);
@@ -56,10 +57,10 @@ record Switchover(Source source, Target target, Report report, Screen screen) {
     comparison.otherLibraries().forEach(screen::print);
   }
 
-  private static Table table(Map<SourceKey, String> failed) {
+  private static TextTable table(Map<SourceKey, String> failed) {
     Map<String, List<SourceKey>> byReason = new TreeMap<>();
     failed.forEach((key, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>()).add(key));
-    Table table = new Table("difference", "keys", "such as");
+    TextTable table = new TextTable("difference", "keys", "such as");
     byReason.forEach(
         (why, keys) -> {
           List<String> names = keys.stream().limit(NAMED).map(Switchover::shown).toList();
@@ -73,11 +74,11 @@ record Switchover(Source source, Target target, Report report, Screen screen) {
         + (key.database() == 0 ? "" : " (db" + key.database() + ")");
   }
 
-  private Command.Failed different(Doubts doubts) {
+  private ConsoleCommand.Failed different(Doubts doubts) {
     String keys =
         (doubts.hasComparedAll() ? "" : "at least ") + KeyReader.counted(doubts.failed().size());
     boolean isShared = !target.state().note(ImportState.SHARED).isEmpty();
-    return new Command.Failed(
+    return new ConsoleCommand.Failed(
         (doubts.failed().isEmpty() ? "libraries" : keys)
             + " could not be copied, so the import is not finished and its databases take no"
             + " writes. "
@@ -90,7 +91,7 @@ record Switchover(Source source, Target target, Report report, Screen screen) {
 
   /** A line if a program has stayed with the source. A source that is gone takes no writes. */
   private static Optional<String> lateWrite(Upstream server, Translator translator)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     OptionalLong end = server.measure();
     try {
       while (server.stream().position().offset() < end.orElse(0)) {
@@ -99,7 +100,7 @@ record Switchover(Source source, Target target, Report report, Screen screen) {
             return Optional.of("A program still writes to the source: " + command.describe());
           }
         }
-        LockSupport.parkNanos(Changes.POLL_NS / 10);
+        LockSupport.parkNanos(ChangeApplier.POLL_NS / 10);
       }
       return Optional.empty();
     } catch (IOException e) {

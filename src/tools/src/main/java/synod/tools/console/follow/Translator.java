@@ -11,7 +11,7 @@ import synod.commands.CommandError;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.tools.console.follow.CommandStream.Received;
-import synod.tools.console.follow.Scope.SourceKey;
+import synod.tools.console.follow.DatabaseMapping.SourceKey;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -21,7 +21,7 @@ import synod.tools.console.shell.RawText;
  * @param held the databases that the import holds at the moment
  * @param isOfCluster the server has only a part of the keys
  */
-record Translator(Scope scope, Set<Integer> held, ClockShift clock, boolean isOfCluster) {
+record Translator(DatabaseMapping scope, Set<Integer> held, ClockShift clock, boolean isOfCluster) {
   static final Effect NOTHING = new Effect(List.of(), List.of(), Rest.NONE);
 
   /** The last two concern the ids of idempotent producers, which the store does not keep. */
@@ -35,7 +35,7 @@ record Translator(Scope scope, Set<Integer> held, ClockShift clock, boolean isOf
    */
   record Effect(List<Write> writes, List<SourceKey> keys, Rest rest) {}
 
-  /** What the writes leave to the {@link Comparison}. */
+  /** What the writes leave to the {@link KeyComparison}. */
   enum Rest {
     NONE,
     /** Two databases have exchanged their keys, so the names of doubted keys are outdated. */
@@ -121,7 +121,7 @@ record Translator(Scope scope, Set<Integer> held, ClockShift clock, boolean isOf
     if (one == other) {
       return NOTHING;
     }
-    if (one == Scope.NONE || other == Scope.NONE) {
+    if (one == DatabaseMapping.NONE || other == DatabaseMapping.NONE) {
       return new Effect(List.of(), List.of(), Rest.ALL);
     }
     return held.contains(one) || held.contains(other) ? atHome(command, Rest.SWAP) : NOTHING;
@@ -139,7 +139,7 @@ record Translator(Scope scope, Set<Integer> held, ClockShift clock, boolean isOf
         List.of(from, to).stream().filter(it -> scope.covers(it.database())).toList();
     int source = scope.target(from.database());
     int destination = scope.target(to.database());
-    if (source == Scope.NONE || destination == Scope.NONE) {
+    if (source == DatabaseMapping.NONE || destination == DatabaseMapping.NONE) {
       return keys.isEmpty() ? NOTHING : new Effect(List.of(), keys, Rest.KEYS);
     }
     if (place > 0) {
@@ -173,7 +173,7 @@ record Translator(Scope scope, Set<Integer> held, ClockShift clock, boolean isOf
             .map(key -> new SourceKey(change.database(), RawText.fromBytes(key.array())))
             .toList();
     int database = scope.target(change.database());
-    if (database == Scope.NONE) {
+    if (database == DatabaseMapping.NONE) {
       return new Effect(List.of(), keys, Rest.KEYS);
     }
     if (List.of("XADD", "XTRIM").contains(change.name())) {

@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.DatabaseSizes;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 
@@ -55,38 +55,39 @@ public final class UnfinishedImport {
   private static List<UnfinishedImport> find(Address replica) {
     List<UnfinishedImport> found = new ArrayList<>();
     try (RespConnection connection = new RespConnection(replica, TIMEOUT_MS)) {
-      Pipeline store = commands -> call(connection, commands);
+      CommandSender store = commands -> call(connection, commands);
       if (!(store.callOne("SYNOD", "IMPORTS") instanceof RespReply.Failure)) {
         addPresent(store, found);
       }
       addOld(store, found);
-    } catch (IOException | Command.Failed unknown) {
+    } catch (IOException | ConsoleCommand.Failed unknown) {
       // What was found before is still true.
     }
     return found;
   }
 
   private static List<RespReply> call(RespConnection connection, List<List<String>> commands)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     try {
       return connection.callAll(commands);
     } catch (IOException e) {
-      throw new Command.Failed(String.valueOf(e.getMessage()));
+      throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()));
     }
   }
 
-  private static void addPresent(Pipeline store, List<UnfinishedImport> found)
-      throws Command.Failed {
+  private static void addPresent(CommandSender store, List<UnfinishedImport> found)
+      throws ConsoleCommand.Failed {
     for (ImportState state : ImportState.all(store, ImportState.SOURCE)) {
       if (!state.databases().isEmpty()) {
-        boolean isWhole = state.name().equals(Scope.ALL);
+        boolean isWhole = state.name().equals(DatabaseMapping.ALL);
         List<Integer> held = List.copyOf(state.databases());
         found.add(new UnfinishedImport(state.note(ImportState.SOURCE), isWhole, held, false));
       }
     }
   }
 
-  private static void addOld(Pipeline store, List<UnfinishedImport> found) throws Command.Failed {
+  private static void addOld(CommandSender store, List<UnfinishedImport> found)
+      throws ConsoleCommand.Failed {
     for (int database :
         DatabaseSizes.fromInfo(store)
             .map(sizes -> List.copyOf(sizes.keySet()))
@@ -105,7 +106,7 @@ public final class UnfinishedImport {
   private Map<String, Object> fields() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("source", RawText.decode(source));
-    fields.put("database", isWhole ? Scope.ALL : databases.get(0));
+    fields.put("database", isWhole ? DatabaseMapping.ALL : databases.get(0));
     return fields;
   }
 

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.transfer.ImportSource;
 import synod.tools.console.transfer.Masters.Master;
 
@@ -20,7 +20,7 @@ import synod.tools.console.transfer.Masters.Master;
  * another history than the link. So the keys of a server that has lost its data are never taken for
  * the truth.
  */
-final class Upstream implements Pipeline, AutoCloseable {
+final class Upstream implements CommandSender, AutoCloseable {
   private static final List<String> NOT_NOW =
       List.of("LOADING ", "BUSY ", "MASTERDOWN ", "CLUSTERDOWN ", "TRYAGAIN ");
 
@@ -28,14 +28,14 @@ final class Upstream implements Pipeline, AutoCloseable {
   private final ImportSource named;
   private final ExpiryTimes times;
   private final Map<String, String> history;
-  private final Optional<Position> from;
+  private final Optional<StreamPosition> from;
   private final ReplicationLink link;
   private final Lag lag = new Lag();
   private Optional<ImportSource> client = Optional.empty();
   private Optional<CommandStream> stream = Optional.empty();
 
   /** {@code known}: the positions of which one may be that of this server. */
-  Upstream(ImportSource named, Master master, Pipeline store, List<Position> known)
+  Upstream(ImportSource named, Master master, CommandSender store, List<StreamPosition> known)
       throws IOException {
     this.master = master;
     this.named = named;
@@ -49,7 +49,7 @@ final class Upstream implements Pipeline, AutoCloseable {
       this.from = ownOf(known, history);
       this.link = new ReplicationLink(server.connection(), from.filter(at -> !at.isCopying()));
       opened = Optional.empty();
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       throw new IOException(e.getMessage(), e);
     } finally {
       opened.ifPresent(ImportSource::close);
@@ -57,12 +57,13 @@ final class Upstream implements Pipeline, AutoCloseable {
   }
 
   /** After a promotion or a restart, a server tells its former id as the second one. */
-  private static Optional<Position> ownOf(List<Position> known, Map<String, String> history) {
+  private static Optional<StreamPosition> ownOf(
+      List<StreamPosition> known, Map<String, String> history) {
     return withId(known, history.getOrDefault("master_replid", ""))
         .or(() -> withId(known, history.getOrDefault("master_replid2", "")));
   }
 
-  private static Optional<Position> withId(List<Position> known, String id) {
+  private static Optional<StreamPosition> withId(List<StreamPosition> known, String id) {
     return known.stream().filter(at -> at.replicationId().equals(id)).findFirst();
   }
 
@@ -83,12 +84,12 @@ final class Upstream implements Pipeline, AutoCloseable {
   }
 
   /** How far the store had followed this server before; empty if it has another history. */
-  Optional<Position> from() {
+  Optional<StreamPosition> from() {
     return from;
   }
 
   /** Whether a copy at this position has all changes that the store has got from this server. */
-  boolean continuesWith(Position copy) {
+  boolean continuesWith(StreamPosition copy) {
     if (from.isEmpty() || copy.offset() < from.get().offset()) {
       return false;
     }
@@ -102,7 +103,7 @@ final class Upstream implements Pipeline, AutoCloseable {
   // ---------------------------------------------------------------- the stream
 
   /** The store has all changes up to here. */
-  void streamFrom(Position start) {
+  void streamFrom(StreamPosition start) {
     link.rdb().close();
     stream = Optional.of(new CommandStream(link.commands(), start));
     applied();
@@ -126,7 +127,7 @@ final class Upstream implements Pipeline, AutoCloseable {
    * Asks where the stream ends now. Empty if the server does not answer, or is a replica that has
    * lost its master.
    */
-  OptionalLong measure() throws Command.Failed {
+  OptionalLong measure() throws ConsoleCommand.Failed {
     long now = System.nanoTime();
     try {
       Map<String, String> info = ImportSource.fieldsOfInfo(callOne("INFO", "replication"));
@@ -150,17 +151,17 @@ final class Upstream implements Pipeline, AutoCloseable {
   // ---------------------------------------------------------------- as a client
 
   @Override
-  public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
+  public List<RespReply> call(List<List<String>> commands) throws ConsoleCommand.Failed {
     try {
       List<RespReply> replies = client().call(commands);
       for (RespReply reply : replies) {
         if (reply instanceof RespReply.Failure failure
             && NOT_NOW.stream().anyMatch(failure.message()::startsWith)) {
-          throw new Command.Failed(failure.message());
+          throw new ConsoleCommand.Failed(failure.message());
         }
       }
       return replies;
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       closeClient();
       if (e.code().isPresent()) {
         throw e;
@@ -169,11 +170,11 @@ final class Upstream implements Pipeline, AutoCloseable {
     }
   }
 
-  private ImportSource client() throws Command.Failed {
+  private ImportSource client() throws ConsoleCommand.Failed {
     if (client.isEmpty()) {
       client = Optional.of(named.at(master));
       if (!isOfLink(client.get().info("replication"))) {
-        throw new Command.Failed(master.name() + " has another history than its link");
+        throw new ConsoleCommand.Failed(master.name() + " has another history than its link");
       }
     }
     return client.get();

@@ -11,8 +11,8 @@
  * <p>Invariants:
  *
  * <ol>
- *   <li>The store has the changes up to each {@link Position} in the notes of the import, because
- *       one transaction writes both.
+ *   <li>The store has the changes up to each {@link StreamPosition} in the notes of the import,
+ *       because one transaction writes both.
  *   <li>Only the last run of an import changes its databases, and nothing expires in them ({@link
  *       synod.commands.Imports}).
  *   <li>The notes name each key that may be wrong, or say that all keys are still to be compared

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** Finds the databases of a server that have keys. */
 public final class DatabaseSizes {
@@ -17,7 +17,7 @@ public final class DatabaseSizes {
   private DatabaseSizes() {}
 
   /** The server must be in database 0, and is there afterwards. */
-  static List<Integer> used(Pipeline server) throws Command.Failed {
+  static List<Integer> used(CommandSender server) throws ConsoleCommand.Failed {
     Optional<SortedMap<Integer, Long>> told = recent(server);
     if (told.isPresent() && told.get().isEmpty()) {
       // After a failover, INFO may have reached a replica that loads a snapshot and has no keys.
@@ -27,13 +27,15 @@ public final class DatabaseSizes {
   }
 
   /** A replica answers INFO from its own state. A read makes sure that this is recent. */
-  private static Optional<SortedMap<Integer, Long>> recent(Pipeline server) throws Command.Failed {
+  private static Optional<SortedMap<Integer, Long>> recent(CommandSender server)
+      throws ConsoleCommand.Failed {
     server.callOne("DBSIZE");
     return fromInfo(server);
   }
 
   /** The numbers of keys; empty if the server refuses {@code INFO}. */
-  public static Optional<SortedMap<Integer, Long>> fromInfo(Pipeline server) throws Command.Failed {
+  public static Optional<SortedMap<Integer, Long>> fromInfo(CommandSender server)
+      throws ConsoleCommand.Failed {
     RespReply info = server.callOne("INFO", "keyspace");
     if (info instanceof RespReply.Failure) {
       return Optional.empty();
@@ -46,7 +48,7 @@ public final class DatabaseSizes {
   }
 
   /** Asks each database until there is no next one. Database 0 always counts as used. */
-  private static List<Integer> oneByOne(Pipeline server) throws Command.Failed {
+  private static List<Integer> oneByOne(CommandSender server) throws ConsoleCommand.Failed {
     List<Integer> used = new ArrayList<>(List.of(0));
     for (int database = 1; ; database++) {
       List<RespReply> replies =

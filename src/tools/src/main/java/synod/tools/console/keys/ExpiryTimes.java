@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * When keys of a server expire, by the clock of the store. The clocks of the two may differ, and a
@@ -39,7 +39,7 @@ public final class ExpiryTimes {
    */
   private record Clock(double difference, double error) {
     /** The fastest of some answers tells it best. */
-    static Clock of(Pipeline server) throws Command.Failed {
+    static Clock of(CommandSender server) throws ConsoleCommand.Failed {
       Clock best = new Clock(0, Double.MAX_VALUE);
       for (int i = 0; i < ATTEMPTS; i++) {
         double before = System.nanoTime() * MS_PER_NS;
@@ -54,7 +54,8 @@ public final class ExpiryTimes {
   }
 
   /** For the keys of a source that are copied into the store. */
-  public static ExpiryTimes between(Pipeline source, Pipeline store) throws Command.Failed {
+  public static ExpiryTimes between(CommandSender source, CommandSender store)
+      throws ConsoleCommand.Failed {
     Clock here = Clock.of(store);
     Clock there = Clock.of(source);
     double difference = here.difference() - there.difference();
@@ -67,7 +68,7 @@ public final class ExpiryTimes {
   }
 
   /** A node of a cluster may send the question to another one, and a user may lack the key. */
-  public static boolean hasPexpiretime(Pipeline server) throws Command.Failed {
+  public static boolean hasPexpiretime(CommandSender server) throws ConsoleCommand.Failed {
     RespReply reply = server.callOne("PEXPIRETIME", "synod");
     return !reply.is(ErrorCode.ERR) && !ErrorSentences.deniesCommand(reply);
   }
@@ -78,7 +79,7 @@ public final class ExpiryTimes {
   }
 
   /** The clock of a server, in ms since 1970. */
-  public static double timeOfDay(Pipeline server) throws Command.Failed {
+  public static double timeOfDay(CommandSender server) throws ConsoleCommand.Failed {
     List<RespReply> time = KeyReader.items(server.callSure("TIME"));
     return Long.parseLong(time.get(0).text()) * 1000.0 + Long.parseLong(time.get(1).text()) / 1e3;
   }
@@ -101,12 +102,12 @@ public final class ExpiryTimes {
   }
 
   /** The time in ms since 1970; 0 if the key does not expire. Empty if there is no such key. */
-  public OptionalLong read(RespReply reply) throws Command.Failed {
+  public OptionalLong read(RespReply reply) throws ConsoleCommand.Failed {
     if (reply instanceof RespReply.Failure failure) {
-      throw new Command.Failed(command + ": " + failure.display(), failure.code());
+      throw new ConsoleCommand.Failed(command + ": " + failure.display(), failure.code());
     }
     if (!(reply instanceof RespReply.Whole whole)) {
-      throw new Command.Failed(command + ": " + reply.display());
+      throw new ConsoleCommand.Failed(command + ": " + reply.display());
     }
     if (whole.number() < 0) {
       return whole.number() == GONE ? OptionalLong.empty() : OptionalLong.of(0);

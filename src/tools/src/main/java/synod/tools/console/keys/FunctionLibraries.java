@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /** Reads and copies the libraries of {@code FUNCTION LOAD}. They belong to no database. */
@@ -14,7 +14,7 @@ public final class FunctionLibraries {
   private FunctionLibraries() {}
 
   /** The texts by their names. A server before Redis 7 or below level 8 has none. */
-  public static Map<String, String> read(Pipeline server) throws Command.Failed {
+  public static Map<String, String> read(CommandSender server) throws ConsoleCommand.Failed {
     Map<String, String> texts = new TreeMap<>();
     RespReply all = server.callOne("FUNCTION", "LIST");
     if (all.is(ErrorCode.ERR)) {
@@ -31,14 +31,14 @@ public final class FunctionLibraries {
     return texts;
   }
 
-  private static String field(RespReply library, String name) throws Command.Failed {
+  private static String field(RespReply library, String name) throws ConsoleCommand.Failed {
     List<String> flat = KeyReader.items(library).stream().map(KeyReader::raw).toList();
     for (int i = 0; i + 1 < flat.size(); i += 2) {
       if (flat.get(i).equals(name)) {
         return flat.get(i + 1);
       }
     }
-    throw new Command.Failed("FUNCTION LIST: the answer has no " + name);
+    throw new ConsoleCommand.Failed("FUNCTION LIST: the answer has no " + name);
   }
 
   public static List<String> load(String text) {
@@ -49,8 +49,8 @@ public final class FunctionLibraries {
    * Loads the libraries of the source, in place of those with the same names. Returns a line for
    * each one that the store refuses.
    */
-  public static List<String> copy(Pipeline source, Pipeline store, Screen screen)
-      throws Command.Failed {
+  public static List<String> copy(CommandSender source, CommandSender store, Screen screen)
+      throws ConsoleCommand.Failed {
     if (isDenied(source)) {
       screen.print("not read: libraries of functions, since the source refuses FUNCTION LIST");
       return List.of();
@@ -70,7 +70,7 @@ public final class FunctionLibraries {
   }
 
   /** A user that was made for an earlier version of this tool may lack the right. */
-  public static boolean isDenied(Pipeline server) throws Command.Failed {
+  public static boolean isDenied(CommandSender server) throws ConsoleCommand.Failed {
     RespReply none = server.callOne("FUNCTION", "LIST", "LIBRARYNAME", "");
     return none.is(ErrorCode.NOPERM);
   }

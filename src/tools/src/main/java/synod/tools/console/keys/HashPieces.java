@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** Turns fields of a hash into the commands that write them with their times of expiry. */
 public final class HashPieces {
@@ -29,7 +29,7 @@ public final class HashPieces {
   }
 
   /** Whether fields can expire at this server. */
-  public static boolean hasTimes(Pipeline server, String key) throws Command.Failed {
+  public static boolean hasTimes(CommandSender server, String key) throws ConsoleCommand.Failed {
     RespReply reply = server.callOne("HPTTL", key, "FIELDS", "1", "");
     return !reply.is(ErrorCode.ERR);
   }
@@ -39,8 +39,8 @@ public final class HashPieces {
    *
    * @param pairs fields and values in turn
    */
-  void copy(Pipeline server, String key, List<String> pairs, KeyReader.Times clock)
-      throws Command.Failed {
+  void copy(CommandSender server, String key, List<String> pairs, KeyReader.Times clock)
+      throws ConsoleCommand.Failed {
     List<String> kept = new ArrayList<>();
     Map<String, Long> expiries = new LinkedHashMap<>();
     for (int from = 0; from < pairs.size(); from += 2 * MOST_FIELDS) {
@@ -61,8 +61,8 @@ public final class HashPieces {
   }
 
   /** An error must not pass for "no time": such a field would then stay for ever. */
-  private static List<Long> times(Pipeline server, String key, List<String> pairs)
-      throws Command.Failed {
+  private static List<Long> times(CommandSender server, String key, List<String> pairs)
+      throws ConsoleCommand.Failed {
     int count = pairs.size() / 2;
     List<String> question =
         new ArrayList<>(List.of("HPEXPIRETIME", key, "FIELDS", String.valueOf(count)));
@@ -72,13 +72,13 @@ public final class HashPieces {
       return KeyReader.items(reply).stream().map(KeyReader::number).toList();
     }
     if (hasTimes(server, key)) {
-      throw new Command.Failed("HPEXPIRETIME: " + failure.message(), failure.code());
+      throw new ConsoleCommand.Failed("HPEXPIRETIME: " + failure.message(), failure.code());
     }
     return Collections.nCopies(count, NEVER);
   }
 
   /** {@code expiries}: of the fields that expire, in ms since 1970. */
-  public void write(List<String> pairs, Map<String, Long> expiries) throws Command.Failed {
+  public void write(List<String> pairs, Map<String, Long> expiries) throws ConsoleCommand.Failed {
     KeyReader.write("HSET", to, pairs, commands);
     Map<Long, List<String>> byTime = new TreeMap<>();
     expiries.forEach(
@@ -89,7 +89,7 @@ public final class HashPieces {
   }
 
   /** {@code piece} has the name of the command, the key, and the fields. */
-  private void expire(long time, List<String> piece) throws Command.Failed {
+  private void expire(long time, List<String> piece) throws ConsoleCommand.Failed {
     List<String> command = new ArrayList<>(piece);
     command.addAll(2, List.of(String.valueOf(time), "FIELDS", String.valueOf(piece.size() - 2)));
     commands.accept(command);

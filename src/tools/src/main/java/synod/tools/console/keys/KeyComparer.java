@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** Compares keys of a source with those of the store, in the databases that both have selected. */
 public final class KeyComparer {
@@ -18,8 +18,8 @@ public final class KeyComparer {
   /** Times this close are equal. */
   private static final long SAME_MS = 1000;
 
-  private final Pipeline source;
-  private final Pipeline store;
+  private final CommandSender source;
+  private final CommandSender store;
   private final ExpiryTimes times;
 
   /** How a key differs. */
@@ -41,7 +41,7 @@ public final class KeyComparer {
     }
   }
 
-  public KeyComparer(Pipeline source, Pipeline store, ExpiryTimes times) {
+  public KeyComparer(CommandSender source, CommandSender store, ExpiryTimes times) {
     this.source = source;
     this.store = store;
     this.times = times;
@@ -51,14 +51,15 @@ public final class KeyComparer {
    * The differences among these keys, of which either side may lack some. An error of the source
    * about any of them is thrown, with its code.
    */
-  public Map<String, Difference> compare(List<String> names) throws Command.Failed {
+  public Map<String, Difference> compare(List<String> names) throws ConsoleCommand.Failed {
     Map<String, Difference> found = compareOnce(names);
     // A field may have expired between the two reads, and a scan may have repeated an element.
     return found.isEmpty() ? found : compareOnce(List.copyOf(found.keySet()));
   }
 
   /** A source that is a replica hides an overdue key before its master deletes it. */
-  private void addExtra(List<String> names, Map<String, Difference> found) throws Command.Failed {
+  private void addExtra(List<String> names, Map<String, Difference> found)
+      throws ConsoleCommand.Failed {
     List<RespReply> left = store.callEach("PTTL", names);
     for (int i = 0; i < names.size(); i++) {
       long ms = KeyReader.number(left.get(i));
@@ -68,7 +69,7 @@ public final class KeyComparer {
     }
   }
 
-  private Map<String, Difference> compareOnce(List<String> names) throws Command.Failed {
+  private Map<String, Difference> compareOnce(List<String> names) throws ConsoleCommand.Failed {
     Map<String, KeyReader.Entry> copies = new HashMap<>();
     // A name that is too long gets an error, and is missing.
     new KeyReader(store)
@@ -103,14 +104,14 @@ public final class KeyComparer {
   }
 
   /** A source keeps a hash for a while after its last field has expired. */
-  private boolean hasFields(KeyReader.Entry hash) throws Command.Failed {
+  private boolean hasFields(KeyReader.Entry hash) throws ConsoleCommand.Failed {
     boolean[] hasAny = {false};
     new KeyReader(source).readInPieces(hash, "", piece -> hasAny[0] = true);
     return hasAny[0];
   }
 
   private void compareSmall(List<KeyReader.Entry> keys, Map<String, Difference> found)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     List<KeyDump> originals = dump(keys, source, times);
     List<KeyDump> copies = dump(keys, store, ExpiryTimes.ofStore());
     for (int i = 0; i < keys.size(); i++) {
@@ -125,8 +126,9 @@ public final class KeyComparer {
     }
   }
 
-  private static List<KeyDump> dump(List<KeyReader.Entry> keys, Pipeline server, ExpiryTimes times)
-      throws Command.Failed {
+  private static List<KeyDump> dump(
+      List<KeyReader.Entry> keys, CommandSender server, ExpiryTimes times)
+      throws ConsoleCommand.Failed {
     List<RespReply> replies = server.call(times.withDumps(keys));
     List<KeyDump> dumps = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
@@ -138,7 +140,7 @@ public final class KeyComparer {
   }
 
   private Optional<Difference> compareInPieces(KeyReader.Entry key, KeyReader.Entry copy)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     // The store keeps overdue fields, which the source hides before it deletes them.
     long soon = (long) ExpiryTimes.timeOfDay(store) + SAME_MS;
     KeyReader ofSource = new KeyReader(source, new KeyReader.Times(times.clockShift(), soon));
@@ -165,7 +167,7 @@ public final class KeyComparer {
     private boolean areClose = true;
 
     /** {@code piece}: a command that would write a part of the value of the source. */
-    private void add(List<String> piece) throws Command.Failed {
+    private void add(List<String> piece) throws ConsoleCommand.Failed {
       if (piece.get(0).equals(HashPieces.EXPIRE)) {
         List<String> question = new ArrayList<>(piece);
         question.set(0, "HPEXPIRETIME");
@@ -177,7 +179,7 @@ public final class KeyComparer {
       }
     }
 
-    private void ask() throws Command.Failed {
+    private void ask() throws ConsoleCommand.Failed {
       List<RespReply> replies = store.call(questions);
       for (int i = 0; i < replies.size(); i++) {
         for (RespReply time : KeyReader.items(replies.get(i))) {
@@ -188,7 +190,7 @@ public final class KeyComparer {
       expected.clear();
     }
 
-    private boolean areClose() throws Command.Failed {
+    private boolean areClose() throws ConsoleCommand.Failed {
       ask();
       return areClose;
     }

@@ -6,7 +6,7 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Reads the keys of a server, Redis or Synod: small ones many at once, large ones in pieces. So a
@@ -34,7 +34,7 @@ public final class KeyReader {
   private static final List<ErrorCode> OF_ONE_KEY =
       List.of(ErrorCode.ERR, ErrorCode.WRONGTYPE, ErrorCode.NOPERM, ErrorCode.OTHER);
 
-  private final Pipeline server;
+  private final CommandSender server;
   private final Times times;
 
   /**
@@ -45,16 +45,16 @@ public final class KeyReader {
    */
   record Times(long shift, long goneBefore) {}
 
-  public KeyReader(Pipeline server) {
+  public KeyReader(CommandSender server) {
     this(server, 0);
   }
 
   /** {@code clockShift}: see {@link ExpiryTimes#clockShift}. */
-  public KeyReader(Pipeline server, long clockShift) {
+  public KeyReader(CommandSender server, long clockShift) {
     this(server, new Times(clockShift, 0));
   }
 
-  KeyReader(Pipeline server, Times times) {
+  KeyReader(CommandSender server, Times times) {
     this.server = server;
     this.times = times;
   }
@@ -73,13 +73,13 @@ public final class KeyReader {
 
   /** Receives something that may fail. */
   public interface Sink<T> {
-    void accept(T next) throws Command.Failed;
+    void accept(T next) throws ConsoleCommand.Failed;
   }
 
   // ---------------------------------------------------------------- names
 
   /** Visits the names of all keys that begin like this, page by page. A name may come twice. */
-  public void scan(String prefix, Sink<List<String>> pages) throws Command.Failed {
+  public void scan(String prefix, Sink<List<String>> pages) throws ConsoleCommand.Failed {
     String cursor = "0";
     do {
       RespReply reply =
@@ -100,11 +100,11 @@ public final class KeyReader {
     return prefix.replaceAll("([*?\\[\\]\\\\^])", "\\\\$1");
   }
 
-  public static List<RespReply> items(RespReply reply) throws Command.Failed {
+  public static List<RespReply> items(RespReply reply) throws ConsoleCommand.Failed {
     if (reply instanceof RespReply.Items array) {
       return array.items();
     }
-    throw new Command.Failed("unexpected answer: " + reply.display());
+    throw new ConsoleCommand.Failed("unexpected answer: " + reply.display());
   }
 
   public static String raw(RespReply reply) {
@@ -119,11 +119,11 @@ public final class KeyReader {
 
   /** Hears of a key that the server refuses to read. */
   public interface Unreadable {
-    void accept(String name, Command.Failed failure) throws Command.Failed;
+    void accept(String name, ConsoleCommand.Failed failure) throws ConsoleCommand.Failed;
   }
 
   /** Why a source does not give a key. A failure that concerns all keys is thrown again. */
-  public static String problemOfKey(Command.Failed failure) throws Command.Failed {
+  public static String problemOfKey(ConsoleCommand.Failed failure) throws ConsoleCommand.Failed {
     if (failure.code().filter(OF_ONE_KEY::contains).isEmpty()) {
       throw failure;
     }
@@ -132,7 +132,7 @@ public final class KeyReader {
   }
 
   /** Types and sizes, without keys that are gone. */
-  public List<Entry> describe(List<String> names) throws Command.Failed {
+  public List<Entry> describe(List<String> names) throws ConsoleCommand.Failed {
     return describe(
         names,
         (name, failure) -> {
@@ -141,12 +141,12 @@ public final class KeyReader {
   }
 
   /** The same without the keys that the server refuses. */
-  public List<Entry> describe(List<String> names, Unreadable refused) throws Command.Failed {
+  public List<Entry> describe(List<String> names, Unreadable refused) throws ConsoleCommand.Failed {
     List<RespReply> types = server.callEach("TYPE", names);
     for (int i = 0; i < names.size(); i++) {
       if (types.get(i) instanceof RespReply.Failure failure) {
         refused.accept(
-            names.get(i), new Command.Failed("TYPE: " + failure.message(), failure.code()));
+            names.get(i), new ConsoleCommand.Failed("TYPE: " + failure.message(), failure.code()));
       }
     }
     List<List<String>> sizes = new ArrayList<>();
@@ -195,7 +195,7 @@ public final class KeyReader {
    * change meanwhile may be in the copy or not, as with all scans.
    */
   public void readInPieces(Entry key, String to, Sink<List<String>> commands)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     switch (key.type()) {
       case "string" -> readString(key, to, commands);
       case "hash" ->
@@ -214,7 +214,8 @@ public final class KeyReader {
   }
 
   /** The longest strings do not fit into memory several times. */
-  private void readString(Entry key, String to, Sink<List<String>> commands) throws Command.Failed {
+  private void readString(Entry key, String to, Sink<List<String>> commands)
+      throws ConsoleCommand.Failed {
     if (key.bytes() <= LONG_STRING) {
       RespReply value = server.callSure("GET", key.name());
       if (value instanceof RespReply.Text text) {
@@ -229,7 +230,8 @@ public final class KeyReader {
     }
   }
 
-  private void scan(String command, String key, Sink<List<String>> pieces) throws Command.Failed {
+  private void scan(String command, String key, Sink<List<String>> pieces)
+      throws ConsoleCommand.Failed {
     Gathered gathered = new Gathered(pieces);
     String cursor = "0";
     do {
@@ -242,7 +244,7 @@ public final class KeyReader {
     gathered.end();
   }
 
-  private void readList(String key, Sink<List<String>> pieces) throws Command.Failed {
+  private void readList(String key, Sink<List<String>> pieces) throws ConsoleCommand.Failed {
     Gathered gathered = new Gathered(pieces);
     long at = 0;
     while (true) {
@@ -272,7 +274,7 @@ public final class KeyReader {
     }
 
     /** A server refuses elements that are too long together, but gives one of them. */
-    private List<RespReply> ask(LongFunction<List<String>> question) throws Command.Failed {
+    private List<RespReply> ask(LongFunction<List<String>> question) throws ConsoleCommand.Failed {
       RespReply reply = server.call(List.of(question.apply(count))).get(0);
       if (reply instanceof RespReply.Failure) {
         count = 1;
@@ -281,7 +283,7 @@ public final class KeyReader {
       return items(reply);
     }
 
-    private void add(List<RespReply> found) throws Command.Failed {
+    private void add(List<RespReply> found) throws ConsoleCommand.Failed {
       long before = bytes;
       for (RespReply element : found) {
         elements.add(raw(element));
@@ -293,7 +295,7 @@ public final class KeyReader {
       }
     }
 
-    private void end() throws Command.Failed {
+    private void end() throws ConsoleCommand.Failed {
       pieces.accept(elements);
       elements = new ArrayList<>();
       bytes = 0;
@@ -319,7 +321,7 @@ public final class KeyReader {
   /** Writes elements with commands that are not too long. A server may give more than was asked. */
   public static void write(
       String command, String key, List<String> elements, Sink<List<String>> commands)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     boolean hasPairs = command.equals("HSET") || command.equals("ZADD");
     Predicate<List<String>> isFull =
         arguments ->

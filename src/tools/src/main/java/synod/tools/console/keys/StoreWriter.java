@@ -11,14 +11,14 @@ import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Await;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Sends many commands at once to a replica, and goes to another one when it fails. All commands are
  * sent again if one of them may be missing, so they must have the same effect when they are
  * repeated. State: the connection and its database, at first that of the console.
  */
-public final class StoreWriter implements Pipeline, AutoCloseable {
+public final class StoreWriter implements CommandSender, AutoCloseable {
   private static final int TIMEOUT_MS = 15_000;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final long DELAY_MS = 300;
@@ -32,33 +32,33 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
   private RespConnection connection;
   private int database;
 
-  public StoreWriter(ClusterClient client) throws Command.Failed {
+  public StoreWriter(ClusterClient client) throws ConsoleCommand.Failed {
     this(client, PATIENCE);
   }
 
   /** {@code patience}: how long it repeats commands that make no progress. */
-  public StoreWriter(ClusterClient client, Duration patience) throws Command.Failed {
+  public StoreWriter(ClusterClient client, Duration patience) throws ConsoleCommand.Failed {
     this.patience = patience;
     this.client = client;
     this.database = client.database();
     this.connection = connect();
   }
 
-  private RespConnection connect() throws Command.Failed {
+  private RespConnection connect() throws ConsoleCommand.Failed {
     Address replica = client.firstReachable();
     try {
       return new RespConnection(replica, TIMEOUT_MS).in(database);
     } catch (IOException e) {
-      throw new Command.Failed(replica + " cannot be reached: " + e.getMessage());
+      throw new ConsoleCommand.Failed(replica + " cannot be reached: " + e.getMessage());
     }
   }
 
   @Override
-  public void select(int next) throws Command.Failed {
+  public void select(int next) throws ConsoleCommand.Failed {
     if (next != database) {
       try {
-        Pipeline.super.select(next);
-      } catch (Command.Failed e) {
+        CommandSender.super.select(next);
+      } catch (ConsoleCommand.Failed e) {
         throw Advice.onSelect(e);
       }
       database = next;
@@ -66,7 +66,7 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
   }
 
   @Override
-  public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
+  public List<RespReply> call(List<List<String>> commands) throws ConsoleCommand.Failed {
     return repeat(
         open -> {
           List<RespReply> replies = open.callAll(commands);
@@ -91,14 +91,14 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
   @Override
   public void callGroups(
       int size, List<List<String>> commands, KeyReader.Sink<List<RespReply>> replies)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     int[] done = {0};
     Await await = new Await(patience, DELAY_MS);
     repeat(
         await,
         open -> {
           List<RespReply> group = new ArrayList<>();
-          open.<Command.Failed>callAll(
+          open.<ConsoleCommand.Failed>callAll(
               commands.subList(done[0], commands.size()),
               reply -> {
                 repeatIfPassing(reply);
@@ -116,15 +116,15 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
 
   /** Requests that depend on the state of one connection, such as those after {@code WATCH}. */
   public interface Exchange<T> {
-    T run(RespConnection connection) throws IOException, Command.Failed;
+    T run(RespConnection connection) throws IOException, ConsoleCommand.Failed;
   }
 
   /** Runs an exchange, and again on a new connection after each {@link IOException}. */
-  public <T> T repeat(Exchange<T> exchange) throws Command.Failed {
+  public <T> T repeat(Exchange<T> exchange) throws ConsoleCommand.Failed {
     return repeat(new Await(patience, DELAY_MS), exchange);
   }
 
-  private <T> T repeat(Await await, Exchange<T> exchange) throws Command.Failed {
+  private <T> T repeat(Await await, Exchange<T> exchange) throws ConsoleCommand.Failed {
     while (true) {
       try {
         return exchange.run(connection);
@@ -133,7 +133,7 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
           connection.close();
         }
         if (!await.pause()) {
-          throw new Command.Failed(
+          throw new ConsoleCommand.Failed(
               Thread.interrupted()
                   ? "interrupted"
                   : "the store does not take the data: " + e.getMessage());
@@ -159,7 +159,7 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
       RespConnection next = connect();
       connection.close();
       connection = next;
-    } catch (Command.Failed notYet) {
+    } catch (ConsoleCommand.Failed notYet) {
       // The next attempt uses the old connection, or fails on it and waits again.
     }
   }
@@ -173,9 +173,10 @@ public final class StoreWriter implements Pipeline, AutoCloseable {
    * Stops a deletion that would go beyond the keys to which the user has agreed. More may have been
    * created since they were counted.
    */
-  public static void checkAgreed(long agreed, long deleted, long next) throws Command.Failed {
+  public static void checkAgreed(long agreed, long deleted, long next)
+      throws ConsoleCommand.Failed {
     if (deleted + next > agreed) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "deleted "
               + KeyReader.counted(deleted)
               + "; there are more than "

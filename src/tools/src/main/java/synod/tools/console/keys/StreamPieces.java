@@ -19,7 +19,7 @@ import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamValue.Past;
 import synod.tools.console.keys.StreamWrites.Cursor;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -32,20 +32,20 @@ final class StreamPieces {
   /** So many pending entries of all groups together are in memory. */
   private static final int PENDING_AT_ONCE = 1000;
 
-  private final Pipeline server;
+  private final CommandSender server;
   private final String key;
   private final long clockShift;
   private long entriesAsked = KeyReader.FIRST_PIECE;
 
   /** {@code clockShift}: see {@link ExpiryTimes#clockShift}. */
-  StreamPieces(Pipeline server, String key, long clockShift) {
+  StreamPieces(CommandSender server, String key, long clockShift) {
     this.server = server;
     this.key = key;
     this.clockShift = clockShift;
   }
 
   /** Writes nothing if the stream has gone. */
-  void copyTo(StreamWrites copy) throws Command.Failed {
+  void copyTo(StreamWrites copy) throws ConsoleCommand.Failed {
     List<RespReply> groups = ask("XINFO", "GROUPS", key);
     Optional<Past> past = past();
     if (past.isEmpty()) {
@@ -58,7 +58,7 @@ final class StreamPieces {
   }
 
   /** Redis 6 tells only the last id. */
-  private Optional<Past> past() throws Command.Failed {
+  private Optional<Past> past() throws ConsoleCommand.Failed {
     List<RespReply> info = ask("XINFO", "STREAM", key);
     if (info.isEmpty()) {
       return Optional.empty();
@@ -71,7 +71,8 @@ final class StreamPieces {
             number(field(info, "entries-added"))));
   }
 
-  private void addGroup(List<RespReply> info, int page, StreamWrites copy) throws Command.Failed {
+  private void addGroup(List<RespReply> info, int page, StreamWrites copy)
+      throws ConsoleCommand.Failed {
     String name = raw(field(info, "name"));
     long read =
         field(info, "entries-read") instanceof RespReply.Whole count
@@ -88,7 +89,8 @@ final class StreamPieces {
         new Pages<>(from -> pending(name, from, page), Pending::id));
   }
 
-  private List<Pending> pending(String group, EntryId from, int count) throws Command.Failed {
+  private List<Pending> pending(String group, EntryId from, int count)
+      throws ConsoleCommand.Failed {
     List<RespReply> rows = ask("XPENDING", key, group, from.toString(), "+", String.valueOf(count));
     if (rows.isEmpty()) {
       return List.of();
@@ -109,7 +111,7 @@ final class StreamPieces {
   }
 
   /** A server refuses entries that are too long together, but gives one of them. */
-  private List<StreamEntry> entries(EntryId from, EntryId last) throws Command.Failed {
+  private List<StreamEntry> entries(EntryId from, EntryId last) throws ConsoleCommand.Failed {
     String start = from.toString();
     String end = last.toString();
     List<RespReply> rows =
@@ -130,7 +132,7 @@ final class StreamPieces {
   // ---------------------------------------------------------------- replies
 
   /** Empty if the stream or the group has gone meanwhile. */
-  private List<RespReply> ask(String... arguments) throws Command.Failed {
+  private List<RespReply> ask(String... arguments) throws ConsoleCommand.Failed {
     RespReply reply = server.callOne(arguments);
     if (!(reply instanceof RespReply.Failure failure)) {
       return items(reply);
@@ -138,7 +140,7 @@ final class StreamPieces {
     if (failure.is(ErrorCode.NOGROUP) || failure.is(ErrorCode.NO_SUCH_KEY)) {
       return List.of();
     }
-    throw new Command.Failed(arguments[0] + ": " + failure.message(), failure.code());
+    throw new ConsoleCommand.Failed(arguments[0] + ": " + failure.message(), failure.code());
   }
 
   private static RespReply field(List<RespReply> pairs, String name) {
@@ -150,9 +152,10 @@ final class StreamPieces {
     return new RespReply.Nil();
   }
 
-  private static EntryId id(RespReply reply) throws Command.Failed {
+  private static EntryId id(RespReply reply) throws ConsoleCommand.Failed {
     return EntryId.tryParse(bytes(reply))
-        .orElseThrow(() -> new Command.Failed("unexpected id of an entry: " + reply.display()));
+        .orElseThrow(
+            () -> new ConsoleCommand.Failed("unexpected id of an entry: " + reply.display()));
   }
 
   private static Bytes bytes(RespReply reply) {
@@ -160,7 +163,7 @@ final class StreamPieces {
   }
 
   private interface PageReader<T> {
-    List<T> read(EntryId from) throws Command.Failed;
+    List<T> read(EntryId from) throws ConsoleCommand.Failed;
   }
 
   /** Reads the next page when the last one is used up. */
@@ -176,7 +179,7 @@ final class StreamPieces {
     }
 
     @Override
-    public Optional<T> next() throws Command.Failed {
+    public Optional<T> next() throws ConsoleCommand.Failed {
       if (page.isEmpty() && from.isPresent()) {
         page.addAll(reader.read(from.get()));
       }

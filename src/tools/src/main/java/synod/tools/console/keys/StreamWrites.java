@@ -17,7 +17,7 @@ import synod.commands.stream.ConsumerGroup.Position;
 import synod.commands.stream.EntryId;
 import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamValue.Past;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Turns a stream into the commands that build it in Synod or in Redis 7: first the groups, then the
@@ -41,7 +41,7 @@ public final class StreamWrites {
 
   /** Gives items in the order of their ids. */
   public interface Cursor<T> {
-    Optional<T> next() throws Command.Failed;
+    Optional<T> next() throws ConsoleCommand.Failed;
 
     static <T> Cursor<T> of(List<T> items) {
       Iterator<T> rest = items.iterator();
@@ -61,7 +61,7 @@ public final class StreamWrites {
     this.commands = commands;
   }
 
-  public void writeAll(DumpedStream stream) throws Command.Failed {
+  public void writeAll(DumpedStream stream) throws ConsoleCommand.Failed {
     for (DumpedStream.Group group : stream.groups()) {
       List<String> consumers = group.consumers().stream().map(each -> raw(each.name())).toList();
       addGroup(raw(group.name()), group.position(), consumers, Cursor.of(group.pending()));
@@ -72,7 +72,7 @@ public final class StreamWrites {
   /** The times of {@code pending} are ms since 1970. */
   public void addGroup(
       String name, Position position, List<String> consumers, Cursor<Pending> pending)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     write("XGROUP", "CREATE", key, name, 0, "MKSTREAM");
     for (String consumer : consumers) {
       write("XGROUP", "CREATECONSUMER", key, name, consumer);
@@ -82,7 +82,7 @@ public final class StreamWrites {
   }
 
   /** No entry may come after the last id. Pending entries after it are left out. */
-  public void finish(Cursor<StreamEntry> entries, Past past) throws Command.Failed {
+  public void finish(Cursor<StreamEntry> entries, Past past) throws ConsoleCommand.Failed {
     for (Optional<StreamEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
       while (!claims.isEmpty() && next.get().id().isAfter(claims.element().id())) {
         addDeleted(claims.element().id());
@@ -103,14 +103,14 @@ public final class StreamWrites {
   }
 
   /** This comes last, so that no group has read more entries than were added. */
-  private void moveGroups() throws Command.Failed {
+  private void moveGroups() throws ConsoleCommand.Failed {
     for (Map.Entry<String, Position> group : groups.entrySet()) {
       Position to = group.getValue();
       write("XGROUP", "SETID", key, group.getKey(), to.delivered(), "ENTRIESREAD", to.read());
     }
   }
 
-  private void add(StreamEntry entry) throws Command.Failed {
+  private void add(StreamEntry entry) throws ConsoleCommand.Failed {
     List<String> arguments = new ArrayList<>(List.of("XADD", key, entry.id().toString()));
     entry.fields().forEach(argument -> arguments.add(raw(argument)));
     commands.accept(arguments);
@@ -121,7 +121,7 @@ public final class StreamWrites {
     }
   }
 
-  private void claim(String group, Pending pending) throws Command.Failed {
+  private void claim(String group, Pending pending) throws ConsoleCommand.Failed {
     if (pending.isReleased()) {
       write(
           RELEASE,
@@ -167,7 +167,7 @@ public final class StreamWrites {
   }
 
   /** After {@code XDEL}, no command sets the last deleted id back to 0-0. */
-  private void addDeleted(EntryId id) throws Command.Failed {
+  private void addDeleted(EntryId id) throws ConsoleCommand.Failed {
     add(new StreamEntry(id, List.of(Bytes.EMPTY, Bytes.EMPTY)));
     if (length == 0) {
       write("XTRIM", key, "MAXLEN", 0);
@@ -176,11 +176,11 @@ public final class StreamWrites {
     }
   }
 
-  private void queueNext(String group, Cursor<Pending> rest) throws Command.Failed {
+  private void queueNext(String group, Cursor<Pending> rest) throws ConsoleCommand.Failed {
     rest.next().ifPresent(pending -> claims.add(new Claim(group, pending, rest)));
   }
 
-  private void write(Object... arguments) throws Command.Failed {
+  private void write(Object... arguments) throws ConsoleCommand.Failed {
     commands.accept(List.of(arguments).stream().map(String::valueOf).toList());
   }
 }

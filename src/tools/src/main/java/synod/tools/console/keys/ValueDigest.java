@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -30,7 +30,7 @@ final class ValueDigest {
 
   /** {@code pieces}: also gets the commands that would write the value. */
   static String of(KeyReader reader, KeyReader.Entry key, KeyReader.Sink<List<String>> pieces)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     ValueDigest digest = new ValueDigest();
     reader.readInPieces(
         key,

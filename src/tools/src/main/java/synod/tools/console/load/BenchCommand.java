@@ -11,14 +11,14 @@ import java.util.Optional;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespConnection;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 import synod.tools.load.CoreTimes;
 import synod.tools.load.Interval;
-import synod.tools.load.Plan;
+import synod.tools.load.LoadPlan;
+import synod.tools.load.LoadRun;
 import synod.tools.load.Result;
-import synod.tools.load.Run;
 import synod.tools.load.SyncedWrites;
 
 /**
@@ -50,8 +50,8 @@ public final class BenchCommand {
     this.directory = directory;
   }
 
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "bench",
         List.of("[SECONDS]"),
         "what this machine allows, and what limits the store",
@@ -89,11 +89,11 @@ public final class BenchCommand {
      *
      * @param medianMs of the requests
      */
-    String limit(Plan.Kind kind, Use use, double medianMs) {
+    String limit(LoadPlan.Kind kind, Use use, double medianMs) {
       if (use.isDisturbed()) {
         return "host";
       }
-      double disk = kind == Plan.Kind.GET ? 0 : syncMs;
+      double disk = kind == LoadPlan.Kind.GET ? 0 : syncMs;
       double network = 3 * tripMs;
       double rest = medianMs - disk - network;
       if (use.busy() >= BUSY || rest > Math.max(disk, network)) {
@@ -105,18 +105,18 @@ public final class BenchCommand {
 
   // ---------------------------------------------------------------- the run
 
-  private void run(int seconds) throws Command.Failed {
+  private void run(int seconds) throws ConsoleCommand.Failed {
     client.firstReachable();
     long here = client.replicas().stream().filter(Address::isOnThisMachine).count();
     if (here == 0 && !client.isRemote()) {
-      throw new Command.Failed("no replica runs on this machine: call bench where one does");
+      throw new ConsoleCommand.Failed("no replica runs on this machine: call bench where one does");
     }
-    Plan warmUp = new Plan(Plan.Kind.MIX, MANY, 2 * seconds, VALUE_BYTES);
+    LoadPlan warmUp = new LoadPlan(LoadPlan.Kind.MIX, MANY, 2 * seconds, VALUE_BYTES);
     LoadCommand.Keys keys = new LoadCommand.Keys(client, warmUp);
     Machine machine = measureMachine();
     screen.print(
         "puts the keys "
-            + Plan.KEY_PREFIX
+            + LoadPlan.KEY_PREFIX
             + "*; if it is interrupted, the next bench or load removes them");
     try {
       keys.put();
@@ -128,14 +128,15 @@ public final class BenchCommand {
       keys.remove();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Command.Failed("interrupted; the keys " + Plan.KEY_PREFIX + "* remain");
-    } catch (Command.Failed e) {
-      throw new Command.Failed(e.getMessage() + "; the keys " + Plan.KEY_PREFIX + "* may remain");
+      throw new ConsoleCommand.Failed("interrupted; the keys " + LoadPlan.KEY_PREFIX + "* remain");
+    } catch (ConsoleCommand.Failed e) {
+      throw new ConsoleCommand.Failed(
+          e.getMessage() + "; the keys " + LoadPlan.KEY_PREFIX + "* may remain");
     }
   }
 
   /** For a minute or two a fresh store becomes faster, while its JVMs compile it. */
-  private void warmUp(Plan plan) throws InterruptedException {
+  private void warmUp(LoadPlan plan) throws InterruptedException {
     double before = 0;
     double now = 1;
     for (int load = 0; load < MOST_LOADS && now > FASTER * before; load++) {
@@ -145,7 +146,7 @@ public final class BenchCommand {
     }
   }
 
-  private Machine measureMachine() throws Command.Failed {
+  private Machine measureMachine() throws ConsoleCommand.Failed {
     Machine machine;
     try {
       machine =
@@ -154,9 +155,9 @@ public final class BenchCommand {
               roundTripMs(),
               Runtime.getRuntime().availableProcessors());
     } catch (IOException e) {
-      throw new Command.Failed("cannot measure this machine: " + e.getMessage());
+      throw new ConsoleCommand.Failed("cannot measure this machine: " + e.getMessage());
     }
-    Table table = new Table("this machine", "ms", "ops/s", "what");
+    TextTable table = new TextTable("this machine", "ms", "ops/s", "what");
     table.add(row("disk", machine.syncMs(), "a synced write in " + directory));
     table.add(row("network", machine.tripMs(), "a PING to a replica, one after the other"));
     table.add(List.of("processor", "", "", machine.cores() + " cores"));
@@ -173,7 +174,7 @@ public final class BenchCommand {
   }
 
   /** The median of the replica that answers first: others may be paused or far away. */
-  private double roundTripMs() throws Command.Failed, IOException {
+  private double roundTripMs() throws ConsoleCommand.Failed, IOException {
     try (RespConnection connection = new RespConnection(client.firstReachable(), PING_TIMEOUT_MS)) {
       long[] times = new long[ROUND_TRIPS];
       for (int i = 0; i < 2 * ROUND_TRIPS; i++) {
@@ -187,16 +188,17 @@ public final class BenchCommand {
   }
 
   private void measureStore(Machine machine, int seconds)
-      throws Command.Failed, InterruptedException {
-    List<Plan> plans =
+      throws ConsoleCommand.Failed, InterruptedException {
+    List<LoadPlan> plans =
         List.of(
-            new Plan(Plan.Kind.PUT, 1, seconds, VALUE_BYTES),
-            new Plan(Plan.Kind.PUT, MANY, seconds, VALUE_BYTES),
-            new Plan(Plan.Kind.GET, MANY, seconds, VALUE_BYTES));
-    Table table =
-        new Table("the store", "ops/s", "p50 ms", "p99 ms", "busy %", "stolen %", "held back by");
+            new LoadPlan(LoadPlan.Kind.PUT, 1, seconds, VALUE_BYTES),
+            new LoadPlan(LoadPlan.Kind.PUT, MANY, seconds, VALUE_BYTES),
+            new LoadPlan(LoadPlan.Kind.GET, MANY, seconds, VALUE_BYTES));
+    TextTable table =
+        new TextTable(
+            "the store", "ops/s", "p50 ms", "p99 ms", "busy %", "stolen %", "held back by");
     boolean isDisturbed = false;
-    for (Plan plan : plans) {
+    for (LoadPlan plan : plans) {
       OperatingSystemMXBean system =
           ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
       system.getCpuLoad(); // the next call tells the load since this one
@@ -205,7 +207,7 @@ public final class BenchCommand {
       Use use = new Use(Math.max(0, system.getCpuLoad()), Math.round(100 * stolenSince(before)));
       isDisturbed |= use.isDisturbed();
       if (total.isOutage()) {
-        throw new Command.Failed("no request succeeded; 'status' shows the replicas");
+        throw new ConsoleCommand.Failed("no request succeeded; 'status' shows the replicas");
       }
       table.add(
           List.of(
@@ -228,8 +230,9 @@ public final class BenchCommand {
     return before.flatMap(then -> CoreTimes.now().map(now -> now.stolenSince(then))).orElse(0.0);
   }
 
-  private Result measure(Plan plan) throws InterruptedException {
-    Run run = Run.start(plan, Address.sockets(client.replicas()), client.access(), progress -> {});
+  private Result measure(LoadPlan plan) throws InterruptedException {
+    LoadRun run =
+        LoadRun.start(plan, Address.sockets(client.replicas()), client.access(), progress -> {});
     run.done().await();
     return run.stop();
   }

@@ -18,13 +18,13 @@ import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.load.Chart;
-import synod.tools.load.Plan;
+import synod.tools.load.LoadPlan;
+import synod.tools.load.LoadRun;
 import synod.tools.load.Result;
-import synod.tools.load.Run;
 
 /**
  * {@code load}: runs the load generator, prints the result, and draws a chart. Removes its keys at
@@ -32,7 +32,7 @@ import synod.tools.load.Run;
  */
 public final class LoadCommand {
   public static final List<String> KINDS =
-      Stream.of(Plan.Kind.values()).map(Plan.Kind::toString).toList();
+      Stream.of(LoadPlan.Kind.values()).map(LoadPlan.Kind::toString).toList();
 
   private static final List<String> PARAMETERS =
       List.of("put|get|mix", "[CLIENTS]", "[SECONDS]", "[SIZE]");
@@ -47,28 +47,29 @@ public final class LoadCommand {
   private final ClusterClient client;
   private final Screen screen;
   private final Path directory;
-  private final Command.Waiter waiter;
+  private final ConsoleCommand.Waiter waiter;
 
   /** {@code directory}: where the charts are written. */
-  public LoadCommand(ClusterClient client, Screen screen, Path directory, Command.Waiter waiter) {
+  public LoadCommand(
+      ClusterClient client, Screen screen, Path directory, ConsoleCommand.Waiter waiter) {
     this.client = client;
     this.screen = screen;
     this.directory = directory;
     this.waiter = waiter;
   }
 
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "load", PARAMETERS, "run many clients and draw a chart; Enter ends", this::load);
   }
 
   // ---------------------------------------------------------------- arguments
 
   /** Parses the arguments, and fills in defaults. */
-  static Plan parsePlan(List<String> arguments) throws Command.Failed {
-    return new Plan(
+  static LoadPlan parsePlan(List<String> arguments) throws ConsoleCommand.Failed {
+    return new LoadPlan(
         parseKind(arguments.get(0)),
-        parseNumber("clients", argument(arguments, 1), Plan.MAX_CLIENTS),
+        parseNumber("clients", argument(arguments, 1), LoadPlan.MAX_CLIENTS),
         parseSeconds(argument(arguments, 2)),
         parseSize(argument(arguments, 3)));
   }
@@ -77,25 +78,26 @@ public final class LoadCommand {
     return at < arguments.size() ? arguments.get(at) : DEFAULTS.get(at);
   }
 
-  private static Plan.Kind parseKind(String argument) throws Command.Failed {
+  private static LoadPlan.Kind parseKind(String argument) throws ConsoleCommand.Failed {
     if (!KINDS.contains(argument.toLowerCase(Locale.ROOT))) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           String.format(
               Locale.ROOT,
               "a load is put, get or mix, not '%s'; such as: load put 64 10 1KiB",
               RawText.decode(argument)));
     }
-    return Plan.Kind.valueOf(argument.toUpperCase(Locale.ROOT));
+    return LoadPlan.Kind.valueOf(argument.toUpperCase(Locale.ROOT));
   }
 
-  static int parseSeconds(String argument) throws Command.Failed {
-    return parseNumber("seconds", argument, Plan.MAX_SECONDS);
+  static int parseSeconds(String argument) throws ConsoleCommand.Failed {
+    return parseNumber("seconds", argument, LoadPlan.MAX_SECONDS);
   }
 
-  private static int parseNumber(String name, String argument, int max) throws Command.Failed {
+  private static int parseNumber(String name, String argument, int max)
+      throws ConsoleCommand.Failed {
     int number = argument.matches("[0-9]{1,9}") ? Integer.parseInt(argument) : 0;
     if (number < 1 || number > max) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           String.format(
               Locale.ROOT,
               "%s: a whole number from 1 to %d is allowed, not '%s'",
@@ -106,15 +108,15 @@ public final class LoadCommand {
     return number;
   }
 
-  private static int parseSize(String argument) throws Command.Failed {
+  private static int parseSize(String argument) throws ConsoleCommand.Failed {
     Matcher size = SIZE.matcher(argument);
     long bytes = size.matches() ? Long.parseLong(size.group(1)) * unit(size.group(2)) : 0;
-    if (bytes < 1 || bytes > Plan.MAX_VALUE_BYTES) {
-      throw new Command.Failed(
+    if (bytes < 1 || bytes > LoadPlan.MAX_VALUE_BYTES) {
+      throw new ConsoleCommand.Failed(
           String.format(
               Locale.ROOT,
               "size: from 1 to %d bytes are allowed, such as 100, 4KiB or 1MiB, not '%s'",
-              Plan.MAX_VALUE_BYTES,
+              LoadPlan.MAX_VALUE_BYTES,
               RawText.decode(argument)));
     }
     return (int) bytes;
@@ -130,12 +132,12 @@ public final class LoadCommand {
 
   // ---------------------------------------------------------------- the run
 
-  private void load(List<String> arguments) throws Command.Failed {
-    Plan plan = parsePlan(arguments);
+  private void load(List<String> arguments) throws ConsoleCommand.Failed {
+    LoadPlan plan = parsePlan(arguments);
     Keys keys = new Keys(client, plan);
     client.firstReachable();
     if (plan.kind().reads()) {
-      screen.print("puts the " + plan.keys() + " keys " + Plan.KEY_PREFIX + "* that are read");
+      screen.print("puts the " + plan.keys() + " keys " + LoadPlan.KEY_PREFIX + "* that are read");
       keys.put();
     }
     screen.print(plan + " on " + plan.keys() + " keys");
@@ -144,28 +146,28 @@ public final class LoadCommand {
     List<Chart.Mark> marks;
     try (LoadEvents events = new LoadEvents(client.replicas(), leader())) {
       events.awaitConnections();
-      Run run = Run.start(plan, targets(), client.access(), output);
+      LoadRun run = LoadRun.start(plan, targets(), client.access(), output);
       waiter.await(run.done());
       result = run.stop();
       marks = events.marks();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Command.Failed("interrupted; the keys " + Plan.KEY_PREFIX + "* remain");
+      throw new ConsoleCommand.Failed("interrupted; the keys " + LoadPlan.KEY_PREFIX + "* remain");
     }
     output.clearProgress();
     output.printResult(result, marks);
     screen.print("picture: " + writeChart(result, marks));
     if (result.total().isOutage()) {
-      throw new Command.Failed("no request succeeded; 'status' shows the replicas");
+      throw new ConsoleCommand.Failed("no request succeeded; 'status' shows the replicas");
     }
     try {
       keys.remove();
-    } catch (Command.Failed e) {
-      throw new Command.Failed(
+    } catch (ConsoleCommand.Failed e) {
+      throw new ConsoleCommand.Failed(
           String.format(
               Locale.ROOT,
               "the keys %s* remain, the next load removes them: %s",
-              Plan.KEY_PREFIX,
+              LoadPlan.KEY_PREFIX,
               e.getMessage()));
     }
   }
@@ -179,12 +181,12 @@ public final class LoadCommand {
     try {
       RespReply reply = client.callRepeatable("SYNOD", "LEADER");
       return reply instanceof RespReply.Whole id ? (int) id.number() : 0;
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       return 0;
     }
   }
 
-  private Path writeChart(Result result, List<Chart.Mark> marks) throws Command.Failed {
+  private Path writeChart(Result result, List<Chart.Mark> marks) throws ConsoleCommand.Failed {
     String name =
         "load-" + result.plan().kind() + "-" + FILE_TIME.format(result.startedAt()) + ".svg";
     Path file = directory.resolve(name).toAbsolutePath();
@@ -192,7 +194,7 @@ public final class LoadCommand {
       Files.createDirectories(directory);
       return Files.writeString(file, Chart.svg(result, marks));
     } catch (IOException e) {
-      throw new Command.Failed(file + " cannot be written: " + e.getMessage());
+      throw new ConsoleCommand.Failed(file + " cannot be written: " + e.getMessage());
     }
   }
 
@@ -203,14 +205,14 @@ public final class LoadCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final ClusterClient client;
-    private final Plan plan;
+    private final LoadPlan plan;
 
-    public Keys(ClusterClient client, Plan plan) {
+    public Keys(ClusterClient client, LoadPlan plan) {
       this.client = client;
       this.plan = plan;
     }
 
-    void put() throws Command.Failed {
+    void put() throws ConsoleCommand.Failed {
       String value = "x".repeat(plan.valueBytes());
       int step = Math.max(1, Math.min(MAX_PER_REQUEST, MAX_REQUEST_BYTES / plan.valueBytes()));
       try (StoreWriter store = new StoreWriter(client, PATIENCE)) {
@@ -225,16 +227,16 @@ public final class LoadCommand {
     }
 
     /** Removes all possible keys, also those of an earlier load that was killed. */
-    public void remove() throws Command.Failed {
+    public void remove() throws ConsoleCommand.Failed {
       try (StoreWriter store = new StoreWriter(client, PATIENCE)) {
-        for (int from = 0; from < Plan.MAX_KEYS; from += MAX_PER_REQUEST) {
-          store.delete(names(from, Math.min(Plan.MAX_KEYS, from + MAX_PER_REQUEST)));
+        for (int from = 0; from < LoadPlan.MAX_KEYS; from += MAX_PER_REQUEST) {
+          store.delete(names(from, Math.min(LoadPlan.MAX_KEYS, from + MAX_PER_REQUEST)));
         }
       }
     }
 
     private static List<String> names(int from, int to) {
-      return IntStream.range(from, to).mapToObj(Plan::keyName).toList();
+      return IntStream.range(from, to).mapToObj(LoadPlan::keyName).toList();
     }
   }
 }

@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 import synod.tools.load.Chart;
 import synod.tools.load.Interval;
-import synod.tools.load.Plan;
+import synod.tools.load.LoadPlan;
 import synod.tools.load.Result;
 
 /**
@@ -23,10 +23,10 @@ final class LoadOutput implements Consumer<Result.Progress> {
   private static final double MS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final Screen screen;
-  private final Plan plan;
+  private final LoadPlan plan;
   private double nextLineSeconds;
 
-  LoadOutput(Screen screen, Plan plan) {
+  LoadOutput(Screen screen, LoadPlan plan) {
     this.screen = screen;
     this.plan = plan;
   }
@@ -90,9 +90,10 @@ final class LoadOutput implements Consumer<Result.Progress> {
     }
   }
 
-  private static Table table(Interval total) {
-    Table table =
-        new Table("done", "ops/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "refused", "unknown");
+  private static TextTable table(Interval total) {
+    TextTable table =
+        new TextTable(
+            "done", "ops/s", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "refused", "unknown");
     table.add(
         List.of(
             String.valueOf(total.counts().done()),

@@ -8,7 +8,7 @@ import java.util.List;
 import synod.client.Access;
 import synod.client.Endpoint;
 import synod.config.HostAddress;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** The address of a replica's client port, and what a client needs there. */
 public record Address(int id, String host, int port, Access access) {
@@ -22,11 +22,11 @@ public record Address(int id, String host, int port, Access access) {
   }
 
   /** Reads an address or a URL that the user has typed. */
-  public static Endpoint endpoint(String text) throws Command.Failed {
+  public static Endpoint endpoint(String text) throws ConsoleCommand.Failed {
     try {
       return Endpoint.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new Command.Failed(String.valueOf(e.getMessage()));
+      throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()));
     }
   }
 

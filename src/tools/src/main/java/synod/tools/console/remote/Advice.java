@@ -5,7 +5,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import synod.client.Access;
 import synod.client.ErrorCode;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** Adds the cause to errors of a replica that have the wording of Redis, and so name none. */
 public final class Advice {
@@ -43,9 +43,9 @@ public final class Advice {
   }
 
   /** The failure of a {@code SELECT} at a replica. */
-  public static Command.Failed onSelect(Command.Failed failure) {
+  public static ConsoleCommand.Failed onSelect(ConsoleCommand.Failed failure) {
     return failure.code().equals(Optional.of(ErrorCode.ERR))
-        ? new Command.Failed(
+        ? new ConsoleCommand.Failed(
             failure.getMessage() + " (clients.databases; only 0 until an upgrade is finished)",
             ErrorCode.ERR)
         : failure;

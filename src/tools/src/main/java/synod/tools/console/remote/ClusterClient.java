@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import synod.base.UserText;
 import synod.client.Access;
 import synod.client.ErrorCode;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Sends commands to the cluster, through any replica or through the one that {@code use} selected.
@@ -123,7 +123,7 @@ public final class ClusterClient {
   }
 
   /** The answer to {@code SYNOD MEMBERS} of the selected replica, or of the best informed one. */
-  public ReplicaFields members() throws Command.Failed {
+  public ReplicaFields members() throws ConsoleCommand.Failed {
     replicas();
     Optional<ReplicaFields> newest = survey.flatMap(MemberSurvey::newest);
     return selected.isEmpty() && newest.isPresent()
@@ -159,12 +159,13 @@ public final class ClusterClient {
     return replicas.get(0).access();
   }
 
-  public Address find(String id) throws Command.Failed {
+  public Address find(String id) throws ConsoleCommand.Failed {
     return replicas().stream()
         .filter(replica -> String.valueOf(replica.id()).equals(id))
         .findFirst()
         .orElseThrow(
-            () -> new Command.Failed("there is no replica '" + id + "'; there are " + ids()));
+            () ->
+                new ConsoleCommand.Failed("there is no replica '" + id + "'; there are " + ids()));
   }
 
   private String ids() {
@@ -194,11 +195,11 @@ public final class ClusterClient {
   }
 
   /** Later commands use this database, through whichever replica. */
-  public void selectDatabase(int next) throws Command.Failed {
+  public void selectDatabase(int next) throws ConsoleCommand.Failed {
     try {
       callRepeatable("SELECT", String.valueOf(next));
       database = next;
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       throw Advice.onSelect(e);
     } finally {
       connections.values().forEach(RespConnection::close);
@@ -209,16 +210,16 @@ public final class ClusterClient {
   // ---------------------------------------------------------------- through any replica
 
   /** Sends a command that may be applied twice: a read, or one with a session and a number. */
-  public RespReply callRepeatable(String... arguments) throws Command.Failed {
+  public RespReply callRepeatable(String... arguments) throws ConsoleCommand.Failed {
     return call(List.of(arguments), true);
   }
 
   /** Sends a command at most once. Fails if the outcome is unknown. */
-  public RespReply callOnce(String... arguments) throws Command.Failed {
+  public RespReply callOnce(String... arguments) throws ConsoleCommand.Failed {
     return call(List.of(arguments), false);
   }
 
-  private RespReply call(List<String> arguments, boolean repeatable) throws Command.Failed {
+  private RespReply call(List<String> arguments, boolean repeatable) throws ConsoleCommand.Failed {
     RespReply reply = callFirstReachable(arguments, repeatable);
     if (selected.isEmpty() && reply.is(ErrorCode.BUSY) && hasAskedAnOutsider()) {
       reply = callFirstReachable(arguments, repeatable);
@@ -236,7 +237,7 @@ public final class ClusterClient {
   }
 
   private RespReply callFirstReachable(List<String> arguments, boolean repeatable)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     List<String> errors = new ArrayList<>();
     for (Address replica : candidates()) {
       Optional<RespConnection> connection = connect(replica, errors);
@@ -246,7 +247,7 @@ public final class ClusterClient {
           return reply.get();
         }
         if (!repeatable) {
-          throw new Command.Failed(
+          throw new ConsoleCommand.Failed(
               errors.get(errors.size() - 1)
                   + ". The outcome is unknown: it may have been done; look with get");
         }
@@ -256,7 +257,7 @@ public final class ClusterClient {
   }
 
   /** The selected replica, or the first that can be reached. */
-  public Address firstReachable() throws Command.Failed {
+  public Address firstReachable() throws ConsoleCommand.Failed {
     List<String> errors = new ArrayList<>();
     for (Address replica : candidates()) {
       if (connect(replica, errors).isPresent()) {
@@ -282,7 +283,7 @@ public final class ClusterClient {
    * The true cause of a failure. A command whose questions were all refused concludes that the
    * replicas are down, or have no leader.
    */
-  public Command.Failed causeOf(Command.Failed failure) {
+  public ConsoleCommand.Failed causeOf(ConsoleCommand.Failed failure) {
     boolean stands = sawReplies;
     sawReplies = false;
     if (knowsMembers
@@ -291,23 +292,23 @@ public final class ClusterClient {
         && survey.filter(MemberSurvey::wasAdmitted).isEmpty()) {
       try {
         Poll.requireAdmission(replicas);
-      } catch (Command.Failed refusal) {
+      } catch (ConsoleCommand.Failed refusal) {
         return failure.isBesideData() ? refusal.besideData() : refusal;
       }
     }
     return failure;
   }
 
-  private Command.Failed unreachable(List<String> errors) {
+  private ConsoleCommand.Failed unreachable(List<String> errors) {
     try {
       Poll.requireAdmission(candidates());
-    } catch (Command.Failed refusal) {
+    } catch (ConsoleCommand.Failed refusal) {
       return refusal;
     }
     if (isRemote() && selected.isEmpty()) {
-      return new Command.Failed(String.join("; ", errors));
+      return new ConsoleCommand.Failed(String.join("; ", errors));
     }
-    return new Command.Failed(
+    return new ConsoleCommand.Failed(
         String.join("; ", errors)
             + (selected.isPresent()
                 ? ". 'use any' goes to another replica"
@@ -317,7 +318,8 @@ public final class ClusterClient {
   // ---------------------------------------------------------------- to one replica
 
   /** Like {@link Poll#ask} for all replicas, but fails if they refuse this console. */
-  public Map<Integer, RespReply> askAll(int timeoutMs, String... arguments) throws Command.Failed {
+  public Map<Integer, RespReply> askAll(int timeoutMs, String... arguments)
+      throws ConsoleCommand.Failed {
     Map<Integer, RespReply> replies = Poll.ask(replicas(), timeoutMs, arguments);
     if (replies.values().stream().allMatch(RespReply.Failure.class::isInstance)) {
       Poll.requireAdmission(replicas());
@@ -326,25 +328,26 @@ public final class ClusterClient {
   }
 
   /** Sends a command to one replica, whichever is selected. */
-  public RespReply callReplica(Address replica, String... arguments) throws Command.Failed {
+  public RespReply callReplica(Address replica, String... arguments) throws ConsoleCommand.Failed {
     List<String> errors = new ArrayList<>();
     Optional<RespReply> reply =
         connect(replica, errors)
             .flatMap(connection -> call(replica, connection, List.of(arguments), errors));
-    return checked(reply.orElseThrow(() -> new Command.Failed(String.join("; ", errors))));
+    return checked(reply.orElseThrow(() -> new ConsoleCommand.Failed(String.join("; ", errors))));
   }
 
   /**
    * Sends a command to one replica and waits as long as it takes. A ping with a timeout comes
    * first, because the system accepts connections for a paused process too.
    */
-  public RespReply callWithoutTimeout(Address replica, String... arguments) throws Command.Failed {
+  public RespReply callWithoutTimeout(Address replica, String... arguments)
+      throws ConsoleCommand.Failed {
     try (RespConnection connection = new RespConnection(replica, PATIENT_PING_TIMEOUT_MS)) {
       checked(connection.call(List.of("PING")));
       connection.disableTimeout();
       return checked(connection.call(List.of(arguments)));
     } catch (IOException e) {
-      throw new Command.Failed(replica + " gave no answer: " + reason(e));
+      throw new ConsoleCommand.Failed(replica + " gave no answer: " + reason(e));
     }
   }
 
@@ -433,9 +436,9 @@ public final class ClusterClient {
         : Advice.onRefusal(e).orElse(String.valueOf(e.getMessage()));
   }
 
-  private RespReply checked(RespReply reply) throws Command.Failed {
+  private RespReply checked(RespReply reply) throws ConsoleCommand.Failed {
     if (reply instanceof RespReply.Failure failure) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           unknownOutcome(failure).map(ClusterClient::describe).orElse(Advice.on(failure)),
           failure.code());
     }

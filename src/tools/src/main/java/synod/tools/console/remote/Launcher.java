@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /**
@@ -18,14 +18,14 @@ public record Launcher(Path script, Screen screen) {
   public static final Path NONE = Path.of("");
 
   /** Runs a command for one replica, and prints its output. */
-  public void run(String command, Address replica) throws Command.Failed {
+  public void run(String command, Address replica) throws ConsoleCommand.Failed {
     run(List.of(command, String.valueOf(replica.id())));
   }
 
   /** Runs a command, and prints its output. */
-  public void run(List<String> arguments) throws Command.Failed {
+  public void run(List<String> arguments) throws ConsoleCommand.Failed {
     if (script.equals(NONE)) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "'" + arguments.get(0) + "' acts on this machine, so it needs a console without a URL");
     }
     List<String> command = new ArrayList<>();
@@ -40,14 +40,14 @@ public record Launcher(Path script, Screen screen) {
       process.inputReader().lines().forEach(screen::print);
       int code = process.waitFor();
       if (code != 0) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             script.getFileName() + " " + arguments.get(0) + " ended with code " + code);
       }
     } catch (IOException e) {
-      throw new Command.Failed(script + " cannot be run: " + e.getMessage());
+      throw new ConsoleCommand.Failed(script + " cannot be run: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Command.Failed("interrupted");
+      throw new ConsoleCommand.Failed("interrupted");
     }
   }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import synod.client.ErrorCode;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.top.ReplicaStatus;
 
 /** Sends the same request to all replicas at once, each on a connection of its own. */
@@ -56,13 +56,13 @@ public final class Poll {
   }
 
   /** Fails with the reason if a replica refuses this console, and none lets it in. */
-  public static void requireAdmission(List<Address> replicas) throws Command.Failed {
+  public static void requireAdmission(List<Address> replicas) throws ConsoleCommand.Failed {
     Collection<ReplicaStatus> all = status(replicas, ADMISSION_MS).values();
     Optional<String> refusal =
         all.stream().map(ReplicaStatus::reason).filter(reason -> !reason.isEmpty()).findFirst();
     if (refusal.isPresent()
         && all.stream().noneMatch(status -> status.presence() == ReplicaStatus.Presence.UP)) {
-      throw new Command.Failed(refusal.get());
+      throw new ConsoleCommand.Failed(refusal.get());
     }
   }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import synod.base.UserText;
 import synod.client.ErrorCode;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /** A reply in RESP2. */
@@ -42,9 +42,9 @@ public sealed interface RespReply {
   }
 
   /** Fails with the message of an error, and returns any other reply. */
-  default RespReply orFail() throws Command.Failed {
+  default RespReply orFail() throws ConsoleCommand.Failed {
     if (this instanceof Failure failure) {
-      throw new Command.Failed(failure.message());
+      throw new ConsoleCommand.Failed(failure.message());
     }
     return this;
   }

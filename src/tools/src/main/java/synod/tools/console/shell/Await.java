@@ -64,9 +64,9 @@ public final class Await {
     }
   }
 
-  public static void failIfInterrupted(String message) throws Command.Failed {
+  public static void failIfInterrupted(String message) throws ConsoleCommand.Failed {
     if (Thread.currentThread().isInterrupted()) {
-      throw new Command.Failed(message);
+      throw new ConsoleCommand.Failed(message);
     }
   }
 }

@@ -74,7 +74,7 @@ final class Json {
       members.put(SAID, said);
     }
 
-    void addTable(Table table) {
+    void addTable(TextTable table) {
       tables++;
       members.put(tables == 1 ? ROWS : ROWS + tables, table.objects());
     }

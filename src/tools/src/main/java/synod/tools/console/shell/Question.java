@@ -9,10 +9,10 @@ public interface Question {
   /** Where nobody can answer. */
   Question NOBODY =
       question -> {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "this needs a yes: " + question + "? '" + YES + "' after it says so in a script");
       };
 
   /** Returns whether the user agrees. */
-  boolean ask(String question) throws Command.Failed;
+  boolean ask(String question) throws ConsoleCommand.Failed;
 }

@@ -73,9 +73,9 @@ public final class RawText {
    * quotes, {@code \n \r \t \0 \xHH} are bytes, and a backslash before any other character stands
    * for that character. A blank line and a comment, which begins with {@code #}, have none.
    *
-   * @throws Command.Failed if a quote is not closed or an escape is invalid
+   * @throws ConsoleCommand.Failed if a quote is not closed or an escape is invalid
    */
-  public static List<String> parseWords(String line) throws Command.Failed {
+  public static List<String> parseWords(String line) throws ConsoleCommand.Failed {
     return line.stripLeading().startsWith("#") ? List.of() : new Parser(line).arguments();
   }
 
@@ -88,7 +88,7 @@ public final class RawText {
       this.line = line.getBytes(UTF_8);
     }
 
-    private List<String> arguments() throws Command.Failed {
+    private List<String> arguments() throws ConsoleCommand.Failed {
       List<String> arguments = new ArrayList<>();
       while (true) {
         while (at < line.length && isBlank(line[at])) {
@@ -101,7 +101,7 @@ public final class RawText {
       }
     }
 
-    private String argument() throws Command.Failed {
+    private String argument() throws ConsoleCommand.Failed {
       ByteArrayOutputStream argument = new ByteArrayOutputStream();
       while (at < line.length && !isBlank(line[at])) {
         switch (line[at]) {
@@ -113,7 +113,7 @@ public final class RawText {
       return fromBytes(argument.toByteArray());
     }
 
-    private void quotation(ByteArrayOutputStream argument) throws Command.Failed {
+    private void quotation(ByteArrayOutputStream argument) throws ConsoleCommand.Failed {
       int opened = at;
       byte quote = line[at++];
       while (at < line.length && line[at] != quote) {
@@ -124,15 +124,16 @@ public final class RawText {
         }
       }
       if (at == line.length) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "the quote " + (char) quote + " at column " + (opened + 1) + " is not closed");
       }
       at++;
     }
 
-    private void escape(ByteArrayOutputStream argument) throws Command.Failed {
+    private void escape(ByteArrayOutputStream argument) throws ConsoleCommand.Failed {
       if (at + 1 == line.length) {
-        throw new Command.Failed("the line ends within an escape: write \\\\ for a backslash");
+        throw new ConsoleCommand.Failed(
+            "the line ends within an escape: write \\\\ for a backslash");
       }
       char kind = (char) line[at + 1];
       at += 2;
@@ -146,11 +147,11 @@ public final class RawText {
       }
     }
 
-    private int hexByte() throws Command.Failed {
+    private int hexByte() throws ConsoleCommand.Failed {
       int high = at < line.length ? Character.digit(line[at], 16) : -1;
       int low = at + 1 < line.length ? Character.digit(line[at + 1], 16) : -1;
       if (high < 0 || low < 0) {
-        throw new Command.Failed("after \\x come two hexadecimal digits, such as \\x0a");
+        throw new ConsoleCommand.Failed("after \\x come two hexadecimal digits, such as \\x0a");
       }
       at += 2;
       return high * 16 + low;
@@ -165,19 +166,20 @@ public final class RawText {
    * Resolves a file name against the directory in which the console was started. A URL is refused:
    * as a path it loses a slash, and an error would no longer find the password in it.
    */
-  public static Path absolutePath(String raw) throws Command.Failed {
+  public static Path absolutePath(String raw) throws ConsoleCommand.Failed {
     if (raw.equals(STANDARD_STREAM)) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "here '-' cannot stand for the standard input or output: give the command to"
               + " run-cluster.sh itself, or write './-' for a file of that name");
     }
     if (Endpoint.isUrl(raw)) {
-      throw new Command.Failed("this command needs the name of a file, not a URL");
+      throw new ConsoleCommand.Failed("this command needs the name of a file, not a URL");
     }
     try {
       return Path.of(decode(raw)).toAbsolutePath().normalize();
     } catch (InvalidPathException e) {
-      throw new Command.Failed("'" + decode(raw) + "' is not a valid path: " + e.getReason());
+      throw new ConsoleCommand.Failed(
+          "'" + decode(raw) + "' is not a valid path: " + e.getReason());
     }
   }
 }

@@ -167,7 +167,7 @@ public final class Screen {
     }
   }
 
-  public void print(Table table) {
+  public void print(TextTable table) {
     if (document.isPresent()) {
       document.get().addTable(table);
     } else {

@@ -18,7 +18,7 @@ import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.shell.Await;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 import synod.tools.top.Line;
 import synod.tools.top.ReplicaStatus;
@@ -44,15 +44,16 @@ public final class TopCommand {
     this.launcher = launcher;
   }
 
-  public Command command() {
-    return new Command("top", List.of("[once]"), "the live view; 'once' prints it", this::top);
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
+        "top", List.of("[once]"), "the live view; 'once' prints it", this::top);
   }
 
   public void useTerminal(Terminal one) {
     terminal = Optional.of(one);
   }
 
-  private void top(List<String> arguments) throws Command.Failed {
+  private void top(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.equals(List.of("once")) || arguments.equals(List.of("--once"))) {
       printOnce();
     } else if (arguments.isEmpty()) {
@@ -61,16 +62,16 @@ public final class TopCommand {
               .filter(TopScreen::canShow)
               .orElseThrow(
                   () ->
-                      new Command.Failed(
+                      new ConsoleCommand.Failed(
                           "the live view needs a terminal (TERM is dumb, or this is a script);"
                               + " 'top once' prints one frame"));
       show(usable);
     } else {
-      throw new Command.Failed("usage: top, or top once");
+      throw new ConsoleCommand.Failed("usage: top, or top once");
     }
   }
 
-  private void show(Terminal on) throws Command.Failed {
+  private void show(Terminal on) throws ConsoleCommand.Failed {
     View view = newView(TopScreen.symbols(on));
     try (Poller poller = new Poller(client, view, true);
         TopKeys keys = new TopKeys(poller::replicas, view, launcher.script());
@@ -78,19 +79,20 @@ public final class TopCommand {
       poller.start();
       top.run(view, keys);
     } catch (IOException e) {
-      throw new Command.Failed("the terminal is closed: " + e.getMessage());
+      throw new ConsoleCommand.Failed("the terminal is closed: " + e.getMessage());
     }
   }
 
   /** The view would show an outage where only the console lacks a route. */
-  private View newView(Line.Symbols symbols) throws Command.Failed {
+  private View newView(Line.Symbols symbols) throws ConsoleCommand.Failed {
     if (!client.replicas().stream().allMatch(Address::hasRoute)) {
-      throw new Command.Failed("the live view needs a route to every replica; 'status' needs one");
+      throw new ConsoleCommand.Failed(
+          "the live view needs a route to every replica; 'status' needs one");
     }
     return new View(client.replicas().stream().map(Address::id).toList(), symbols);
   }
 
-  private void printOnce() throws Command.Failed {
+  private void printOnce() throws ConsoleCommand.Failed {
     View view = newView(Line.Symbols.UNICODE);
     try (Poller poller = new Poller(client, view, false)) {
       poller.start();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
-import synod.tools.console.cluster.ClusterCommands;
+import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.load.LoadCommand;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -18,10 +18,10 @@ import synod.tools.console.remote.Daemon;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.load.Plan;
-import synod.tools.load.Run;
+import synod.tools.load.LoadPlan;
+import synod.tools.load.LoadRun;
 import synod.tools.top.View;
 
 /**
@@ -46,7 +46,7 @@ final class TopKeys implements AutoCloseable {
   private int pendingKey;
 
   private interface Action {
-    String run() throws Command.Failed;
+    String run() throws ConsoleCommand.Failed;
   }
 
   TopKeys(Supplier<List<Address>> replicas, View view, Path script) {
@@ -133,7 +133,7 @@ final class TopKeys implements AutoCloseable {
         () -> {
           try {
             view.showMessage(action.run());
-          } catch (Command.Failed e) {
+          } catch (ConsoleCommand.Failed e) {
             view.showMessage("error: " + e.getMessage());
           }
         });
@@ -141,7 +141,7 @@ final class TopKeys implements AutoCloseable {
 
   private void crash(int key) {
     int replica = view.selected();
-    ClusterCommands.ROLES.stream()
+    ReplicaCommands.ROLES.stream()
         .filter(role -> role.charAt(0) == key)
         .findFirst()
         .ifPresentOrElse(
@@ -213,11 +213,11 @@ final class TopKeys implements AutoCloseable {
         });
   }
 
-  private void call(int replica, String... command) throws Command.Failed {
+  private void call(int replica, String... command) throws ConsoleCommand.Failed {
     List<Address> one = replicas.get().stream().filter(address -> address.id() == replica).toList();
     RespReply reply = Poll.ask(one, TIMEOUT_MS, command).get(replica);
     if (reply == null) {
-      throw new Command.Failed("replica " + replica + " does not answer");
+      throw new ConsoleCommand.Failed("replica " + replica + " does not answer");
     }
     reply.orFail();
   }
@@ -235,26 +235,29 @@ final class TopKeys implements AutoCloseable {
 
   /** A small load that a key turns on and off. State: the run, if it is on. Not thread-safe. */
   private static final class Load {
-    private static final Plan PLAN = new Plan(Plan.Kind.PUT, 4, Plan.MAX_SECONDS, 100);
+    private static final LoadPlan PLAN =
+        new LoadPlan(LoadPlan.Kind.PUT, 4, LoadPlan.MAX_SECONDS, 100);
 
     private final Supplier<List<Address>> replicas;
-    private Optional<Run> run = Optional.empty();
+    private Optional<LoadRun> run = Optional.empty();
 
     private Load(Supplier<List<Address>> replicas) {
       this.replicas = replicas;
     }
 
-    private String toggle() throws Command.Failed {
+    private String toggle() throws ConsoleCommand.Failed {
       if (run.isPresent()) {
         stop();
         return "load off, its keys are removed";
       }
       List<InetSocketAddress> addresses = Address.sockets(replicas.get());
-      run = Optional.of(Run.start(PLAN, addresses, replicas.get().get(0).access(), progress -> {}));
+      run =
+          Optional.of(
+              LoadRun.start(PLAN, addresses, replicas.get().get(0).access(), progress -> {}));
       return "load on: " + PLAN.clients() + " clients put";
     }
 
-    private void stop() throws Command.Failed {
+    private void stop() throws ConsoleCommand.Failed {
       if (run.isPresent()) {
         try {
           run.get().stop();

@@ -15,7 +15,7 @@ import synod.diagnostics.Entry;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Daemon;
 import synod.tools.console.remote.Poll;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.diagram.Diagram;
@@ -30,24 +30,24 @@ import synod.tools.diagram.TraceFilter;
 public final class TraceCommand {
   private final ClusterClient client;
   private final Screen screen;
-  private final Command.Waiter waiter;
+  private final ConsoleCommand.Waiter waiter;
   private Optional<TraceRecording> started = Optional.empty();
 
-  public TraceCommand(ClusterClient client, Screen screen, Command.Waiter waiter) {
+  public TraceCommand(ClusterClient client, Screen screen, ConsoleCommand.Waiter waiter) {
     this.client = client;
     this.screen = screen;
     this.waiter = waiter;
   }
 
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "trace",
         List.of("TIME|start|stop", "[FILE]", "[slot|election]", "[SLOT]"),
         "messages between replicas; FILE is .svg, .txt or .log",
         this::trace);
   }
 
-  private void trace(List<String> arguments) throws Command.Failed {
+  private void trace(List<String> arguments) throws ConsoleCommand.Failed {
     Arguments parsed = Arguments.parse(arguments);
     switch (parsed.action()) {
       case START -> start();
@@ -56,9 +56,9 @@ public final class TraceCommand {
     }
   }
 
-  private void start() throws Command.Failed {
+  private void start() throws ConsoleCommand.Failed {
     if (started.isPresent()) {
-      throw new Command.Failed("a trace is running already; 'trace stop FILE.svg' ends it");
+      throw new ConsoleCommand.Failed("a trace is running already; 'trace stop FILE.svg' ends it");
     }
     started = Optional.of(startRecording());
     screen.print(
@@ -67,17 +67,18 @@ public final class TraceCommand {
             + " messages and events");
   }
 
-  private void stop(Arguments parsed) throws Command.Failed {
+  private void stop(Arguments parsed) throws ConsoleCommand.Failed {
     TraceRecording recording =
         started.orElseThrow(
             () ->
-                new Command.Failed("no trace is running; 'trace start' begins one, or 'trace 5s'"));
+                new ConsoleCommand.Failed(
+                    "no trace is running; 'trace start' begins one, or 'trace 5s'"));
     parsed.checkFile();
     started = Optional.empty();
     output(parsed, recording);
   }
 
-  private void recordFor(Arguments parsed) throws Command.Failed {
+  private void recordFor(Arguments parsed) throws ConsoleCommand.Failed {
     parsed.checkFile();
     TraceRecording recording = startRecording();
     CountDownLatch done = new CountDownLatch(1);
@@ -90,18 +91,18 @@ public final class TraceCommand {
     output(parsed, recording);
   }
 
-  private TraceRecording startRecording() throws Command.Failed {
+  private TraceRecording startRecording() throws ConsoleCommand.Failed {
     TraceRecording recording = new TraceRecording(client.replicas());
     if (!recording.awaitStart()) {
       recording.close();
       Poll.requireAdmission(client.replicas());
-      throw new Command.Failed(ClusterClient.NO_REPLICA);
+      throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
     }
     recording.down().forEach(id -> screen.print("replica " + id + " is down: skipped"));
     return recording;
   }
 
-  private void output(Arguments parsed, TraceRecording recording) throws Command.Failed {
+  private void output(Arguments parsed, TraceRecording recording) throws ConsoleCommand.Failed {
     List<Entry> entries = recording.stop();
     recording.warnings().forEach(screen::print);
     List<Entry> selected = TraceFilter.filter(entries, parsed.slot(), parsed.election());
@@ -146,12 +147,13 @@ public final class TraceCommand {
       SHIVIZ
     }
 
-    static Arguments parse(List<String> arguments) throws Command.Failed {
+    static Arguments parse(List<String> arguments) throws ConsoleCommand.Failed {
       String first = arguments.get(0);
       List<String> rest = arguments.subList(1, arguments.size());
       if (first.equals("start")) {
         if (!rest.isEmpty()) {
-          throw new Command.Failed("'trace start' takes nothing more; FILE and slot go to 'stop'");
+          throw new ConsoleCommand.Failed(
+              "'trace start' takes nothing more; FILE and slot go to 'stop'");
         }
         return new Arguments(
             Action.START, Duration.ZERO, Optional.empty(), OptionalLong.empty(), false);
@@ -162,7 +164,7 @@ public final class TraceCommand {
     }
 
     private static Arguments parse(Action action, Duration time, List<String> rest)
-        throws Command.Failed {
+        throws ConsoleCommand.Failed {
       boolean hasName = !rest.isEmpty() && !isOption(rest.get(0));
       boolean hasFile = hasName && !rest.get(0).equals(RawText.STANDARD_STREAM);
       List<String> options = hasName ? rest.subList(1, rest.size()) : rest;
@@ -173,7 +175,7 @@ public final class TraceCommand {
       if (options.size() == 2 && options.get(0).equals("slot")) {
         slot = OptionalLong.of(parseSlot(options.get(1)));
       } else if (!election && !options.isEmpty()) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             String.format(
                 Locale.ROOT,
                 "'slot NUMBER' or 'election' may follow the file, not '%s'",
@@ -190,11 +192,11 @@ public final class TraceCommand {
       return argument.equals("slot") || argument.equals("election");
     }
 
-    private static Duration parseTime(String argument) throws Command.Failed {
+    private static Duration parseTime(String argument) throws ConsoleCommand.Failed {
       Matcher time = TIME.matcher(argument.toLowerCase(Locale.ROOT));
       Duration duration = time.matches() ? toDuration(time) : Duration.ZERO;
       if (duration.isZero() || duration.compareTo(MAX_TIME) > 0) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             String.format(
                 Locale.ROOT,
                 "a trace takes 'start', 'stop' or a time up to 10m, such as 5s or 500ms, not '%s'",
@@ -212,15 +214,15 @@ public final class TraceCommand {
       };
     }
 
-    private static long parseSlot(String argument) throws Command.Failed {
+    private static long parseSlot(String argument) throws ConsoleCommand.Failed {
       if (!argument.matches("[0-9]{1,18}") || Long.parseLong(argument) == 0) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             "a slot is a number from 1 on, not '" + RawText.decode(argument) + "'");
       }
       return Long.parseLong(argument);
     }
 
-    Format format() throws Command.Failed {
+    Format format() throws ConsoleCommand.Failed {
       String name = file.map(Path::toString).orElse("").toLowerCase(Locale.ROOT);
       if (name.endsWith(".svg")) {
         return Format.SVG;
@@ -231,7 +233,7 @@ public final class TraceCommand {
       if (name.endsWith(".log")) {
         return Format.SHIVIZ;
       }
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           String.format(
               Locale.ROOT,
               "a trace goes to FILE.svg (a diagram), FILE.txt (a ladder) or FILE.log (for ShiViz), not"
@@ -244,7 +246,7 @@ public final class TraceCommand {
     }
 
     /** Fails before the recording if the file cannot be written after it. */
-    void checkFile() throws Command.Failed {
+    void checkFile() throws ConsoleCommand.Failed {
       if (file.isPresent()) {
         Path path = file.get();
         Optional<Path> parent = Optional.ofNullable(path.getParent());
@@ -253,18 +255,18 @@ public final class TraceCommand {
                 ? Files.isRegularFile(path) && Files.isWritable(path)
                 : parent.filter(Files::isDirectory).filter(Files::isWritable).isPresent();
         if (!writable) {
-          throw new Command.Failed(
+          throw new ConsoleCommand.Failed(
               path + " cannot be written: check that its directory exists and is writable");
         }
       }
     }
 
-    Path write(String text) throws Command.Failed {
+    Path write(String text) throws ConsoleCommand.Failed {
       Path path = file.orElseThrow();
       try {
         return Files.writeString(path, text);
       } catch (IOException e) {
-        throw new Command.Failed(path + " cannot be written: " + e.getMessage());
+        throw new ConsoleCommand.Failed(path + " cannot be written: " + e.getMessage());
       }
     }
   }

@@ -22,7 +22,7 @@ import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.TemporaryFile;
@@ -62,7 +62,7 @@ public final class BackupCommand {
   private record Made(ReplicaFields fields, String place) {}
 
   /** {@code name} is that of a file, or {@code -} for the standard output. */
-  public void run(String name) throws Command.Failed {
+  public void run(String name) throws ConsoleCommand.Failed {
     if (name.equals(RawText.STANDARD_STREAM)) {
       toStandardOutput();
     } else {
@@ -72,23 +72,24 @@ public final class BackupCommand {
   }
 
   /** The backup is verified in a temporary file before its first byte leaves. */
-  private void toStandardOutput() throws Command.Failed {
+  private void toStandardOutput() throws ConsoleCommand.Failed {
     if (screen.isTerminal() || screen.isJson()) {
-      throw new Command.Failed("'backup -' is for a pipe, such as: exec 'backup -' | gzip >FILE");
+      throw new ConsoleCommand.Failed(
+          "'backup -' is for a pipe, such as: exec 'backup -' | gzip >FILE");
     }
     if (!screen.makeWayForData()) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
               "'backup -' must be the first command: the output of the others would spoil the backup")
           .besideData();
     }
     run(this::send);
   }
 
-  private Made send(Address replica, boolean isNew) throws Command.Failed {
+  private Made send(Address replica, boolean isNew) throws ConsoleCommand.Failed {
     try (TemporaryFile file = new TemporaryFile("standard-output")) {
       Optional<ReplicaFields> fields = isNew ? fetch(replica, file.path()) : Optional.empty();
       if (fields.isEmpty()) {
-        throw new Command.Failed(
+        throw new ConsoleCommand.Failed(
             replica
                 + " sends no backup: it is of version 0.1, or this user may not read one. Name a"
                 + " file on its machine");
@@ -96,15 +97,15 @@ public final class BackupCommand {
       file.copyTo(System.out);
       return new Made(fields.get(), "the standard output");
     } catch (IOException e) {
-      throw new Command.Failed("cannot write the backup: " + e.getMessage());
+      throw new ConsoleCommand.Failed("cannot write the backup: " + e.getMessage());
     }
   }
 
   private interface Destination {
-    Made copyFrom(Address replica, boolean isOfLevelEight) throws Command.Failed;
+    Made copyFrom(Address replica, boolean isOfLevelEight) throws ConsoleCommand.Failed;
   }
 
-  private void run(Destination destination) throws Command.Failed {
+  private void run(Destination destination) throws ConsoleCommand.Failed {
     client.replicas();
     Optional<Address> confirmed = firstConfirmed();
     Address replica = confirmed.isPresent() ? confirmed.get() : mostAdvanced();
@@ -121,7 +122,7 @@ public final class BackupCommand {
         "THIS BACKUP MAY LACK ACKNOWLEDGED WRITES: no quorum has confirmed the state of replica "
             + replica.id();
     if (client.selected().isEmpty()) {
-      throw new Command.Failed(warning + ". 'status' tells why");
+      throw new ConsoleCommand.Failed(warning + ". 'status' tells why");
     }
     screen.print("warning", warning, "warning: " + warning);
   }
@@ -156,7 +157,7 @@ public final class BackupCommand {
         .findFirst();
   }
 
-  private Address mostAdvanced() throws Command.Failed {
+  private Address mostAdvanced() throws ConsoleCommand.Failed {
     Map<Integer, RespReply> statuses =
         Poll.ask(candidates(), CONFIRM_TIMEOUT_MS, "SYNOD", "STATUS");
     Optional<Address> best =
@@ -171,10 +172,10 @@ public final class BackupCommand {
         .leadingNumber("applied");
   }
 
-  private boolean isOfLevelEight(Address replica) throws Command.Failed {
+  private boolean isOfLevelEight(Address replica) throws ConsoleCommand.Failed {
     RespReply members = ask(replica, "MEMBERS");
     if (members instanceof RespReply.Nil) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           replica + " gave no answer: " + ClusterClient.reasonForSilence(replica));
     }
     return MemberFields.isOfLevelEight(new ReplicaFields(replica.id(), members.fields()));
@@ -186,13 +187,13 @@ public final class BackupCommand {
 
   // ---------------------------------------------------------------- the file
 
-  private Made writeThere(Address replica, Path file) throws Command.Failed {
+  private Made writeThere(Address replica, Path file) throws ConsoleCommand.Failed {
     RespReply reply =
         client.callWithoutTimeout(replica, "SYNOD", "BACKUP", RawText.encode(file.toString()));
     return new Made(new ReplicaFields(replica.id(), reply.fields()), file + " on its machine");
   }
 
-  private Made download(Address replica, Path file) throws Command.Failed {
+  private Made download(Address replica, Path file) throws ConsoleCommand.Failed {
     Path directory = file.resolveSibling("");
     if (Files.isDirectory(directory) && !Files.isWritable(directory) && replica.isOnThisMachine()) {
       return writeThere(replica, file);
@@ -205,7 +206,8 @@ public final class BackupCommand {
   }
 
   /** Empty if the user lacks the right to read a backup. */
-  private static Optional<ReplicaFields> fetch(Address replica, Path file) throws Command.Failed {
+  private static Optional<ReplicaFields> fetch(Address replica, Path file)
+      throws ConsoleCommand.Failed {
     try (RespConnection connection = new RespConnection(replica, 0)) {
       RespReply offer = connection.call(List.of("SYNOD", "BACKUP"));
       if (offer.is(ErrorCode.NOPERM)) {
@@ -216,24 +218,25 @@ public final class BackupCommand {
       save(connection, fields, file);
       return Optional.of(fields);
     } catch (IOException | StoreException e) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "cannot copy the state of " + replica + " to " + file + ": " + e.getMessage());
     }
   }
 
   /** Makes no directory: a disk that is not mounted would be mistaken for an empty one. */
-  private static void requireFree(Path file) throws Command.Failed {
+  private static void requireFree(Path file) throws ConsoleCommand.Failed {
     Path directory = file.resolveSibling("");
     if (!Files.isDirectory(directory)) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "there is no directory " + directory + ": mount its disk, or make the directory");
     }
     if (Files.exists(file) && !isEmptyDirectory(file)) {
-      throw new Command.Failed(file + " is there already: name a file that is not there yet");
+      throw new ConsoleCommand.Failed(
+          file + " is there already: name a file that is not there yet");
     }
     Optional<Path> data = BackupReader.dataDirectoryAround(file);
     if (data.isPresent()) {
-      throw new Command.Failed(file + " lies within the data directory " + data.get());
+      throw new ConsoleCommand.Failed(file + " lies within the data directory " + data.get());
     }
   }
 

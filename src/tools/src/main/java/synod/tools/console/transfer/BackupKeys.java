@@ -11,13 +11,13 @@ import synod.storage.BackupReader;
 import synod.store.StoreReader;
 import synod.store.log.Command.CallLimits;
 import synod.store.tables.SpaceDirectory;
-import synod.tools.console.keys.Pipeline;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /** Answers reads from a backup, as a replica would. State: the database. */
-public final class BackupKeys implements Pipeline {
+public final class BackupKeys implements CommandSender {
   private static final CallLimits LIMITS =
       new CallLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, false);
 
@@ -28,15 +28,15 @@ public final class BackupKeys implements Pipeline {
     this.state = state;
   }
 
-  public static BackupKeys open(Path file) throws Command.Failed {
+  public static BackupKeys open(Path file) throws ConsoleCommand.Failed {
     if (!Files.isRegularFile(file)) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "there is no file " + UserText.inLine(file.toString()) + " on this machine");
     }
     try {
       return new BackupKeys(BackupReader.open(file));
     } catch (StoreException e) {
-      throw new Command.Failed(String.valueOf(e.getMessage()));
+      throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()));
     }
   }
 

@@ -21,19 +21,19 @@ import synod.commands.dump.Dumped;
 import synod.commands.dump.DumpedStream;
 import synod.commands.dump.Payload;
 import synod.storage.files.WholeFile;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.FunctionLibraries;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.KeySelection;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.keys.StreamWrites;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 
@@ -51,37 +51,40 @@ public final class ExportCommand {
     this.launcher = launcher;
   }
 
-  public Command command() {
-    return new Command(
+  public ConsoleCommand command() {
+    return new ConsoleCommand(
         "export",
         List.of("FILE", "[BACKUP]", "[OPTION...]"),
         "write all keys for 'redis-cli --pipe'; -: to stdout",
         this::run);
   }
 
-  private void run(List<String> arguments) throws Command.Failed {
+  private void run(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.size() > 1) {
       exportBackup(arguments.get(0), arguments.subList(1, arguments.size()));
       return;
     }
     boolean isData = arguments.get(0).equals(RawText.STANDARD_STREAM);
     if (isData && (screen.isTerminal() || screen.isJson())) {
-      throw new Command.Failed("'export -' is for a pipe, such as: export - | redis-cli --pipe");
+      throw new ConsoleCommand.Failed(
+          "'export -' is for a pipe, such as: export - | redis-cli --pipe");
     }
     try (StoreWriter store = new StoreWriter(client)) {
       export(store, arguments.get(0), screen);
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       throw isData ? e.besideData() : e;
     }
   }
 
   /** A backup may need more memory than the console has. */
-  private void exportBackup(String file, List<String> backup) throws Command.Failed {
+  private void exportBackup(String file, List<String> backup) throws ConsoleCommand.Failed {
     if (file.equals(RawText.STANDARD_STREAM)) {
-      throw new Command.Failed("here a backup needs a file: './run-cluster.sh export - BACKUP'");
+      throw new ConsoleCommand.Failed(
+          "here a backup needs a file: './run-cluster.sh export - BACKUP'");
     }
     if (backup.get(0).equals(RawText.STANDARD_STREAM)) {
-      throw new Command.Failed("here a backup needs a file: './run-cluster.sh export FILE -'");
+      throw new ConsoleCommand.Failed(
+          "here a backup needs a file: './run-cluster.sh export FILE -'");
     }
     List<String> command =
         new ArrayList<>(List.of("export", RawText.absolutePath(file).toString()));
@@ -90,21 +93,22 @@ public final class ExportCommand {
   }
 
   /** Writes the keys that a server or a backup has. */
-  public static void export(Pipeline store, String name, Screen screen) throws Command.Failed {
+  public static void export(CommandSender store, String name, Screen screen)
+      throws ConsoleCommand.Failed {
     export(store, KeySelection.ALL, name, screen);
   }
 
   /** Writes some of them. Libraries of functions come only with all keys. */
-  public static void export(Pipeline store, KeySelection selected, String name, Screen screen)
-      throws Command.Failed {
+  public static void export(CommandSender store, KeySelection selected, String name, Screen screen)
+      throws ConsoleCommand.Failed {
     if (name.equals(RawText.STANDARD_STREAM)) {
       try {
         write(store, selected, System.out);
       } catch (IOException e) {
-        throw new Command.Failed("cannot write: " + e.getMessage());
+        throw new ConsoleCommand.Failed("cannot write: " + e.getMessage());
       }
       if (System.out.checkError()) {
-        throw new Command.Failed("the standard output was closed before the end");
+        throw new ConsoleCommand.Failed("the standard output was closed before the end");
       }
       return;
     }
@@ -115,34 +119,34 @@ public final class ExportCommand {
       screen.print(
           "keys", keys, "ok: " + keys + (keys == 1 ? " key is in " : " keys are in ") + file);
     } catch (FileAlreadyExistsException e) {
-      throw new Command.Failed(e.getFile() + " exists already");
+      throw new ConsoleCommand.Failed(e.getFile() + " exists already");
     } catch (NoSuchFileException e) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           Files.exists(file)
               ? file + " exists already"
               : "there is no directory " + file.getParent());
     } catch (IOException e) {
-      throw new Command.Failed(file + " cannot be written: " + e);
+      throw new ConsoleCommand.Failed(file + " cannot be written: " + e);
     }
   }
 
   /** Refuses a name under which no new file can be written. */
-  public static void requireNew(String name) throws Command.Failed {
+  public static void requireNew(String name) throws ConsoleCommand.Failed {
     if (name.equals(RawText.STANDARD_STREAM)) {
       return;
     }
     Path file = RawText.absolutePath(name);
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new Command.Failed(file + " exists already");
+      throw new ConsoleCommand.Failed(file + " exists already");
     }
     if (Files.notExists(file.resolveSibling(""))) {
-      throw new Command.Failed("there is no directory " + file.getParent());
+      throw new ConsoleCommand.Failed("there is no directory " + file.getParent());
     }
   }
 
   /** The file gets its name when it has all keys. */
-  private static long writeWhole(Pipeline store, KeySelection selected, Path file)
-      throws Command.Failed, IOException {
+  private static long writeWhole(CommandSender store, KeySelection selected, Path file)
+      throws ConsoleCommand.Failed, IOException {
     try (WholeFile whole = new WholeFile(file)) {
       long keys = write(store, selected, whole.out());
       whole.complete();
@@ -150,8 +154,8 @@ public final class ExportCommand {
     }
   }
 
-  private static long write(Pipeline store, KeySelection selected, OutputStream out)
-      throws Command.Failed, IOException {
+  private static long write(CommandSender store, KeySelection selected, OutputStream out)
+      throws ConsoleCommand.Failed, IOException {
     try {
       Copy copy = new Copy(store, out);
       if (selected.isAll()) {
@@ -177,7 +181,7 @@ public final class ExportCommand {
 
   /** The commands so far. */
   private static final class Copy {
-    private final Pipeline store;
+    private final CommandSender store;
     private final KeyReader reader;
     private final OutputStream out;
     private final ExpiryTimes times = ExpiryTimes.ofStore();
@@ -186,13 +190,13 @@ public final class ExportCommand {
     private long keys;
     private long expired;
 
-    private Copy(Pipeline store, OutputStream out) {
+    private Copy(CommandSender store, OutputStream out) {
       this.store = store;
       this.reader = new KeyReader(store);
       this.out = out;
     }
 
-    private void addLibraries() throws Command.Failed {
+    private void addLibraries() throws ConsoleCommand.Failed {
       if (FunctionLibraries.isDenied(store)) {
         System.err.println("warning: no libraries of functions, since FUNCTION LIST is refused");
       } else {
@@ -200,7 +204,7 @@ public final class ExportCommand {
       }
     }
 
-    private void addKeys(int database, KeySelection selected) throws Command.Failed {
+    private void addKeys(int database, KeySelection selected) throws ConsoleCommand.Failed {
       store.select(database);
       if (database != 0) {
         write(List.of("SELECT", String.valueOf(database)));
@@ -216,7 +220,7 @@ public final class ExportCommand {
      * Lists are read at once if their length permits it. While an item leaves a list at its head,
      * the others move, and reading in pieces would miss one.
      */
-    private void add(List<String> names) throws Command.Failed {
+    private void add(List<String> names) throws ConsoleCommand.Failed {
       List<KeyReader.Entry> small = new ArrayList<>();
       long bytes = 0;
       for (KeyReader.Entry key : reader.describe(names)) {
@@ -235,7 +239,7 @@ public final class ExportCommand {
       addSmall(small);
     }
 
-    private void addSmall(List<KeyReader.Entry> small) throws Command.Failed {
+    private void addSmall(List<KeyReader.Entry> small) throws ConsoleCommand.Failed {
       List<KeyReader.Entry> refused = new ArrayList<>();
       Iterator<KeyReader.Entry> keys = small.iterator();
       store.callGroups(
@@ -261,7 +265,7 @@ public final class ExportCommand {
      * false if it has too many elements to be read at once.
      */
     private boolean add(String name, OptionalLong expiry, RespReply.Text payload)
-        throws Command.Failed {
+        throws ConsoleCommand.Failed {
       if (expiry.isEmpty()) {
         return true;
       }
@@ -276,7 +280,7 @@ public final class ExportCommand {
       return true;
     }
 
-    private void addLarge(KeyReader.Entry key) throws Command.Failed {
+    private void addLarge(KeyReader.Entry key) throws ConsoleCommand.Failed {
       write(List.of("DEL", key.name()));
       reader.readInPieces(key, key.name(), this::write);
       OptionalLong expiry = times.read(store.callOne(times.command(), key.name()));
@@ -296,7 +300,7 @@ public final class ExportCommand {
       expired += expiry > 0 && expiry < now ? 1 : 0;
     }
 
-    private void write(String name, Dumped value) throws Command.Failed {
+    private void write(String name, Dumped value) throws ConsoleCommand.Failed {
       if (value instanceof Dumped.Text text) {
         write(List.of("SET", name, raw(text.value())));
         return;

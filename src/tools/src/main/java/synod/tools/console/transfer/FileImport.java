@@ -10,9 +10,9 @@ import synod.commands.dump.RdbError;
 import synod.commands.dump.RdbItem;
 import synod.commands.dump.RdbReader;
 import synod.storage.files.FileKind;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /**
@@ -23,11 +23,11 @@ final class FileImport {
   private static final int BUFFER = 64 << 10;
 
   private final ImportFile file;
-  private final Pipeline store;
+  private final CommandSender store;
   private final Screen screen;
   private final ImportTally tally = new ImportTally();
 
-  FileImport(ImportFile file, Pipeline store, Screen screen) {
+  FileImport(ImportFile file, CommandSender store, Screen screen) {
     this.file = file;
     this.store = store;
     this.screen = screen;
@@ -38,7 +38,7 @@ final class FileImport {
   }
 
   /** Copies each database into the one with its number, or the only one into {@code selected}. */
-  KeyNames copy(int selected) throws Command.Failed {
+  KeyNames copy(int selected) throws ConsoleCommand.Failed {
     RdbLoader.Options options =
         file.onlyDatabase()
             .map(only -> new RdbLoader.Options(one -> one == only ? selected : -1, 0, false))
@@ -58,14 +58,14 @@ final class FileImport {
     }
   }
 
-  private InputStream open() throws Command.Failed, IOException {
+  private InputStream open() throws ConsoleCommand.Failed, IOException {
     InputStream in = new BufferedInputStream(file.open(), BUFFER);
     try {
       in.mark(FileKind.HEAD);
       file.checkIsRdb(in.readNBytes(FileKind.HEAD));
       in.reset();
       return in;
-    } catch (Command.Failed | IOException e) {
+    } catch (ConsoleCommand.Failed | IOException e) {
       in.close();
       throw e;
     }
@@ -73,7 +73,7 @@ final class FileImport {
 
   // ---------------------------------------------------------------- the check
 
-  private void check() throws Command.Failed, IOException {
+  private void check() throws ConsoleCommand.Failed, IOException {
     ImportProgress progress = new ImportProgress(screen);
     long size = file.size();
     try (InputStream in = open()) {
@@ -97,7 +97,7 @@ final class FileImport {
   }
 
   /** Without a checksum, a damaged byte can look like the end. */
-  private void checkEnd(RdbItem.End end, long offset, long size) throws Command.Failed {
+  private void checkEnd(RdbItem.End end, long offset, long size) throws ConsoleCommand.Failed {
     if (end.hasChecksum()) {
       if (offset < size) {
         screen.print("ignored: " + (size - offset) + " bytes after the checksum");
@@ -116,7 +116,7 @@ final class FileImport {
   // ---------------------------------------------------------------- the copy
 
   private KeyNames load(InputStream in, RdbLoader loader, int selected)
-      throws Command.Failed, IOException {
+      throws ConsoleCommand.Failed, IOException {
     String title =
         file.onlyDatabase()
             .filter(only -> only != selected)
@@ -133,14 +133,14 @@ final class FileImport {
                   progress.show(() -> title + progress.rate(keys) + share(bytes, size)));
       Optional<String> problem = ImportFile.problemOfRest(in.readNBytes(FileKind.HEAD), false);
       if (problem.isPresent()) {
-        throw new Command.Failed(file.name() + " " + problem.get());
+        throw new ConsoleCommand.Failed(file.name() + " " + problem.get());
       }
     } catch (RdbError e) {
       String doubt = e.kind() == RdbError.Kind.TRUNCATED ? "" : ", so written values may be wrong";
       throw afterWrites(file.name() + " " + e.getMessage() + doubt, loader);
     } catch (IOException e) {
       throw afterWrites(file.name() + " cannot be read: " + e.getMessage(), loader);
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       throw afterWrites(e.getMessage(), loader);
     } finally {
       progress.end();
@@ -150,8 +150,8 @@ final class FileImport {
     return loaded.names();
   }
 
-  private Command.Failed afterWrites(String problem, RdbLoader loader) {
-    return new Command.Failed(
+  private ConsoleCommand.Failed afterWrites(String problem, RdbLoader loader) {
+    return new ConsoleCommand.Failed(
         problem
             + ". Written before that: "
             + KeyReader.counted(tally.copied())

@@ -3,10 +3,10 @@ package synod.tools.console.transfer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import synod.tools.console.keys.Pipeline;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -30,7 +30,7 @@ public final class ImportCommand {
     this.environment = environment;
   }
 
-  public void run(String source, Deletion deletion) throws Command.Failed {
+  public void run(String source, Deletion deletion) throws ConsoleCommand.Failed {
     Optional<ImportFile> file = ImportFile.of(source);
     if (file.isPresent()) {
       importFile(file.get(), deletion);
@@ -39,7 +39,7 @@ public final class ImportCommand {
     }
   }
 
-  private void importFile(ImportFile file, Deletion deletion) throws Command.Failed {
+  private void importFile(ImportFile file, Deletion deletion) throws ConsoleCommand.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
       Preflight.checkStore(store, deletion.isWanted(), screen);
       FileImport copy = new FileImport(file, store, screen);
@@ -49,7 +49,7 @@ public final class ImportCommand {
     }
   }
 
-  private void importLive(String address, Deletion deletion) throws Command.Failed {
+  private void importLive(String address, Deletion deletion) throws ConsoleCommand.Failed {
     try (ImportSource source = ImportSource.open(address, environment);
         StoreWriter store = new StoreWriter(client);
         LiveImport copy = new LiveImport(source, store, screen)) {
@@ -62,8 +62,8 @@ public final class ImportCommand {
   }
 
   private void deleteLeftovers(
-      Pipeline store, Leftovers.Source source, boolean isOfOneDatabase, Deletion deletion)
-      throws Command.Failed {
+      CommandSender store, Leftovers.Source source, boolean isOfOneDatabase, Deletion deletion)
+      throws ConsoleCommand.Failed {
     if (deletion.isWanted()) {
       List<Integer> databases = isOfOneDatabase ? List.of(client.database()) : store.databases();
       new Leftovers(store, screen, question).delete(source, databases, deletion.isConfirmed());

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import synod.base.UserText;
 import synod.storage.files.FileKind;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -36,17 +36,17 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
       "start a Redis on it and import that, or the dump.rdb that its SAVE writes";
 
   /** Empty for an address. Fails if the argument is neither that nor a file. */
-  public static Optional<ImportFile> of(String argument) throws Command.Failed {
+  public static Optional<ImportFile> of(String argument) throws ConsoleCommand.Failed {
     if (ADDRESS.matcher(argument).matches()) {
       try {
         return find(argument).filter(found -> FileKind.of(found.path()) != FileKind.OTHER);
-      } catch (Command.Failed noPath) {
+      } catch (ConsoleCommand.Failed noPath) {
         return Optional.empty();
       }
     }
     Optional<ImportFile> file = find(argument);
     if (file.isEmpty()) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "there is no file "
               + shown(RawText.absolutePath(argument))
               + " on this machine, and it is no address such as HOST:PORT"
@@ -55,7 +55,7 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
     return file;
   }
 
-  private static Optional<ImportFile> find(String argument) throws Command.Failed {
+  private static Optional<ImportFile> find(String argument) throws ConsoleCommand.Failed {
     Matcher parts = WITH_DATABASE.matcher(argument);
     if ((parts.matches() ? parts.group(1) : argument).equals(RawText.STANDARD_STREAM)) {
       Optional<Integer> database =
@@ -101,11 +101,11 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
   }
 
   /** The problem follows the name of the file. */
-  Command.Failed refusal(String problem) {
-    return new Command.Failed(name() + " " + problem + NOTHING_WRITTEN);
+  ConsoleCommand.Failed refusal(String problem) {
+    return new ConsoleCommand.Failed(name() + " " + problem + NOTHING_WRITTEN);
   }
 
-  void checkIsNoDirectory() throws Command.Failed, IOException {
+  void checkIsNoDirectory() throws ConsoleCommand.Failed, IOException {
     if (isStandardInput() || !Files.isDirectory(path)) {
       return;
     }
@@ -118,7 +118,7 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
   }
 
   /** {@code head}: the first bytes of the file. */
-  void checkIsRdb(byte[] head) throws Command.Failed {
+  void checkIsRdb(byte[] head) throws ConsoleCommand.Failed {
     FileKind kind = FileKind.of(head);
     if (kind != FileKind.RDB) {
       throw refusal(problem(kind));

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /** Shows how far an import is: on a terminal in one line, otherwise in a line now and then. */
@@ -21,9 +21,9 @@ final class ImportProgress {
   }
 
   /** Shows the line if it is time. Fails if the user has ended the command. */
-  void show(Supplier<String> line) throws Command.Failed {
+  void show(Supplier<String> line) throws ConsoleCommand.Failed {
     if (Thread.interrupted()) {
-      throw new Command.Failed("interrupted; import again to copy the rest");
+      throw new ConsoleCommand.Failed("interrupted; import again to copy the rest");
     }
     long now = System.nanoTime();
     if (now - shown > (screen.isTerminal() ? PROGRESS_NS : LINE_NS)) {

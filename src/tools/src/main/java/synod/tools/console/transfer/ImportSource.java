@@ -13,20 +13,20 @@ import synod.client.Access;
 import synod.client.Endpoint;
 import synod.client.ErrorCode;
 import synod.client.resp.RespReader;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.DatabaseSizes;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /**
  * A Redis or Valkey that is copied. One connection has one request at a time, or some small ones,
  * and waits while the store writes: so the server has time for its clients.
  */
-public final class ImportSource implements Pipeline, AutoCloseable {
+public final class ImportSource implements CommandSender, AutoCloseable {
   private static final int TIMEOUT_MS = 60_000;
 
   private final Endpoint at;
@@ -46,12 +46,12 @@ public final class ImportSource implements Pipeline, AutoCloseable {
    * SYNOD_IMPORT_TLS}, the directory with {@code ca.pem}.
    */
   public static ImportSource open(String address, Map<String, String> environment)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     return open(Address.endpoint(address), environment, !address.contains("://"));
   }
 
   /** A new connection to a master of the same source, with the same login. */
-  public ImportSource at(Masters.Master master) throws Command.Failed {
+  public ImportSource at(Masters.Master master) throws ConsoleCommand.Failed {
     Endpoint other =
         new Endpoint(
             master.host(),
@@ -64,7 +64,7 @@ public final class ImportSource implements Pipeline, AutoCloseable {
   }
 
   private static ImportSource open(Endpoint at, Map<String, String> environment, boolean mayBeFile)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     Optional<Path> certificates =
         Optional.of(variable(environment, "SYNOD_IMPORT_TLS"))
             .filter(directory -> !directory.isEmpty())
@@ -75,14 +75,14 @@ public final class ImportSource implements Pipeline, AutoCloseable {
       connection = new RespConnection(new Address(0, at.host(), at.port(), access), TIMEOUT_MS);
     } catch (UnknownHostException e) {
       String file = mayBeFile ? ", and there is no file of that name" : "";
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           at + " cannot be reached: its host is unknown" + file + ". Nothing was written");
     } catch (IOException e) {
       String advice =
           e instanceof Access.RefusedException && access.isEncrypted()
               ? "; SYNOD_IMPORT_TLS names the directory with its ca.pem"
               : "";
-      throw new Command.Failed(at + " cannot be reached: " + e.getMessage() + advice);
+      throw new ConsoleCommand.Failed(at + " cannot be reached: " + e.getMessage() + advice);
     }
     ImportSource source = new ImportSource(at, environment, connection);
     source.begin();
@@ -93,7 +93,7 @@ public final class ImportSource implements Pipeline, AutoCloseable {
     return TextInput.withoutLineEnd(environment.getOrDefault(name, ""));
   }
 
-  private void begin() throws Command.Failed {
+  private void begin() throws ConsoleCommand.Failed {
     String user = at.user().orElse(variable(environment, "SYNOD_IMPORT_USER"));
     String password = at.password().orElse(variable(environment, "SYNOD_IMPORT_PASSWORD"));
     try {
@@ -105,9 +105,9 @@ public final class ImportSource implements Pipeline, AutoCloseable {
         callSure(login.toArray(String[]::new));
       }
       select(at.database().orElse(0));
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       close();
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           e.code().equals(Optional.of(ErrorCode.NOAUTH))
               ? name() + " asks for a password: set SYNOD_IMPORT_PASSWORD, and SYNOD_IMPORT_USER"
               : (e.code().isPresent() ? name() + " refuses " : "") + e.getMessage());
@@ -124,7 +124,7 @@ public final class ImportSource implements Pipeline, AutoCloseable {
   }
 
   /** The fields of a section of {@code INFO}; none if it is refused. */
-  public Map<String, String> info(String section) throws Command.Failed {
+  public Map<String, String> info(String section) throws ConsoleCommand.Failed {
     return fieldsOfInfo(callOne("INFO", section));
   }
 
@@ -139,13 +139,13 @@ public final class ImportSource implements Pipeline, AutoCloseable {
   }
 
   @Override
-  public void select(int database) throws Command.Failed {
-    Pipeline.super.select(database);
+  public void select(int database) throws ConsoleCommand.Failed {
+    CommandSender.super.select(database);
     selected = database;
   }
 
   /** Returns false if the server refuses the database. */
-  boolean trySelect(int database) throws Command.Failed {
+  boolean trySelect(int database) throws ConsoleCommand.Failed {
     boolean exists = !(callOne("SELECT", String.valueOf(database)) instanceof RespReply.Failure);
     selected = exists ? database : selected;
     return exists;
@@ -162,7 +162,7 @@ public final class ImportSource implements Pipeline, AutoCloseable {
   }
 
   /** A line for each database with keys that is not copied; none if INFO is refused. */
-  List<String> otherDatabases() throws Command.Failed {
+  List<String> otherDatabases() throws ConsoleCommand.Failed {
     Optional<Integer> database = at.database();
     if (database.isEmpty()) {
       return List.of();
@@ -177,16 +177,17 @@ public final class ImportSource implements Pipeline, AutoCloseable {
   }
 
   @Override
-  public List<RespReply> call(List<List<String>> commands) throws Command.Failed {
+  public List<RespReply> call(List<List<String>> commands) throws ConsoleCommand.Failed {
     try {
       return connection.callAll(commands);
     } catch (RespReader.LongString e) {
       connection.close();
       connection = open(at, environment, false).connection;
       select(selected);
-      throw new Command.Failed(String.valueOf(e.getMessage()), ErrorCode.ERR);
+      throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()), ErrorCode.ERR);
     } catch (IOException e) {
-      throw new Command.Failed(name() + " gave no answer: " + e.getMessage() + "; import it again");
+      throw new ConsoleCommand.Failed(
+          name() + " gave no answer: " + e.getMessage() + "; import it again");
     }
   }
 

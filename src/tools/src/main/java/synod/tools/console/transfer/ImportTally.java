@@ -13,10 +13,10 @@ import synod.commands.RefusalCode;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.Table;
+import synod.tools.console.shell.TextTable;
 
 /** What an import has copied, and what it could not copy. */
 public final class ImportTally {
@@ -87,11 +87,12 @@ public final class ImportTally {
   }
 
   /** Lists a key that the store has refused. An error that concerns all keys ends the import. */
-  public void refuse(RespReply.Failure failure, String name) throws Command.Failed {
+  public void refuse(RespReply.Failure failure, String name) throws ConsoleCommand.Failed {
     refuse(
         reason(failure)
             .orElseThrow(
-                () -> new Command.Failed("the store refuses the data: " + failure.message())),
+                () ->
+                    new ConsoleCommand.Failed("the store refuses the data: " + failure.message())),
         name);
   }
 
@@ -123,7 +124,7 @@ public final class ImportTally {
   // ---------------------------------------------------------------- the report
 
   /** Prints the numbers and the keys that were not copied. Fails unless everything was copied. */
-  public void report(Screen screen) throws Command.Failed {
+  public void report(Screen screen) throws ConsoleCommand.Failed {
     screen.print("copied", copied, "copied: " + copied);
     screen.print("same", same, "the same already: " + same);
     if (expired > 0) {
@@ -132,19 +133,20 @@ public final class ImportTally {
     reportRefusals(screen);
   }
 
-  private void reportRefusals(Screen screen) throws Command.Failed {
+  private void reportRefusals(Screen screen) throws ConsoleCommand.Failed {
     if (!refused.isEmpty()) {
       screen.print(table());
       long count = refused.values().stream().mapToLong(Refused::count).sum();
-      throw new Command.Failed(KeyReader.counted(count) + " could not be copied: see the table");
+      throw new ConsoleCommand.Failed(
+          KeyReader.counted(count) + " could not be copied: see the table");
     }
     if (lacking.isPresent()) {
-      throw new Command.Failed("not all " + lacking.get() + " could be copied: see above");
+      throw new ConsoleCommand.Failed("not all " + lacking.get() + " could be copied: see above");
     }
   }
 
-  private Table table() {
-    Table table = new Table("not copied", "keys", "such as");
+  private TextTable table() {
+    TextTable table = new TextTable("not copied", "keys", "such as");
     refused.forEach(
         (reason, keys) ->
             table.add(

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import synod.commands.Imports;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** Copies keys from a running Redis into the store. */
 public final class KeyCopier {
@@ -19,13 +19,14 @@ public final class KeyCopier {
   /** How keys begin in which large values are gathered before they get their names. */
   public static final String UNFINISHED = Imports.UNFINISHED;
 
-  private final Pipeline source;
-  private final Pipeline store;
+  private final CommandSender source;
+  private final CommandSender store;
   private final KeyReader reader;
   private final ExpiryTimes times;
   private final ImportTally tally;
 
-  public KeyCopier(Pipeline source, Pipeline store, ExpiryTimes times, ImportTally tally) {
+  public KeyCopier(
+      CommandSender source, CommandSender store, ExpiryTimes times, ImportTally tally) {
     this.source = source;
     this.store = store;
     this.times = times;
@@ -38,7 +39,7 @@ public final class KeyCopier {
   }
 
   /** Copies keys with these names. The tally lists each key that either side refuses. */
-  public void copy(List<String> names) throws Command.Failed {
+  public void copy(List<String> names) throws ConsoleCommand.Failed {
     List<KeyReader.Entry> batch = new ArrayList<>();
     long bytes = 0;
     for (KeyReader.Entry key : reader.describe(names, this::unreadable)) {
@@ -61,22 +62,22 @@ public final class KeyCopier {
     }
   }
 
-  private void copySmall(List<KeyReader.Entry> keys) throws Command.Failed {
+  private void copySmall(List<KeyReader.Entry> keys) throws ConsoleCommand.Failed {
     for (KeyDump refused : new SmallValues(store, tally).write(dump(keys))) {
       copyLarge(refused.key());
     }
   }
 
-  private void unreadable(String name, Command.Failed failure) throws Command.Failed {
+  private void unreadable(String name, ConsoleCommand.Failed failure) throws ConsoleCommand.Failed {
     tally.refuse(KeyReader.problemOfKey(failure), name);
   }
 
   /** Leaves out keys that have gone meanwhile. */
-  private List<KeyDump> dump(List<KeyReader.Entry> keys) throws Command.Failed {
+  private List<KeyDump> dump(List<KeyReader.Entry> keys) throws ConsoleCommand.Failed {
     List<RespReply> replies;
     try {
       replies = source.call(times.withDumps(keys));
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       return dumpEach(keys, e);
     }
     List<KeyDump> dumps = new ArrayList<>();
@@ -84,7 +85,8 @@ public final class KeyCopier {
       RespReply reply = replies.get(2 * i + 1);
       RespReply worst = replies.get(2 * i) instanceof RespReply.Failure time ? time : reply;
       if (worst instanceof RespReply.Failure failure) {
-        unreadable(keys.get(i).name(), new Command.Failed(failure.message(), failure.code()));
+        unreadable(
+            keys.get(i).name(), new ConsoleCommand.Failed(failure.message(), failure.code()));
         continue;
       }
       String payload = KeyReader.raw(reply);
@@ -99,8 +101,8 @@ public final class KeyCopier {
   }
 
   /** One of the keys has made all of them fail. */
-  private List<KeyDump> dumpEach(List<KeyReader.Entry> keys, Command.Failed failure)
-      throws Command.Failed {
+  private List<KeyDump> dumpEach(List<KeyReader.Entry> keys, ConsoleCommand.Failed failure)
+      throws ConsoleCommand.Failed {
     String problem = KeyReader.problemOfKey(failure);
     List<KeyDump> dumps = new ArrayList<>();
     for (KeyReader.Entry key : keys) {
@@ -113,7 +115,7 @@ public final class KeyCopier {
     return dumps;
   }
 
-  private void copyLarge(KeyReader.Entry key) throws Command.Failed {
+  private void copyLarge(KeyReader.Entry key) throws ConsoleCommand.Failed {
     if (key.type().equals("string") && key.bytes() > KeyDump.LONGEST) {
       tally.refuse(ImportTally.LONG_VALUES, key.name());
       return;
@@ -126,7 +128,7 @@ public final class KeyCopier {
         value.flush();
       }
       expiry = times.read(source.callOne(times.command(), key.name()));
-    } catch (Command.Failed e) {
+    } catch (ConsoleCommand.Failed e) {
       unreadable(key.name(), e);
       value.discard();
       return;

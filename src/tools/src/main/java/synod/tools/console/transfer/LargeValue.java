@@ -7,13 +7,13 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import synod.client.ErrorCode;
 import synod.commands.RefusalCode;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.HashPieces;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.keys.StreamWrites;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Gathers a value in the store under another name, so that nobody sees a part of it. Its commands
@@ -27,7 +27,7 @@ final class LargeValue {
   private static final RespReply.Failure FIELDS_EXPIRE =
       new RespReply.Failure(RefusalCode.UNKNOWN_KIND.error("fields that expire").text());
 
-  private final Pipeline store;
+  private final CommandSender store;
   private final ImportTally tally;
   private final KeyReader.Entry key;
   private final String session;
@@ -41,7 +41,8 @@ final class LargeValue {
   private long count;
   private boolean hasFieldTimes;
 
-  LargeValue(Pipeline store, ImportTally tally, KeyReader.Entry key) throws Command.Failed {
+  LargeValue(CommandSender store, ImportTally tally, KeyReader.Entry key)
+      throws ConsoleCommand.Failed {
     this.store = store;
     this.tally = tally;
     this.key = key;
@@ -65,7 +66,7 @@ final class LargeValue {
   }
 
   /** Each entry of a stream and each time of a field needs a command, so these go in scripts. */
-  void add(List<String> command) throws Command.Failed {
+  void add(List<String> command) throws ConsoleCommand.Failed {
     if (command.get(0).equals(HashPieces.EXPIRE)) {
       checkFieldTimes();
       batch.accept(command);
@@ -80,7 +81,7 @@ final class LargeValue {
   }
 
   /** Below level 9 the store refuses the command before it looks for the group. */
-  private boolean canRelease() throws Command.Failed {
+  private boolean canRelease() throws ConsoleCommand.Failed {
     if (canRelease.isEmpty()) {
       RespReply reply =
           store.callOne(StreamWrites.RELEASE, unfinished, "", "FAIL", "IDS", "1", "0-0");
@@ -89,14 +90,14 @@ final class LargeValue {
     return canRelease.get();
   }
 
-  private void checkFieldTimes() throws Command.Failed {
+  private void checkFieldTimes() throws ConsoleCommand.Failed {
     if (!hasFieldTimes && failure.isEmpty() && !HashPieces.hasTimes(store, unfinished)) {
       failure = Optional.of(FIELDS_EXPIRE);
     }
     hasFieldTimes = true;
   }
 
-  private void gather(List<String> command) throws Command.Failed {
+  private void gather(List<String> command) throws ConsoleCommand.Failed {
     sendOnce(command);
     if (count == 1) {
       send("PEXPIRE", unfinished, LIFETIME_MS);
@@ -106,7 +107,7 @@ final class LargeValue {
   // ---------------------------------------------------------------- the end
 
   /** Writes the commands that wait for others. */
-  void flush() throws Command.Failed {
+  void flush() throws ConsoleCommand.Failed {
     batch.flush();
   }
 
@@ -116,7 +117,7 @@ final class LargeValue {
    *
    * @param expiry as in {@link ExpiryTimes#read}. If the key has gone, a part of it may be missing
    */
-  boolean finish(OptionalLong expiry) throws Command.Failed {
+  boolean finish(OptionalLong expiry) throws ConsoleCommand.Failed {
     flush();
     if (count > 0 && expiry.isPresent() && name(expiry.getAsLong())) {
       store.callOne("SYNOD", "SESSION", "CLOSE", session);
@@ -131,7 +132,7 @@ final class LargeValue {
   }
 
   /** Smaller keys may fit when this one is removed. */
-  private void refuse(RespReply.Failure refusal) throws Command.Failed {
+  private void refuse(RespReply.Failure refusal) throws ConsoleCommand.Failed {
     if (refusal.is(ErrorCode.OOM)) {
       tally.refuse("large values beyond store.max-memory", key.name());
     } else if (refusal.is(ErrorCode.NOPERM)) {
@@ -142,12 +143,12 @@ final class LargeValue {
   }
 
   /** Removes what was gathered. */
-  void discard() throws Command.Failed {
+  void discard() throws ConsoleCommand.Failed {
     store.callOne("SYNOD", "SESSION", "CLOSE", session);
     store.callOne("DEL", unfinished);
   }
 
-  private boolean name(long expiry) throws Command.Failed {
+  private boolean name(long expiry) throws ConsoleCommand.Failed {
     if (expiry > 0) {
       send("PEXPIREAT", unfinished, String.valueOf(expiry));
     } else {
@@ -162,7 +163,7 @@ final class LargeValue {
     return failure.isEmpty();
   }
 
-  private void sendOnce(List<String> command) throws Command.Failed {
+  private void sendOnce(List<String> command) throws ConsoleCommand.Failed {
     String number = String.valueOf(++count);
     List<String> arguments =
         new ArrayList<>(List.of("SYNOD", "DO", session, number, "ACKED", number));
@@ -170,7 +171,7 @@ final class LargeValue {
     send(arguments.toArray(String[]::new));
   }
 
-  private void send(String... arguments) throws Command.Failed {
+  private void send(String... arguments) throws ConsoleCommand.Failed {
     if (failure.isEmpty() && store.callOne(arguments) instanceof RespReply.Failure refusal) {
       failure = Optional.of(refusal);
     }

@@ -1,26 +1,27 @@
 package synod.tools.console.transfer;
 
 import java.util.List;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.keys.StoreWriter;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.Screen;
 
 /** Deletes the keys of the store that the source of an import does not have. */
-public record Leftovers(Pipeline store, Screen screen, Question question) {
+public record Leftovers(CommandSender store, Screen screen, Question question) {
   /** The keys of a source. Databases have their numbers in the store. */
   public interface Source {
     /** Other databases of the store are left alone. It is asked before their keys are. */
-    boolean covers(int database) throws Command.Failed;
+    boolean covers(int database) throws ConsoleCommand.Failed;
 
     /** Those of these keys that the source does not have. */
-    List<String> missing(int database, List<String> names) throws Command.Failed;
+    List<String> missing(int database, List<String> names) throws ConsoleCommand.Failed;
   }
 
   /** Counts the keys and asks first, unless the deletion is confirmed. */
-  void delete(Source source, List<Integer> databases, boolean isConfirmed) throws Command.Failed {
+  void delete(Source source, List<Integer> databases, boolean isConfirmed)
+      throws ConsoleCommand.Failed {
     long[] count = {0};
     scan(source, databases, names -> count[0] += names.size());
     if (count[0] == 0) {
@@ -45,7 +46,7 @@ public record Leftovers(Pipeline store, Screen screen, Question question) {
   }
 
   private void scan(Source source, List<Integer> databases, KeyReader.Sink<List<String>> found)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     for (int database : databases) {
       if (source.covers(database)) {
         store.select(database);
@@ -56,7 +57,7 @@ public record Leftovers(Pipeline store, Screen screen, Question question) {
 
   /** Another import may be gathering a value. */
   private static void pass(List<String> missing, KeyReader.Sink<List<String>> found)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     List<String> names =
         missing.stream().filter(name -> !name.startsWith(KeyCopier.UNFINISHED)).toList();
     if (!names.isEmpty()) {

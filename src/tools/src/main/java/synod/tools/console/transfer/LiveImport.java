@@ -5,25 +5,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.FunctionLibraries;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.transfer.Masters.Master;
 
 /** One import from a running Redis or Valkey, or from all masters of a Redis Cluster. */
 final class LiveImport implements Leftovers.Source, AutoCloseable {
   private final ImportSource named;
-  private final Pipeline store;
+  private final CommandSender store;
   private final Screen screen;
   private final Masters masters;
   private final Map<Master, ImportSource> servers = new LinkedHashMap<>();
   private final ImportTally tally = new ImportTally();
 
-  LiveImport(ImportSource named, Pipeline store, Screen screen) throws Command.Failed {
+  LiveImport(ImportSource named, CommandSender store, Screen screen) throws ConsoleCommand.Failed {
     this.named = named;
     this.store = store;
     this.screen = screen;
@@ -31,7 +31,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
   }
 
   /** Connects to all servers, and checks their rights. */
-  void prepare(boolean deletes) throws Command.Failed {
+  void prepare(boolean deletes) throws ConsoleCommand.Failed {
     for (Master master : masters.all()) {
       ImportSource server = masters.isCluster() ? named.at(master) : named;
       servers.put(master, server);
@@ -41,7 +41,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
   }
 
   /** Copies each database into the one with its number, or the only one into {@code selected}. */
-  ImportTally copy(int selected) throws Command.Failed {
+  ImportTally copy(int selected) throws ConsoleCommand.Failed {
     for (ImportSource server : servers.values()) {
       copy(server, selected);
     }
@@ -54,7 +54,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
     return tally;
   }
 
-  private void copy(ImportSource source, int selected) throws Command.Failed {
+  private void copy(ImportSource source, int selected) throws ConsoleCommand.Failed {
     String title = masters.isCluster() ? source.name() + ": " : "";
     Optional<Integer> only = source.onlyDatabase();
     if (only.isEmpty()) {
@@ -75,14 +75,15 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
   }
 
   /** Returns a line for each database that the store refuses. */
-  private List<String> copyDatabases(ImportSource source, String title) throws Command.Failed {
+  private List<String> copyDatabases(ImportSource source, String title)
+      throws ConsoleCommand.Failed {
     List<String> refused = new ArrayList<>();
     List<Integer> databases = source.databases();
     boolean hasOthers = databases.stream().anyMatch(database -> database != 0);
     for (int database : hasOthers ? databases : List.of(0)) {
       try {
         store.select(database);
-      } catch (Command.Failed e) {
+      } catch (ConsoleCommand.Failed e) {
         refused.add("database " + database + " could not be copied: " + e.getMessage());
         continue;
       }
@@ -92,7 +93,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
     return refused;
   }
 
-  private void copyKeys(ImportSource source, String title) throws Command.Failed {
+  private void copyKeys(ImportSource source, String title) throws ConsoleCommand.Failed {
     KeyCopier copier = new KeyCopier(source, store, ExpiryTimes.between(source, store), tally);
     String all = source.callSure("DBSIZE").display();
     ImportProgress progress = new ImportProgress(screen);
@@ -111,7 +112,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
 
   /** A database that the source does not offer is left alone. */
   @Override
-  public boolean covers(int database) throws Command.Failed {
+  public boolean covers(int database) throws ConsoleCommand.Failed {
     for (ImportSource server : servers.values()) {
       if (server.onlyDatabase().isEmpty() && !server.trySelect(database)) {
         return false;
@@ -122,7 +123,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
 
   /** A key whose slot is moving gets an error, and stays. */
   @Override
-  public List<String> missing(int database, List<String> names) throws Command.Failed {
+  public List<String> missing(int database, List<String> names) throws ConsoleCommand.Failed {
     List<String> missing = new ArrayList<>();
     for (Map.Entry<Master, ImportSource> server : servers.entrySet()) {
       List<String> own =

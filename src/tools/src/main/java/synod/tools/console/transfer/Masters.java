@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * The servers that have the keys of a source: the masters of a Redis Cluster, or the one server
@@ -34,7 +34,7 @@ public record Masters(boolean isCluster, List<Master> all) {
   }
 
   /** Asks a server whether it is a node of a cluster, and then for the others. */
-  public static Masters of(ImportSource server) throws Command.Failed {
+  public static Masters of(ImportSource server) throws ConsoleCommand.Failed {
     String host = server.endpoint().host();
     if (!isNode(server)) {
       BitSet every = new BitSet();
@@ -43,7 +43,7 @@ public record Masters(boolean isCluster, List<Master> all) {
     }
     RespReply nodes = server.callOne("CLUSTER", "NODES");
     if (nodes instanceof RespReply.Failure failure) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           server.name()
               + " is a node of a Redis Cluster, and does not name the masters: "
               + failure.display()
@@ -53,7 +53,7 @@ public record Masters(boolean isCluster, List<Master> all) {
   }
 
   /** Each user may say {@code HELLO}. */
-  private static boolean isNode(ImportSource server) throws Command.Failed {
+  private static boolean isNode(ImportSource server) throws ConsoleCommand.Failed {
     String enabled = server.info("cluster").get("cluster_enabled");
     return enabled == null
         ? "cluster".equals(server.callOne("HELLO", "2").fields().get("mode"))
@@ -100,7 +100,7 @@ public record Masters(boolean isCluster, List<Master> all) {
    * Whether a master still has its slots, and is giving none away. Otherwise some of its keys may
    * be on a node that is not among these masters. Only the master itself knows that.
    */
-  public boolean isSteady(Master master, ImportSource server) throws Command.Failed {
+  public boolean isSteady(Master master, ImportSource server) throws ConsoleCommand.Failed {
     if (!isCluster) {
       return true;
     }
@@ -111,10 +111,10 @@ public record Masters(boolean isCluster, List<Master> all) {
   }
 
   /** Fails if keys may be missing, because some slots have no master. */
-  public Masters complete() throws Command.Failed {
+  public Masters complete() throws ConsoleCommand.Failed {
     int missing = SLOTS - all.stream().mapToInt(master -> master.slots().cardinality()).sum();
     if (missing > 0) {
-      throw new Command.Failed(missing + " slots of the Redis Cluster have no master");
+      throw new ConsoleCommand.Failed(missing + " slots of the Redis Cluster have no master");
     }
     return this;
   }

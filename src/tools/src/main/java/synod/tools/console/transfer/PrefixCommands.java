@@ -6,7 +6,7 @@ import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -27,25 +27,26 @@ public final class PrefixCommands {
     this.question = question;
   }
 
-  public List<Command> all() {
+  public List<ConsoleCommand> all() {
     return List.of(
-        new Command(
+        new ConsoleCommand(
             "keys",
             List.of("PREFIX", "[COUNT]"),
             "the keys that begin like this, 100 unless given",
             this::list),
-        new Command(
+        new ConsoleCommand(
             "delete",
             List.of("KEY", "[" + ALL + "]", "[" + Question.YES + "]"),
             "remove a key, or " + ALL + " that begin with KEY",
             this::delete));
   }
 
-  private void list(List<String> arguments) throws Command.Failed {
+  private void list(List<String> arguments) throws ConsoleCommand.Failed {
     long most = SHOWN;
     if (arguments.size() > 1) {
       if (!arguments.get(1).matches("[0-9]{1,9}")) {
-        throw new Command.Failed("'" + RawText.decode(arguments.get(1)) + "' is no number of keys");
+        throw new ConsoleCommand.Failed(
+            "'" + RawText.decode(arguments.get(1)) + "' is no number of keys");
       }
       most = Long.parseLong(arguments.get(1));
     }
@@ -63,13 +64,14 @@ public final class PrefixCommands {
     screen.print("keys", count[0], KeyReader.counted(count[0]) + rest);
   }
 
-  private void scan(String prefix, KeyReader.Sink<List<String>> pages) throws Command.Failed {
+  private void scan(String prefix, KeyReader.Sink<List<String>> pages)
+      throws ConsoleCommand.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
       new KeyReader(store).scan(prefix, pages);
     }
   }
 
-  private void delete(List<String> arguments) throws Command.Failed {
+  private void delete(List<String> arguments) throws ConsoleCommand.Failed {
     List<String> options = arguments.subList(1, arguments.size());
     if (options.isEmpty()) {
       boolean existed =
@@ -79,13 +81,13 @@ public final class PrefixCommands {
       return;
     }
     if (!options.get(0).equals(ALL) || !List.of(ALL, Question.YES).containsAll(options)) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "usage: delete KEY, or delete PREFIX " + ALL + "; an argument with blanks needs quotes");
     }
     deleteAll(arguments.get(0), options.contains(Question.YES));
   }
 
-  private void deleteAll(String prefix, boolean isConfirmed) throws Command.Failed {
+  private void deleteAll(String prefix, boolean isConfirmed) throws ConsoleCommand.Failed {
     long[] count = {0};
     scan(prefix, names -> count[0] += names.size());
     String what =

@@ -6,12 +6,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /** What an import checks before it writes anything. */
@@ -44,7 +44,7 @@ public final class Preflight {
   private Preflight() {}
 
   /** Checks a server that is copied once. Rights for large values count only if it has any. */
-  static void checkSource(ImportSource source, boolean deletes) throws Command.Failed {
+  static void checkSource(ImportSource source, boolean deletes) throws ConsoleCommand.Failed {
     boolean hasTimes = ExpiryTimes.hasPexpiretime(source);
     String always = READS + (hasTimes ? "" : "; PTTL K") + (deletes ? "; EXISTS K" : "");
     List<String> denied = new ArrayList<>(denied(source, always));
@@ -57,7 +57,8 @@ public final class Preflight {
     require(denied, source.name());
   }
 
-  private static boolean hasLargeValue(ImportSource source, String type) throws Command.Failed {
+  private static boolean hasLargeValue(ImportSource source, String type)
+      throws ConsoleCommand.Failed {
     boolean[] isFound = {false};
     KeyReader reader = new KeyReader(source);
     Optional<Integer> only = source.onlyDatabase();
@@ -75,7 +76,8 @@ public final class Preflight {
   }
 
   /** Checks the store for an import that copies once. */
-  static void checkStore(Pipeline store, boolean deletes, Screen screen) throws Command.Failed {
+  static void checkStore(CommandSender store, boolean deletes, Screen screen)
+      throws ConsoleCommand.Failed {
     require(deniedWrites(store, WRITES + (deletes ? "; SCAN 0; DEL K" : "")), "Synod");
     List<String> denied = deniedWrites(store, WRITES_IN_PIECES + "; SYNOD DO 1 1 PING");
     if (!denied.isEmpty()) {
@@ -84,12 +86,12 @@ public final class Preflight {
   }
 
   /** A server that is followed may get any kind of value, and all of them are compared. */
-  public static void checkFollowed(ImportSource source) throws Command.Failed {
+  public static void checkFollowed(ImportSource source) throws ConsoleCommand.Failed {
     require(denied(source, READS + "; " + comparison()), source.name());
   }
 
   /** Checks the store for an import that follows. */
-  public static void checkFollowing(Pipeline store) throws Command.Failed {
+  public static void checkFollowing(CommandSender store) throws ConsoleCommand.Failed {
     String steps = "SYNOD IMPORTS; SYNOD IMPORT END x; FLUSHDB; PEXPIRETIME K";
     String all = String.join("; ", steps, WRITES, WRITES_IN_PIECES, READS, comparison());
     require(denied(store, "MULTI; EXEC"), "Synod");
@@ -101,7 +103,7 @@ public final class Preflight {
   }
 
   /** A line for the user, if the server makes room by deleting keys. */
-  public static Optional<String> eviction(ImportSource source) throws Command.Failed {
+  public static Optional<String> eviction(ImportSource source) throws ConsoleCommand.Failed {
     Map<String, String> memory = source.info("memory");
     String policy = memory.getOrDefault("maxmemory_policy", "noeviction");
     if (policy.equals("noeviction") || memory.getOrDefault("maxmemory", "0").equals("0")) {
@@ -120,9 +122,9 @@ public final class Preflight {
 
   // ---------------------------------------------------------------- rights
 
-  private static void require(List<String> denied, String server) throws Command.Failed {
+  private static void require(List<String> denied, String server) throws ConsoleCommand.Failed {
     if (!denied.isEmpty()) {
-      throw new Command.Failed(lack(denied, server) + NOTHING_WRITTEN);
+      throw new ConsoleCommand.Failed(lack(denied, server) + NOTHING_WRITTEN);
     }
   }
 
@@ -134,7 +136,8 @@ public final class Preflight {
   }
 
   /** A transaction checks the rights of a command when it queues it. None of them runs. */
-  private static List<String> deniedWrites(Pipeline store, String requests) throws Command.Failed {
+  private static List<String> deniedWrites(CommandSender store, String requests)
+      throws ConsoleCommand.Failed {
     if (!denied(store, "DISCARD").isEmpty() || !denied(store, "MULTI; DISCARD").isEmpty()) {
       return List.of();
     }
@@ -142,7 +145,8 @@ public final class Preflight {
   }
 
   /** The rules that would allow those of the requests that the user may not run. */
-  private static List<String> denied(Pipeline server, String requests) throws Command.Failed {
+  private static List<String> denied(CommandSender server, String requests)
+      throws ConsoleCommand.Failed {
     List<List<String>> commands =
         Stream.of(requests.split("; ", -1))
             .map(request -> request.replaceAll("\\bK\\b", KeyCopier.UNFINISHED + "rights"))

@@ -24,13 +24,13 @@ import synod.base.UserText;
 import synod.commands.dump.RdbError;
 import synod.commands.dump.RdbItem;
 import synod.commands.dump.RdbReader;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.FunctionLibraries;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -58,7 +58,7 @@ public final class RdbLoader {
 
   /** Hears of each batch, and of each part of a large value. It may throw to stop the load. */
   public interface Progress {
-    void at(long keys, long bytes) throws Command.Failed;
+    void at(long keys, long bytes) throws ConsoleCommand.Failed;
   }
 
   /**
@@ -71,7 +71,7 @@ public final class RdbLoader {
   public record Loaded(
       Map<String, String> aux, KeyNames names, long keys, long bytes, List<String> notes) {}
 
-  private final Pipeline store;
+  private final CommandSender store;
   private final Options options;
   private final ImportTally tally;
 
@@ -87,7 +87,7 @@ public final class RdbLoader {
   private long keys;
   private long libraries;
 
-  public RdbLoader(Pipeline store, Options options, ImportTally tally) {
+  public RdbLoader(CommandSender store, Options options, ImportTally tally) {
     this.store = store;
     this.options = options;
     this.tally = tally;
@@ -98,21 +98,21 @@ public final class RdbLoader {
    *
    * @param in must have a buffer
    * @throws EOFException if the input ends early
-   * @throws Command.Failed if the input is damaged, or the store fails
+   * @throws ConsoleCommand.Failed if the input is damaged, or the store fails
    */
-  public Loaded load(InputStream in, Progress progress) throws Command.Failed, IOException {
+  public Loaded load(InputStream in, Progress progress) throws ConsoleCommand.Failed, IOException {
     try {
       return read(in, progress);
     } catch (RdbError e) {
       if (e.kind() == RdbError.Kind.TRUNCATED) {
         throw new EOFException("the RDB data ends early, at byte " + e.offset());
       }
-      throw new Command.Failed("the RDB data " + e.getMessage());
+      throw new ConsoleCommand.Failed("the RDB data " + e.getMessage());
     }
   }
 
   /** The same with an {@link RdbError} for all faults of the input. */
-  Loaded read(InputStream in, Progress progress) throws Command.Failed, IOException {
+  Loaded read(InputStream in, Progress progress) throws ConsoleCommand.Failed, IOException {
     try {
       return new Reading(new RdbReader(source(in), maxValueBytes(store)), progress).toEnd();
     } catch (UncheckedIOException e) {
@@ -132,7 +132,7 @@ public final class RdbLoader {
   }
 
   /** Longer values need not be read. A user without the right to ask leaves that to the store. */
-  static int maxValueBytes(Pipeline store) throws Command.Failed {
+  static int maxValueBytes(CommandSender store) throws ConsoleCommand.Failed {
     return store.callOne("CONFIG", "GET", "proto-max-bulk-len") instanceof RespReply.Items pair
             && pair.items().size() == 2
         ? (int) Math.min(KeyDump.LONGEST, Long.parseLong(pair.items().get(1).text()))
@@ -140,12 +140,12 @@ public final class RdbLoader {
   }
 
   /** Returns false if the store does not have the database. */
-  private boolean select(int database) throws Command.Failed {
+  private boolean select(int database) throws ConsoleCommand.Failed {
     if (database != selected && !refusedDatabases.contains(database)) {
       try {
         store.select(database);
         selected = database;
-      } catch (Command.Failed e) {
+      } catch (ConsoleCommand.Failed e) {
         store.callSure("PING"); // a store that does not answer has refused nothing
         refusedDatabases.add(database);
         notes.add("database " + database + " could not be copied: " + e.getMessage());
@@ -154,7 +154,7 @@ public final class RdbLoader {
     return database == selected;
   }
 
-  private void loadLibrary(Bytes code) throws Command.Failed {
+  private void loadLibrary(Bytes code) throws ConsoleCommand.Failed {
     List<String> load = FunctionLibraries.load(raw(code));
     if (store.call(List.of(load)).get(0) instanceof RespReply.Failure no) {
       String head = RawText.display(raw(code).lines().findFirst().orElse(""));
@@ -176,13 +176,13 @@ public final class RdbLoader {
     /** The time of the store, less that of this process, in ms. */
     private final long clock;
 
-    private Reading(RdbReader reader, Progress progress) throws Command.Failed {
+    private Reading(RdbReader reader, Progress progress) throws ConsoleCommand.Failed {
       this.reader = reader;
       this.progress = progress;
       this.clock = (long) ExpiryTimes.timeOfDay(store) - elapsedMs();
     }
 
-    private Loaded toEnd() throws Command.Failed {
+    private Loaded toEnd() throws ConsoleCommand.Failed {
       try {
         for (RdbItem item = reader.next(); !(item instanceof RdbItem.End); item = reader.next()) {
           take(item);
@@ -200,7 +200,7 @@ public final class RdbLoader {
       return new Loaded(aux, names, keys, reader.offset(), List.copyOf(notes));
     }
 
-    private void take(RdbItem item) throws Command.Failed {
+    private void take(RdbItem item) throws ConsoleCommand.Failed {
       if (item instanceof RdbItem.Key key) {
         take(key);
         if (batch.size() >= BATCH_KEYS || batchBytes > SmallValues.BATCH_BYTES) {
@@ -217,7 +217,7 @@ public final class RdbLoader {
       }
     }
 
-    private void take(RdbItem.Key key) throws Command.Failed {
+    private void take(RdbItem.Key key) throws ConsoleCommand.Failed {
       keys++;
       int database = options.databases().applyAsInt(key.database());
       if (database < 0) {
@@ -245,7 +245,7 @@ public final class RdbLoader {
     }
 
     /** Returns false if nothing is left of the value. */
-    private boolean copy(KeyReader.Entry key, long expiry) throws Command.Failed {
+    private boolean copy(KeyReader.Entry key, long expiry) throws ConsoleCommand.Failed {
       try (RdbValue value = new RdbValue(key, expiry, this)) {
         Optional<Bytes> payload = reader.readValue(value::add);
         if (value.isTooLong()) {
@@ -266,7 +266,7 @@ public final class RdbLoader {
       }
     }
 
-    private void flush() throws Command.Failed {
+    private void flush() throws ConsoleCommand.Failed {
       for (KeyDump refused : new SmallValues(store, tally).write(batch)) {
         try (RdbValue value = Objects.requireNonNull(values.get(refused))) {
           if (!value.finish()) {
@@ -294,12 +294,12 @@ public final class RdbLoader {
     }
 
     @Override
-    public LargeValue gather(KeyReader.Entry key) throws Command.Failed {
+    public LargeValue gather(KeyReader.Entry key) throws ConsoleCommand.Failed {
       return new LargeValue(store, tally, key);
     }
 
     @Override
-    public void advance() throws Command.Failed {
+    public void advance() throws ConsoleCommand.Failed {
       progress.at(keys, reader.offset());
     }
   }

@@ -9,8 +9,8 @@ import java.util.function.IntUnaryOperator;
 import synod.commands.dump.RdbError;
 import synod.commands.dump.RdbItem;
 import synod.commands.dump.RdbReader;
-import synod.tools.console.keys.Pipeline;
-import synod.tools.console.shell.Command;
+import synod.tools.console.keys.CommandSender;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -25,8 +25,8 @@ public record RdbSurvey(KeyNames names, SortedSet<Integer> databases) {
    * @param targets the number in the store for a database of the RDB; -1 if it is not read
    */
   public static RdbSurvey of(
-      InputStream in, Pipeline store, IntUnaryOperator targets, RdbLoader.Progress progress)
-      throws Command.Failed, IOException {
+      InputStream in, CommandSender store, IntUnaryOperator targets, RdbLoader.Progress progress)
+      throws ConsoleCommand.Failed, IOException {
     RdbSurvey survey = new RdbSurvey(new KeyNames(), new TreeSet<>());
     try {
       RdbReader reader = new RdbReader(RdbLoader.source(in), RdbLoader.maxValueBytes(store));
@@ -39,7 +39,7 @@ public record RdbSurvey(KeyNames names, SortedSet<Integer> databases) {
       }
       return survey;
     } catch (RdbError e) {
-      throw new Command.Failed(
+      throw new ConsoleCommand.Failed(
           "the copy that the source has sent " + e.getMessage() + ". Nothing was replaced");
     } catch (UncheckedIOException e) {
       throw e.getCause();

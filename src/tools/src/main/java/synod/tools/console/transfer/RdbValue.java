@@ -20,7 +20,7 @@ import synod.tools.console.keys.HashPieces;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.StreamWrites;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /**
@@ -38,10 +38,10 @@ final class RdbValue implements AutoCloseable {
 
     long clockShift();
 
-    LargeValue gather(KeyReader.Entry key) throws Command.Failed;
+    LargeValue gather(KeyReader.Entry key) throws ConsoleCommand.Failed;
 
     /** A part of a large value was read, or written. */
-    void advance() throws Command.Failed;
+    void advance() throws ConsoleCommand.Failed;
   }
 
   private final KeyReader.Entry key;
@@ -75,7 +75,7 @@ final class RdbValue implements AutoCloseable {
     return key.name().length() + bytes;
   }
 
-  void add(RdbItem.Part next) throws Command.Failed {
+  void add(RdbItem.Part next) throws ConsoleCommand.Failed {
     isTooLong |= next instanceof RdbItem.TooLong;
     Optional<RdbItem.Part> part = isTooLong ? Optional.empty() : withTimesOfStore(next);
     if (part.isEmpty()) {
@@ -170,7 +170,7 @@ final class RdbValue implements AutoCloseable {
   // ---------------------------------------------------------------- large values
 
   /** Writes the value in parts. Returns false if it has expired meanwhile. */
-  boolean finish() throws Command.Failed {
+  boolean finish() throws ConsoleCommand.Failed {
     LargeValue value = writeKept();
     if (stream.isPresent() && !value.isRefused()) {
       stream
@@ -187,7 +187,7 @@ final class RdbValue implements AutoCloseable {
     return value.finish(OptionalLong.of(expiry));
   }
 
-  private LargeValue writeKept() throws Command.Failed {
+  private LargeValue writeKept() throws ConsoleCommand.Failed {
     if (large.isEmpty()) {
       large = Optional.of(context.gather(key));
       stream = isStream() ? Optional.of(new SpooledStream(context.clockShift())) : stream;
@@ -207,7 +207,7 @@ final class RdbValue implements AutoCloseable {
   }
 
   private static void write(Dumped piece, String to, KeyReader.Sink<List<String>> commands)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     if (!(piece instanceof Dumped.Text text)) {
       writeElements(piece, to, commands);
       return;
@@ -221,7 +221,7 @@ final class RdbValue implements AutoCloseable {
 
   /** Gives the commands that add elements to a list, set, sorted set or hash. */
   static void writeElements(Dumped value, String to, KeyReader.Sink<List<String>> commands)
-      throws Command.Failed {
+      throws ConsoleCommand.Failed {
     List<String> elements = new ArrayList<>();
     if (value instanceof Dumped.Fields hash) {
       Map<String, Long> expiries = new LinkedHashMap<>();
@@ -247,7 +247,7 @@ final class RdbValue implements AutoCloseable {
 
   /** Removes the parts of a value that was not finished. */
   @Override
-  public void close() throws Command.Failed {
+  public void close() throws ConsoleCommand.Failed {
     if (stream.isPresent()) {
       stream.get().close();
     }

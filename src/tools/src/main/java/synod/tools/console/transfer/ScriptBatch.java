@@ -3,7 +3,7 @@ package synod.tools.console.transfer;
 import java.util.ArrayList;
 import java.util.List;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Joins short writes to one key into calls of a script. A stream needs a command for each entry,
@@ -36,7 +36,7 @@ final class ScriptBatch implements KeyReader.Sink<List<String>> {
   }
 
   @Override
-  public void accept(List<String> command) throws Command.Failed {
+  public void accept(List<String> command) throws ConsoleCommand.Failed {
     long size = command.stream().mapToLong(String::length).sum();
     if (!fits(command.size(), size)) {
       flush();
@@ -54,7 +54,7 @@ final class ScriptBatch implements KeyReader.Sink<List<String>> {
     return arguments.size() + count < MOST_ARGUMENTS && bytes + size < KeyReader.LARGE;
   }
 
-  void flush() throws Command.Failed {
+  void flush() throws ConsoleCommand.Failed {
     if (!arguments.isEmpty()) {
       List<String> call = new ArrayList<>(List.of("EVAL", SCRIPT, "1", key));
       call.addAll(arguments);

@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import synod.commands.RefusalCode;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** Writes many small values into the store at once. A key that is the same there is left alone. */
-record SmallValues(Pipeline store, ImportTally tally) {
+record SmallValues(CommandSender store, ImportTally tally) {
   /** A batch has about this many bytes. */
   static final int BATCH_BYTES = 256 << 10;
 
   /** Returns the keys that {@code RESTORE} refuses, and that a {@link LargeValue} may take. */
-  List<KeyDump> write(List<KeyDump> dumps) throws Command.Failed {
+  List<KeyDump> write(List<KeyDump> dumps) throws ConsoleCommand.Failed {
     List<KeyDump> wanted = different(dumps);
     List<KeyDump> inParts = new ArrayList<>();
     List<RespReply> replies = wanted.isEmpty() ? List.of() : restoreAll(wanted);
@@ -38,7 +38,7 @@ record SmallValues(Pipeline store, ImportTally tally) {
   }
 
   /** A key that the store refuses to read is different: {@code RESTORE} then tells the reason. */
-  private List<KeyDump> different(List<KeyDump> dumps) throws Command.Failed {
+  private List<KeyDump> different(List<KeyDump> dumps) throws ConsoleCommand.Failed {
     ExpiryTimes times = ExpiryTimes.ofStore();
     List<List<String>> commands = times.withDumps(dumps.stream().map(KeyDump::key).toList());
     List<RespReply> replies = dumps.isEmpty() ? List.of() : store.call(commands);
@@ -72,7 +72,7 @@ record SmallValues(Pipeline store, ImportTally tally) {
    * A transaction is one command of the log, however many keys it stores. If one of them is
    * refused, or they are too much together, each goes alone.
    */
-  private List<RespReply> restoreAll(List<KeyDump> dumps) throws Command.Failed {
+  private List<RespReply> restoreAll(List<KeyDump> dumps) throws ConsoleCommand.Failed {
     List<List<String>> transaction = new ArrayList<>(List.of(List.of("MULTI")));
     dumps.forEach(dump -> transaction.add(dump.restored()));
     transaction.add(List.of("EXEC"));

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Numbers and strings that are written once, and then read from several places in turn. What
@@ -22,7 +22,7 @@ final class Spool implements AutoCloseable {
     return inFile + tail.position();
   }
 
-  void put(long... numbers) throws Command.Failed {
+  void put(long... numbers) throws ConsoleCommand.Failed {
     for (long number : numbers) {
       if (tail.remaining() < Long.BYTES) {
         spill();
@@ -31,7 +31,7 @@ final class Spool implements AutoCloseable {
     }
   }
 
-  void put(Bytes string) throws Command.Failed {
+  void put(Bytes string) throws ConsoleCommand.Failed {
     put(string.size());
     for (int at = 0; at < string.size(); ) {
       if (!tail.hasRemaining()) {
@@ -43,7 +43,7 @@ final class Spool implements AutoCloseable {
     }
   }
 
-  private void spill() throws Command.Failed {
+  private void spill() throws ConsoleCommand.Failed {
     try {
       if (file.isEmpty()) {
         file = Optional.of(new SpoolFile());
@@ -52,11 +52,11 @@ final class Spool implements AutoCloseable {
       inFile += tail.position();
       tail.clear();
     } catch (IOException e) {
-      throw new Command.Failed(String.valueOf(e.getMessage()));
+      throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()));
     }
   }
 
-  private void read(long from, ByteBuffer into) throws Command.Failed {
+  private void read(long from, ByteBuffer into) throws ConsoleCommand.Failed {
     try {
       long at = from;
       while (into.hasRemaining() && at < inFile) {
@@ -72,7 +72,7 @@ final class Spool implements AutoCloseable {
         into.put(tail.array(), (int) (at - inFile), into.remaining());
       }
     } catch (IOException e) {
-      throw new Command.Failed(String.valueOf(e.getMessage()));
+      throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()));
     }
   }
 
@@ -92,15 +92,15 @@ final class Spool implements AutoCloseable {
       return ahead.hasRemaining() || next < end;
     }
 
-    long number() throws Command.Failed {
+    long number() throws ConsoleCommand.Failed {
       return ByteBuffer.wrap(bytes(Long.BYTES)).getLong();
     }
 
-    Bytes string() throws Command.Failed {
+    Bytes string() throws ConsoleCommand.Failed {
       return Bytes.of(bytes((int) number()));
     }
 
-    private byte[] bytes(int size) throws Command.Failed {
+    private byte[] bytes(int size) throws ConsoleCommand.Failed {
       byte[] bytes = new byte[size];
       for (int at = 0; at < size; ) {
         if (!ahead.hasRemaining()) {

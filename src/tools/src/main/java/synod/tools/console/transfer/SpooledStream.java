@@ -15,7 +15,7 @@ import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamValue.Past;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.StreamWrites;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Brings the parts of a stream into the order of {@link StreamWrites}. An RDB file has the entries
@@ -39,7 +39,7 @@ final class SpooledStream implements AutoCloseable {
     this.clockShift = clockShift;
   }
 
-  void add(RdbItem.Part part) throws Command.Failed {
+  void add(RdbItem.Part part) throws ConsoleCommand.Failed {
     if (part instanceof RdbItem.Entries some) {
       for (StreamEntry entry : some.entries()) {
         spool.put(entry.id().ms(), entry.id().sequence(), entry.fields().size());
@@ -61,7 +61,7 @@ final class SpooledStream implements AutoCloseable {
     }
   }
 
-  void copyTo(StreamWrites copy) throws Command.Failed {
+  void copyTo(StreamWrites copy) throws ConsoleCommand.Failed {
     for (int i = 0; i < groups.size(); i++) {
       Group group = groups.get(i);
       long end = i + 1 < groups.size() ? groups.get(i + 1).from() : spool.size();
@@ -75,7 +75,7 @@ final class SpooledStream implements AutoCloseable {
     copy.finish(() -> entries.hasMore() ? Optional.of(entry(entries)) : Optional.empty(), past);
   }
 
-  private static StreamEntry entry(Spool.Section from) throws Command.Failed {
+  private static StreamEntry entry(Spool.Section from) throws ConsoleCommand.Failed {
     EntryId id = id(from);
     List<Bytes> fields = new ArrayList<>();
     for (long left = from.number(); left > 0; left--) {
@@ -84,7 +84,7 @@ final class SpooledStream implements AutoCloseable {
     return new StreamEntry(id, fields);
   }
 
-  private static EntryId id(Spool.Section from) throws Command.Failed {
+  private static EntryId id(Spool.Section from) throws ConsoleCommand.Failed {
     return new EntryId(from.number(), from.number());
   }
 
@@ -96,7 +96,7 @@ final class SpooledStream implements AutoCloseable {
     private final PriorityQueue<Owned> owned = new PriorityQueue<>(Comparator.comparing(Owned::id));
     private final Spool.Section deliveries;
 
-    private PendingEntries(Group group, long endOfGroup) throws Command.Failed {
+    private PendingEntries(Group group, long endOfGroup) throws ConsoleCommand.Failed {
       long end = endOfGroup;
       for (int i = group.members().size() - 1; i >= 0; i--) {
         Member member = group.members().get(i);
@@ -106,7 +106,7 @@ final class SpooledStream implements AutoCloseable {
       this.deliveries = spool.new Section(group.from(), end);
     }
 
-    private void queueNext(Bytes owner, Spool.Section rest) throws Command.Failed {
+    private void queueNext(Bytes owner, Spool.Section rest) throws ConsoleCommand.Failed {
       if (rest.hasMore()) {
         owned.add(new Owned(id(rest), owner, rest));
       }
@@ -114,7 +114,7 @@ final class SpooledStream implements AutoCloseable {
 
     /** After {@code XNACK} an entry has no consumer, and any may claim it at once. */
     @Override
-    public Optional<Pending> next() throws Command.Failed {
+    public Optional<Pending> next() throws ConsoleCommand.Failed {
       if (!deliveries.hasMore()) {
         return Optional.empty();
       }
@@ -133,7 +133,7 @@ final class SpooledStream implements AutoCloseable {
   }
 
   @Override
-  public void close() throws Command.Failed {
+  public void close() throws ConsoleCommand.Failed {
     spool.close();
   }
 }

@@ -26,7 +26,7 @@ import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 final class MemberCommandsTest extends ConsoleFixture {
   private static final String REFUSED = "-ELSEWHERE replica 1 does not remove itself\r\n";
@@ -75,7 +75,7 @@ final class MemberCommandsTest extends ConsoleFixture {
         list.set(members(2, two.address(2)));
         assertEquals(new RespReply.Whole(2), client.callOnce("INCR", "k"));
       } else {
-        var failed = assertThrows(Command.Failed.class, () -> client.callOnce("INCR", "k"));
+        var failed = assertThrows(ConsoleCommand.Failed.class, () -> client.callOnce("INCR", "k"));
         assertEquals(Optional.of(ErrorCode.BUSY), failed.code());
         assertFalse(two.requests().contains(List.of("INCR", "k")));
       }
@@ -148,7 +148,7 @@ final class MemberCommandsTest extends ConsoleFixture {
       List<String> request = List.of("SYNOD", "MEMBER", "replace", "2");
       var change = new EpochChange(client, screen, request, Duration.ZERO);
 
-      assertEquals(reason, assertThrows(Command.Failed.class, change::make).getMessage());
+      assertEquals(reason, assertThrows(ConsoleCommand.Failed.class, change::make).getMessage());
     }
   }
 
@@ -285,7 +285,8 @@ final class MemberCommandsTest extends ConsoleFixture {
               screen,
               new Launcher(Path.of("nowhere"), screen));
 
-      String reason = String.valueOf(assertThrows(Command.Failed.class, restart::run).getMessage());
+      String reason =
+          String.valueOf(assertThrows(ConsoleCommand.Failed.class, restart::run).getMessage());
 
       assertTrue(reason.startsWith("nothing was restarted"), reason);
       assertTrue(reason.contains("does not list replica 4 (127.0.0.1:1)"), reason);

@@ -14,7 +14,7 @@ import synod.tools.console.follow.Translator.Effect;
 
 /** The tables have a command in database 3 of the source, its writes, and what they leave. */
 final class TranslatorTest {
-  private static final Scope ALL = new Scope(Optional.empty(), 0, 16);
+  private static final DatabaseMapping ALL = new DatabaseMapping(Optional.empty(), 0, 16);
   private static final Set<Integer> HELD = new TreeSet<>(List.of(1, 3));
 
   @ParameterizedTest
@@ -55,7 +55,7 @@ final class TranslatorTest {
     "SWAPDB 3 0, '', ALL"
   })
   void theImportOfOneDatabaseWritesToNoOther(String command, String writes, Translator.Rest rest) {
-    Scope one = new Scope(Optional.of(3), 1, 16);
+    DatabaseMapping one = new DatabaseMapping(Optional.of(3), 1, 16);
     check(new Translator(one, Set.of(1), new ClockShift(0), false), command, writes, rest);
   }
 
@@ -63,7 +63,7 @@ final class TranslatorTest {
       Translator translator, String command, String writes, Translator.Rest rest) {
     Effect effect =
         translator.translate(
-            new Received(List.of(command.split(" ", -1)), true, new Position("id", 0, 3)));
+            new Received(List.of(command.split(" ", -1)), true, new StreamPosition("id", 0, 3)));
 
     assertEquals(
         writes,

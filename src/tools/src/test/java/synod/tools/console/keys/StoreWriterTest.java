@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 final class StoreWriterTest {
 
   @Test
-  void repeatsOnlyTheGroupThatWasNotAnswered() throws IOException, Command.Failed {
+  void repeatsOnlyTheGroupThatWasNotAnswered() throws IOException, ConsoleCommand.Failed {
     AtomicBoolean isBroken = new AtomicBoolean();
     try (FakeReplica replica =
             new FakeReplica(

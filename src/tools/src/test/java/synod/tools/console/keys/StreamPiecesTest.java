@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.store.StateMachineFixture;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.transfer.BackupKeys;
 
@@ -31,8 +31,8 @@ final class StreamPiecesTest {
   }
 
   /** {@code meanwhile} runs before each request. */
-  private void copy(long clockShift, Runnable meanwhile) throws Command.Failed {
-    Pipeline server =
+  private void copy(long clockShift, Runnable meanwhile) throws ConsoleCommand.Failed {
+    CommandSender server =
         commands -> {
           meanwhile.run();
           return new BackupKeys(source.machine()).call(commands);
@@ -48,7 +48,8 @@ final class StreamPiecesTest {
   }
 
   @Test
-  void losesNoEntryThatIsDeliveredMeanwhileAndEndsWhileOthersAreAdded() throws Command.Failed {
+  void losesNoEntryThatIsDeliveredMeanwhileAndEndsWhileOthersAreAdded()
+      throws ConsoleCommand.Failed {
     fill();
 
     copy(
@@ -65,7 +66,7 @@ final class StreamPiecesTest {
   }
 
   @Test
-  void writesValidCommandsWheneverAPartIsRemoved() throws Command.Failed {
+  void writesValidCommandsWheneverAPartIsRemoved() throws ConsoleCommand.Failed {
     for (String removal : List.of("del s", "xgroup destroy s g", "xtrim s maxlen 0")) {
       for (int before = 0; before < 9; before++) {
         fill();
@@ -79,7 +80,7 @@ final class StreamPiecesTest {
   }
 
   @Test
-  void keepsIdleTimesWhenTheClocksDiffer() throws Command.Failed {
+  void keepsIdleTimesWhenTheClocksDiffer() throws ConsoleCommand.Failed {
     fill();
     source.advance(3_600_000).noOp();
     copy.advance(36_000_000).noOp();

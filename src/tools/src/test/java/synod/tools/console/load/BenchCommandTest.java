@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.Address;
-import synod.tools.load.Plan;
+import synod.tools.load.LoadPlan;
 
 final class BenchCommandTest extends ConsoleFixture {
 
@@ -27,7 +27,7 @@ final class BenchCommandTest extends ConsoleFixture {
     "PUT, 0.95, 40, 9.0, host",
   })
   void namesWhatHoldsTheStoreBack(
-      Plan.Kind kind, double busy, int stolen, double medianMs, String limit) {
+      LoadPlan.Kind kind, double busy, int stolen, double medianMs, String limit) {
     BenchCommand.Use use = new BenchCommand.Use(busy, stolen);
 
     assertEquals(limit, new BenchCommand.Machine(3, 0.1, 2).limit(kind, use, medianMs));

@@ -24,9 +24,9 @@ import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.load.Plan;
+import synod.tools.load.LoadPlan;
 
 @Tag("full")
 final class LoadCommandTest {
@@ -64,7 +64,7 @@ final class LoadCommandTest {
     return replica.requests().stream()
         .filter(arguments -> arguments.get(0).equals(verb))
         .flatMap(arguments -> arguments.stream().skip(1))
-        .filter(argument -> argument.startsWith(Plan.KEY_PREFIX))
+        .filter(argument -> argument.startsWith(LoadPlan.KEY_PREFIX))
         .count();
   }
 
@@ -171,23 +171,23 @@ final class LoadCommandTest {
 
   // ---------------------------------------------------------------- arguments
 
-  private static Plan plan(String... arguments) throws Command.Failed {
+  private static LoadPlan plan(String... arguments) throws ConsoleCommand.Failed {
     return LoadCommand.parsePlan(List.of(arguments));
   }
 
   private static String complaint(String... arguments) {
-    return assertThrows(Command.Failed.class, () -> plan(arguments)).getMessage();
+    return assertThrows(ConsoleCommand.Failed.class, () -> plan(arguments)).getMessage();
   }
 
   @Test
-  void missingArgumentsHaveDefaults() throws Command.Failed {
-    assertEquals(new Plan(Plan.Kind.PUT, 16, 10, 100), plan("put"));
-    assertEquals(new Plan(Plan.Kind.GET, 64, 10, 100), plan("GET", "64"));
-    assertEquals(new Plan(Plan.Kind.MIX, 1024, 3600, 100), plan("mix", "1024", "3600"));
+  void missingArgumentsHaveDefaults() throws ConsoleCommand.Failed {
+    assertEquals(new LoadPlan(LoadPlan.Kind.PUT, 16, 10, 100), plan("put"));
+    assertEquals(new LoadPlan(LoadPlan.Kind.GET, 64, 10, 100), plan("GET", "64"));
+    assertEquals(new LoadPlan(LoadPlan.Kind.MIX, 1024, 3600, 100), plan("mix", "1024", "3600"));
   }
 
   @Test
-  void parsesSizesInBytesKibAndMib() throws Command.Failed {
+  void parsesSizesInBytesKibAndMib() throws ConsoleCommand.Failed {
     assertEquals(1, plan("put", "1", "1", "1").valueBytes());
     assertEquals(1_048_576, plan("put", "1", "1", "1048576B").valueBytes());
     assertEquals(4096, plan("put", "1", "1", "4KiB").valueBytes());

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import synod.tools.console.shell.Screen;
 import synod.tools.load.Interval;
-import synod.tools.load.Plan;
+import synod.tools.load.LoadPlan;
 import synod.tools.load.Result;
 
 final class LoadOutputTest {
@@ -20,7 +20,8 @@ final class LoadOutputTest {
   private LoadOutput progress(int width, int seconds) {
     PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
     return new LoadOutput(
-        new Screen(out, width, Screen.Style.PLAIN), new Plan(Plan.Kind.PUT, 16, seconds, 100));
+        new Screen(out, width, Screen.Style.PLAIN),
+        new LoadPlan(LoadPlan.Kind.PUT, 16, seconds, 100));
   }
 
   private String output() {

@@ -10,36 +10,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import synod.backup.replay.Options;
+import synod.backup.replay.ReplayOptions;
 import synod.fixtures.Tools;
 
 final class CommandTableTest {
   @Test
   void theOverviewNamesEachCommandAndEachHelpFitsAScreen() throws IOException {
-    List<String> overview = List.of(CommandTable.help("").split("\\W+", -1));
+    List<String> overview = List.of(HelpTable.help("").split("\\W+", -1));
     Path table = Path.of("src/tools/src/main/resources/synod/tools/launcher/help.txt");
     for (String line : Files.readAllLines(table)) {
       String name = line.split("\\W", 2)[0];
-      assertTrue(line.length() <= 80 && CommandTable.help(name).lines().count() < 24, line);
+      assertTrue(line.length() <= 80 && HelpTable.help(name).lines().count() < 24, line);
       assertTrue(name.isEmpty() || overview.contains(name), line);
     }
   }
 
   @Test
-  void onlyAFlagWithoutAValueMayBeRepeated() throws Options.WrongUse {
-    Options flags = CommandTable.options("recover", List.of("--dry-run", "1", "--dry-run"));
+  void onlyAFlagWithoutAValueMayBeRepeated() throws ReplayOptions.WrongUse {
+    ReplayOptions flags = HelpTable.options("recover", List.of("--dry-run", "1", "--dry-run"));
     assertTrue(flags.flag("--dry-run"));
     assertEquals(List.of("1"), flags.rest(""));
 
-    Options values = CommandTable.options("recover", List.of("--to", "a", "--to", "b"));
+    ReplayOptions values = HelpTable.options("recover", List.of("--to", "a", "--to", "b"));
     assertEquals("a", values.text("--to").orElseThrow());
-    assertThrows(Options.WrongUse.class, () -> values.rest(""));
+    assertThrows(ReplayOptions.WrongUse.class, () -> values.rest(""));
   }
 
   @Test
   void aSynopsisIsOneLine() {
-    assertTrue(CommandTable.synopsis("restore").matches("restore .*TOKEN] \\[--cluster-id ID]"));
-    assertEquals("", CommandTable.synopsis("rest"));
+    assertTrue(HelpTable.synopsis("restore").matches("restore .*TOKEN] \\[--cluster-id ID]"));
+    assertEquals("", HelpTable.synopsis("rest"));
   }
 
   @Test
@@ -47,8 +47,7 @@ final class CommandTableTest {
     Tools.need("sh", "dash");
     for (String name : List.of("", "start", "demo", "restore", "environment", "rest", "s.*/")) {
       Process script = new ProcessBuilder("sh", "run-cluster.sh", "help", name).start();
-      assertEquals(
-          CommandTable.help(name), new String(script.getInputStream().readAllBytes(), UTF_8));
+      assertEquals(HelpTable.help(name), new String(script.getInputStream().readAllBytes(), UTF_8));
     }
   }
 }

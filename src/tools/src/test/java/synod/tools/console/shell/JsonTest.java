@@ -98,7 +98,7 @@ final class JsonTest {
 
   @Test
   void ballotsAndDigestsRemainText() throws IOException {
-    Table table = new Table("slot", "ballot", "digest", "p50 ms", "lag");
+    TextTable table = new TextTable("slot", "ballot", "digest", "p50 ms", "lag");
     table.add(List.of("12", "7.10", "1234567890123456", "0.50", "-"));
     table.add(List.of("", "7.1", "6543210987654321", "12", "3"));
 

@@ -15,14 +15,14 @@ import synod.fixtures.Awkward;
 final class RawTextTest {
 
   @Test
-  void splitsAtBlanksOutsideQuotes() throws Command.Failed {
+  void splitsAtBlanksOutsideQuotes() throws ConsoleCommand.Failed {
     assertEquals(List.of("put", "a", "1"), RawText.parseWords("  put\ta   1 "));
     assertEquals(List.of("put", "a b", ""), RawText.parseWords("put 'a b' \"\""));
     assertEquals(List.of("a bc d"), RawText.parseWords("a' 'b\"c d\""));
   }
 
   @Test
-  void parsesEscapesOutsideSingleQuotes() throws Command.Failed {
+  void parsesEscapesOutsideSingleQuotes() throws ConsoleCommand.Failed {
     assertEquals(
         List.of("a\n\r\t\u0000\u00ff\\\""), RawText.parseWords("\"a\\n\\r\\t\\0\\xff\\\\\\\"\""));
     assertEquals(List.of("a b"), RawText.parseWords("a\\ b"));
@@ -30,13 +30,13 @@ final class RawTextTest {
   }
 
   @Test
-  void textIsUtf8() throws Command.Failed {
+  void textIsUtf8() throws ConsoleCommand.Failed {
     assertEquals(List.of(RawText.encode("Grüße")), RawText.parseWords("Grüße"));
     assertEquals("Grüße", RawText.display(RawText.encode("Grüße")));
   }
 
   @Test
-  void blankLinesAndCommentsHaveNoWords() throws Command.Failed {
+  void blankLinesAndCommentsHaveNoWords() throws ConsoleCommand.Failed {
     assertEquals(List.of(), RawText.parseWords("   "));
     assertEquals(List.of(), RawText.parseWords("  # put a 1"));
     assertEquals(List.of("a#b"), RawText.parseWords("a#b"));
@@ -54,7 +54,8 @@ final class RawTextTest {
         "a \\x0   | after \\x come two hexadecimal digits",
       })
   void reportsInvalidLines(String line, String message) {
-    Command.Failed failed = assertThrows(Command.Failed.class, () -> RawText.parseWords(line));
+    ConsoleCommand.Failed failed =
+        assertThrows(ConsoleCommand.Failed.class, () -> RawText.parseWords(line));
 
     assertTrue(failed.getMessage().contains(message), failed::getMessage);
   }
@@ -62,12 +63,12 @@ final class RawTextTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", " ", "\"quoted\"", "'", "(none)", " a\\b", "a\nb", "\u0000\u00ff", "\u007f"})
-  void parsesWhatItQuotes(String raw) throws Command.Failed {
+  void parsesWhatItQuotes(String raw) throws ConsoleCommand.Failed {
     assertEquals(List.of(raw), RawText.parseWords(RawText.display(raw)));
   }
 
   @Test
-  void readsEachQuotedNameAsOneArgument() throws Command.Failed {
+  void readsEachQuotedNameAsOneArgument() throws ConsoleCommand.Failed {
     for (Bytes name : Awkward.names()) {
       String raw = RawText.fromBytes(name.array());
 
@@ -86,7 +87,7 @@ final class RawTextTest {
   }
 
   @Test
-  void sendsNoControlSequenceToTheTerminal() throws Command.Failed {
+  void sendsNoControlSequenceToTheTerminal() throws ConsoleCommand.Failed {
     String key = RawText.encode("ä\u009b31m");
 
     assertEquals("\"ä\\xc2\\x9b31m\"", RawText.display(key));

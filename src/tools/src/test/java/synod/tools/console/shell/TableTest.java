@@ -10,7 +10,7 @@ final class TableTest {
 
   @Test
   void alignsNumbersRightAndTextLeft() {
-    Table table = new Table("slot", "what");
+    TextTable table = new TextTable("slot", "what");
     table.add(List.of("7", "put a=1"));
     table.add(List.of("12345", "no-op"));
 
@@ -19,7 +19,7 @@ final class TableTest {
 
   @Test
   void shortensTheWidestColumnFirst() {
-    Table table = new Table("id", "text");
+    TextTable table = new TextTable("id", "text");
     table.add(List.of("1", "x".repeat(100)));
 
     assertEquals("1 " + "x".repeat(16) + "…", table.lines(20).get(1).strip());
@@ -27,8 +27,8 @@ final class TableTest {
 
   @Test
   void aStatusFitsEightyColumnsAndKeepsItsNumbers() {
-    Table table =
-        new Table(
+    TextTable table =
+        new TextTable(
             "id",
             "state",
             "ballot",
@@ -65,7 +65,7 @@ final class TableTest {
 
   @Test
   void fitsAnyWidth() {
-    Table table = new Table("id", "state", "ballot");
+    TextTable table = new TextTable("id", "state", "ballot");
     table.add(List.of("1", "leading", "12345.1"));
 
     for (int width = 1; width < 30; width++) {

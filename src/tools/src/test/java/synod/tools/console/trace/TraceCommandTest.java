@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 class TraceCommandTest {
-  private static TraceCommand.Arguments of(String line) throws Command.Failed {
+  private static TraceCommand.Arguments of(String line) throws ConsoleCommand.Failed {
     return TraceCommand.Arguments.parse(List.of(line.split(" ", -1)));
   }
 
   @Test
-  void parsesTimeFileAndOptions() throws Command.Failed {
+  void parsesTimeFileAndOptions() throws ConsoleCommand.Failed {
     TraceCommand.Arguments whole = of("500ms t.svg slot 120");
 
     assertEquals(Duration.ofMillis(500), whole.time());
@@ -37,7 +37,7 @@ class TraceCommandTest {
   }
 
   @Test
-  void theExtensionSelectsTheFormat() throws Command.Failed {
+  void theExtensionSelectsTheFormat() throws ConsoleCommand.Failed {
     assertEquals(TraceCommand.Arguments.Format.SVG, of("1s a/b.SVG").format());
     assertEquals(TraceCommand.Arguments.Format.LADDER, of("1s b.txt").format());
     assertEquals(TraceCommand.Arguments.Format.SHIVIZ, of("1s b.log").format());
@@ -58,7 +58,7 @@ class TraceCommandTest {
     "start t.svg, nothing more"
   })
   void invalidArgumentsPrintARemedy(String line, String part) {
-    Command.Failed refusal = assertThrows(Command.Failed.class, () -> of(line));
+    ConsoleCommand.Failed refusal = assertThrows(ConsoleCommand.Failed.class, () -> of(line));
 
     assertTrue(String.valueOf(refusal.getMessage()).contains(part), refusal.getMessage());
   }
@@ -71,8 +71,8 @@ class TraceCommandTest {
     of("1s " + file).checkFile();
 
     assertFalse(Files.exists(file));
-    assertThrows(Command.Failed.class, () -> of("1s " + taken).checkFile());
+    assertThrows(ConsoleCommand.Failed.class, () -> of("1s " + taken).checkFile());
     assertThrows(
-        Command.Failed.class, () -> of("1s " + directory.resolve("none/t.svg")).checkFile());
+        ConsoleCommand.Failed.class, () -> of("1s " + directory.resolve("none/t.svg")).checkFile());
   }
 }

@@ -20,7 +20,7 @@ import synod.base.Bytes;
 import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
 import synod.tools.console.ConsoleFixture;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 
 /** The keys of a backup become commands for a Redis. */
 final class BackupKeysTest extends ConsoleFixture {
@@ -39,7 +39,7 @@ final class BackupKeysTest extends ConsoleFixture {
   @ParameterizedTest
   @ValueSource(ints = {3, 600})
   void exportsAStreamWithItsGroups(int length, @TempDir Path directory)
-      throws IOException, Command.Failed {
+      throws IOException, ConsoleCommand.Failed {
     for (int i = 1; i <= length; i++) {
       state.call("xadd s " + i + " f v");
     }
@@ -60,7 +60,7 @@ final class BackupKeysTest extends ConsoleFixture {
 
   @Test
   void exportsEachDatabaseButNoFlushedKey(@TempDir Path directory)
-      throws IOException, Command.Failed {
+      throws IOException, ConsoleCommand.Failed {
     for (String made :
         List.of("set a 1", "move a 7", "set b 2", "move b 3", "swapdb 3 7", "set c 3", "flushdb")) {
       state.call(made);
@@ -76,7 +76,7 @@ final class BackupKeysTest extends ConsoleFixture {
   }
 
   @Test
-  void exportsTheKeysOfABackup(@TempDir Path directory) throws IOException, Command.Failed {
+  void exportsTheKeysOfABackup(@TempDir Path directory) throws IOException, ConsoleCommand.Failed {
     for (String made :
         List.of("set a 1", "hset h f v", "rpush l x x", "sadd s m", "zadd z 1.5 m", "set b 2")) {
       state.call(made);
@@ -92,6 +92,6 @@ final class BackupKeysTest extends ConsoleFixture {
         "SET a 1 SET b 2 DEL h HSET h f v DEL l RPUSH l x x DEL s SADD s m DEL z ZADD z 1.5 m",
         Files.readString(file, UTF_8).replaceAll("[*$]\\d+\r\n", "").replace("\r\n", " ").strip());
     assertTrue(output().startsWith("ok: 6 keys are in "), this::output);
-    assertThrows(Command.Failed.class, () -> BackupKeys.open(file));
+    assertThrows(ConsoleCommand.Failed.class, () -> BackupKeys.open(file));
   }
 }

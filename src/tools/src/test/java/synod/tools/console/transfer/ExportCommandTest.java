@@ -19,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.tools.console.BackupExport;
 import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
-import synod.tools.console.keys.Pipeline;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /** Where {@code export} writes. */
@@ -67,26 +67,28 @@ final class ExportCommandTest extends ConsoleFixture {
     PrintStream out =
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     Screen terminal = new Screen(out, 80, Screen.Style.PLAIN);
-    Command export =
+    ConsoleCommand export =
         new ExportCommand(
                 new ClusterClient(List.of(FakeReplica.closed(1))),
                 terminal,
                 new Launcher(Path.of("run-cluster.sh"), terminal))
             .command();
 
-    Command.Failed refusal = assertThrows(Command.Failed.class, () -> export.run(List.of("-")));
+    ConsoleCommand.Failed refusal =
+        assertThrows(ConsoleCommand.Failed.class, () -> export.run(List.of("-")));
     assertTrue(refusal.getMessage().contains("for a pipe"), refusal::getMessage);
   }
 
   @Test
   void leavesNoFileThatLacksKeys(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("exported");
-    Pipeline broken =
+    CommandSender broken =
         commands -> {
-          throw new Command.Failed("no answer");
+          throw new ConsoleCommand.Failed("no answer");
         };
 
-    assertThrows(Command.Failed.class, () -> ExportCommand.export(broken, file.toString(), screen));
+    assertThrows(
+        ConsoleCommand.Failed.class, () -> ExportCommand.export(broken, file.toString(), screen));
 
     try (Stream<Path> files = Files.list(directory)) {
       assertEquals(List.of(), files.toList());

@@ -21,12 +21,12 @@ import synod.base.Bytes;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.Payload;
 import synod.tools.console.ConsoleFixture;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.Pipeline;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.shell.Command;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /** Copies keys that change or end while they are copied. */
@@ -37,7 +37,7 @@ final class KeyCopierTest extends ConsoleFixture {
   private static final RespReply DONE = new RespReply.Text("OK");
 
   /** A server that answers commands by their text, or the first of their words. */
-  private static final class Server implements Pipeline {
+  private static final class Server implements CommandSender {
     private final Map<String, RespReply> answers = new TreeMap<>();
     private final List<String> requests = new ArrayList<>();
     private long mostValues;
@@ -111,11 +111,11 @@ final class KeyCopierTest extends ConsoleFixture {
     return new RespReply.Text(RawText.fromBytes(Payload.write(value).array()));
   }
 
-  private static KeyCopier copier(Server source, Server store) throws Command.Failed {
+  private static KeyCopier copier(Server source, Server store) throws ConsoleCommand.Failed {
     return new KeyCopier(source, store, ExpiryTimes.between(source, store), new ImportTally());
   }
 
-  private String exported(Server store, Path directory) throws IOException, Command.Failed {
+  private String exported(Server store, Path directory) throws IOException, ConsoleCommand.Failed {
     Path file = directory.resolve("exported");
     ExportCommand.export(store, file.toString(), screen);
     return Files.readString(file, ISO_8859_1)
@@ -131,7 +131,7 @@ final class KeyCopierTest extends ConsoleFixture {
   }
 
   @Test
-  void importsNoPartOfAValueThatEndsMeanwhile() throws Command.Failed {
+  void importsNoPartOfAValueThatEndsMeanwhile() throws ConsoleCommand.Failed {
     Server store = store();
     KeyCopier copier = copier(withLargeHash(), store);
 
@@ -142,7 +142,7 @@ final class KeyCopierTest extends ConsoleFixture {
   }
 
   @Test
-  void gathersALargeValueWhereNoOtherImportWrites() throws Command.Failed {
+  void gathersALargeValueWhereNoOtherImportWrites() throws ConsoleCommand.Failed {
     Server store = store();
     Server source = withLargeHash().with("PEXPIRETIME h", NEVER);
 
@@ -164,7 +164,7 @@ final class KeyCopierTest extends ConsoleFixture {
   }
 
   @Test
-  void goesOnWhenAValueEndsBeforeItHasItsName() throws Command.Failed {
+  void goesOnWhenAValueEndsBeforeItHasItsName() throws ConsoleCommand.Failed {
     Server source = withLargeHash().with("PEXPIRETIME h", new RespReply.Whole(1_000_001));
     Server store = store().with("SYNOD", new RespReply.Failure("ERR no such key"));
     store.with("SYNOD DO 7 1 ACKED 1 HSET synod:import:7 f v", DONE);
@@ -178,7 +178,7 @@ final class KeyCopierTest extends ConsoleFixture {
 
   @Test
   void copiesNoLockThatWasTakenBetweenItsTimeAndItsValue(@TempDir Path directory)
-      throws IOException, Command.Failed {
+      throws IOException, ConsoleCommand.Failed {
     Server source = server().withKey("lock", "string", 1).with("DUMP lock", dumped("me"));
     Server store = store();
 
@@ -193,13 +193,13 @@ final class KeyCopierTest extends ConsoleFixture {
 
   @Test
   void exportsNoPartOfAValueThatEndsMeanwhile(@TempDir Path directory)
-      throws IOException, Command.Failed {
+      throws IOException, ConsoleCommand.Failed {
     assertEquals("DEL h HSET h f v DEL h", exported(withLargeHash(), directory));
   }
 
   @Test
   void exportsManyValuesWithOnlyOneInMemory(@TempDir Path directory)
-      throws IOException, Command.Failed {
+      throws IOException, ConsoleCommand.Failed {
     Server store =
         server()
             .with("SCAN", items(new RespReply.Text("0"), texts("a", "b", "c")))
@@ -214,7 +214,7 @@ final class KeyCopierTest extends ConsoleFixture {
 
   @Test
   void readsLongElementsBehindShortOnesOneByOne(@TempDir Path directory)
-      throws IOException, Command.Failed {
+      throws IOException, ConsoleCommand.Failed {
     RespReply refusal = new RespReply.Failure("ERR the reply is larger than 8 MiB");
     Server store =
         server()
@@ -240,7 +240,7 @@ final class KeyCopierTest extends ConsoleFixture {
   }
 
   @Test
-  void aStoreBelowLevel8TakesNoLargeHashWithFieldsThatExpire() throws Command.Failed {
+  void aStoreBelowLevel8TakesNoLargeHashWithFieldsThatExpire() throws ConsoleCommand.Failed {
     Server source =
         withLargeHash()
             .with("PEXPIRETIME h", NEVER)
@@ -261,10 +261,10 @@ final class KeyCopierTest extends ConsoleFixture {
 
   @Test
   void aFieldWhoseTimeIsUnknownIsNotCopiedAsOneThatStays(@TempDir Path directory)
-      throws IOException, Command.Failed {
+      throws IOException, ConsoleCommand.Failed {
     Server source = withLargeHash().with("PEXPIRETIME h", NEVER).with("HPTTL", items(NEVER));
 
-    assertThrows(Command.Failed.class, () -> exported(source, directory));
+    assertThrows(ConsoleCommand.Failed.class, () -> exported(source, directory));
     source.with("HPEXPIRETIME", items(GONE));
     assertEquals("DEL h", exported(source, directory));
   }
@@ -287,7 +287,8 @@ final class KeyCopierTest extends ConsoleFixture {
   }
 
   @Test
-  void exportsAQueueInUseAtOneMoment(@TempDir Path directory) throws IOException, Command.Failed {
+  void exportsAQueueInUseAtOneMoment(@TempDir Path directory)
+      throws IOException, ConsoleCommand.Failed {
     List<Bytes> jobs = Collections.nCopies(1500, Bytes.of(RawText.toBytes("job")));
     Server store =
         server()
@@ -307,7 +308,7 @@ final class KeyCopierTest extends ConsoleFixture {
   }
 
   @Test
-  void writesLongElementsOneByOneAndPairsTogether() throws Command.Failed {
+  void writesLongElementsOneByOneAndPairsTogether() throws ConsoleCommand.Failed {
     String value = "x".repeat(KeyReader.LARGE + 1);
     for (String command : List.of("RPUSH", "SADD", "HSET", "ZADD")) {
       List<Integer> lengths = new ArrayList<>();
@@ -324,7 +325,7 @@ final class KeyCopierTest extends ConsoleFixture {
   }
 
   @Test
-  void importsAHashWhoseFieldsFitOneByOne() throws Command.Failed {
+  void importsAHashWhoseFieldsFitOneByOne() throws ConsoleCommand.Failed {
     RespReply tooLong =
         new RespReply.Failure("ERR argument of 70000 bytes, at most 65536 are stored");
     Server source =

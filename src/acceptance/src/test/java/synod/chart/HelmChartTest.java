@@ -1,0 +1,104 @@
+package synod.chart;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What Helm makes of the chart. */
+@Tag("full")
+class HelmChartTest {
+  private static final String CHART = " src/dist/chart --kube-version 1.29.0 ";
+  private static final String SECRETS = "--set password.existingSecret=p,tls.existingSecret=t ";
+
+  @BeforeAll
+  static void needHelm() throws Exception {
+    assumeTrue(Shell.run("command -v helm").exitCode() == 0, "helm is not installed");
+  }
+
+  private static String output(String command) throws Exception {
+    Shell ended = Shell.run(command);
+    assertEquals(0, ended.exitCode(), ended.output());
+    return ended.output();
+  }
+
+  private static String rendered(String options) throws Exception {
+    return output("helm template shop" + CHART + SECRETS + options);
+  }
+
+  private static String pod(String values) throws Exception {
+    String set = rendered("-s templates/replicas.yaml --set " + values);
+    return set.substring(set.indexOf("  template:"));
+  }
+
+  private static void assertRefused(String options, String reason) throws Exception {
+    Shell ended = Shell.run("helm template shop" + CHART + options);
+    assertEquals(1, ended.exitCode(), options);
+    assertTrue(ended.output().contains(reason), ended.output());
+  }
+
+  @Test
+  void theManifestIsMadeFromTheChart() throws Exception {
+    assertEquals(
+        output("src/dist/manifest.sh"),
+        Files.readString(Path.of("docs/kubernetes.yaml")),
+        "type: src/dist/manifest.sh >docs/kubernetes.yaml");
+  }
+
+  @Test
+  void helmLintAcceptsIt() throws Exception {
+    output("helm lint --strict" + CHART + SECRETS);
+  }
+
+  @Test
+  void withoutAClusterItMakesNoSecrets() throws Exception {
+    assertRefused("--set password.existingSecret=p", "each run would make other secrets");
+    assertRefused("--set tls.existingSecret=t", "each run would make other secrets");
+
+    String all = rendered("--set tls.existingSecret=,tls.issuerRef.name=company -n sales");
+    assertTrue(all.contains("- \"*.shop-synod.sales.svc.cluster.local\""), all);
+    assertFalse(all.contains("kind: Secret"), all);
+  }
+
+  @Test
+  void certManagerDoesNotWriteIntoTheSecretThatTheChartMakes() throws Exception {
+    String all = rendered("--set tls.existingSecret=,tls.issuerRef.name=company");
+
+    assertTrue(all.contains("secretName: shop-synod-issued"), all);
+    assertFalse(all.contains("shop-synod-tls"), all);
+  }
+
+  @Test
+  void aPodHasItsSettingsAndDoesNotChangeWithTheNumberOfReplicas() throws Exception {
+    String three = pod("replicas=3");
+
+    assertTrue(pod("settings=clients.monitor=true").contains("clients.monitor=true"));
+    assertEquals(three, pod("replicas=5,initialReplicas=3"));
+  }
+
+  @Test
+  void theListOfMembersOutlastsAnUninstallation() throws Exception {
+    String configuration = rendered("-s templates/configuration.yaml");
+
+    assertTrue(configuration.contains("helm.sh/resource-policy: keep"), configuration);
+  }
+
+  @Test
+  void aSoleReplicaBeginsNoClusterOnceItHasPeers() throws Exception {
+    assertFalse(pod("replicas=1").contains("name: SYNOD_JOIN"));
+    assertTrue(pod("replicas=3,initialReplicas=1").contains("name: SYNOD_JOIN"));
+  }
+
+  @Test
+  void wrongValuesAreRefused() throws Exception {
+    assertRefused(SECRETS + "--set replicaCount=5", "replicaCount");
+    assertRefused(SECRETS + "--set replicas=10", "replicas");
+    assertRefused(SECRETS + "--set tls.issuerRef.name=company", "only one of");
+  }
+}

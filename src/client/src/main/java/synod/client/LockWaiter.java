@@ -1,0 +1,139 @@
+package synod.client;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks for a lock until it gets one. Between two questions it waits until it is told that a lock
+ * has become free; it does not poll.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
+final class LockWaiter implements WatchListener {
+  private final LockFuture<HeldLock> result = new LockFuture<>(Optional::of);
+  private final SynodClient client;
+  private final Supplier<CompletableFuture<Answer>> question;
+  private final Function<WatchListener, Watch> watching;
+
+  /** Only who has asked in vain watches the lock. */
+  private Optional<Watch> watch = Optional.empty();
+
+  private boolean isAsking;
+  private boolean mustAskAgain;
+
+  /** How many questions it has asked. */
+  private long asked;
+
+  /** A lock, or how long its present owner has it at least. */
+  record Answer(Optional<HeldLock> lock, long waitMs) {}
+
+  /**
+   * Does nothing before {@link #begin}.
+   *
+   * @param watching begins to watch what is asked for
+   */
+  LockWaiter(
+      SynodClient client,
+      Supplier<CompletableFuture<Answer>> question,
+      Function<WatchListener, Watch> watching) {
+    this.client = client;
+    this.question = question;
+    this.watching = watching;
+  }
+
+  /** Returns the lock. To give up, cancel the future. */
+  CompletableFuture<HeldLock> begin() {
+    client.endWithClient(result);
+    result.whenComplete((lock, failure) -> endWatch());
+    ask();
+    return result.offer();
+  }
+
+  private synchronized void endWatch() {
+    watch.ifPresent(Watch::close);
+  }
+
+  /** Begins the watch. The lock may have become free before that, or since the last question. */
+  private synchronized boolean mustAskAtOnce() {
+    if (watch.isPresent() || result.isDone()) {
+      return mustAskAgain;
+    }
+    watch = Optional.of(watching.apply(this));
+    return true;
+  }
+
+  /** One question at a time. If a lock becomes free meanwhile, another one follows. */
+  private synchronized void ask() {
+    if (isAsking || result.isDone()) {
+      mustAskAgain = true;
+      return;
+    }
+    isAsking = true;
+    mustAskAgain = false;
+    asked++;
+    question.get().whenComplete(this::answered);
+  }
+
+  private void answered(@Nullable Answer answer, Throwable failure) {
+    synchronized (this) {
+      isAsking = false;
+    }
+    if (answer == null) {
+      client.callBack(() -> result.completeExceptionally(failure));
+    } else if (answer.lock().isPresent()) {
+      HeldLock held = answer.lock().get();
+      client.callBack(() -> handOver(held));
+    } else if (mustAskAtOnce()) {
+      ask();
+    } else {
+      // The owner may have died; then the key expires, and this is only a second chance.
+      long last = lastQuestion();
+      client.later(() -> askAfter(last), answer.waitMs() + 100);
+    }
+  }
+
+  private synchronized long lastQuestion() {
+    return asked;
+  }
+
+  /** Asks, unless there was another question since: that one has a second chance of its own. */
+  private synchronized void askAfter(long last) {
+    if (asked == last) {
+      ask();
+    }
+  }
+
+  /** The lock may have ended on its way. Then it is asked for again. */
+  private void handOver(HeldLock held) {
+    if (!held.isHeld()) {
+      held.release();
+      ask();
+    } else if (!result.complete(held)) {
+      held.release();
+    }
+  }
+
+  @Override
+  public void changed(String key, long version, Optional<Value> value) {}
+
+  @Override
+  public void deleted(String key, long version) {
+    ask();
+  }
+
+  @Override
+  public void allDeleted(long version) {
+    ask();
+  }
+
+  @Override
+  public void lost(long version) {
+    ask();
+  }
+
+  /** It still asks again whenever the time of the present owner is over. */
+  @Override
+  public void failed(SynodException reason) {}
+}

@@ -1,0 +1,109 @@
+package synod.lua;
+
+/**
+ * The entries of a table in the order of their insertion, with an index by hash. A removed entry
+ * keeps its key, and its value is nil.
+ */
+final class TableEntries {
+  /** Has no room, so it never changes. */
+  static final TableEntries NONE = new TableEntries(0);
+
+  /** How many entries there may be; a power of two, or 0. */
+  private final int capacity;
+
+  /** Keys and values take turns. There is room for twice the capacity, also for removed keys. */
+  private final Object[] content;
+
+  /** For each hash, the entry plus one. At most half of the places are in use. */
+  private final int[] places;
+
+  private int used;
+  private int live;
+
+  TableEntries(int capacity) {
+    this.capacity = capacity;
+    this.content = capacity == 0 ? Lua.NONE : new Object[4 * capacity];
+    this.places = new int[Math.max(1, 4 * capacity)];
+  }
+
+  TableEntries(TableEntries origin) {
+    capacity = origin.capacity;
+    content = origin.content.clone();
+    places = origin.places.clone();
+    used = origin.used;
+    live = origin.live;
+  }
+
+  int capacity() {
+    return capacity;
+  }
+
+  /** The entries with the removed ones. */
+  int used() {
+    return used;
+  }
+
+  /** The entries without the removed ones. */
+  int live() {
+    return live;
+  }
+
+  boolean isEmpty() {
+    return live == 0;
+  }
+
+  boolean isFull() {
+    return live >= capacity;
+  }
+
+  /** Whether removed entries take all the room that is left. */
+  boolean needsCleaning() {
+    return 2 * used == content.length;
+  }
+
+  Object key(int entry) {
+    return content[2 * entry];
+  }
+
+  Object value(int entry) {
+    return content[2 * entry + 1];
+  }
+
+  void set(int entry, Object value) {
+    live += (value == Lua.NIL ? 0 : 1) - (value(entry) == Lua.NIL ? 0 : 1);
+    content[2 * entry + 1] = value;
+  }
+
+  /** Adds a key that is not here yet, if there is room. */
+  void add(Object key, int hash, Object value) {
+    content[2 * used] = key;
+    content[2 * used + 1] = value;
+    used++;
+    live++;
+    int place = hash & (places.length - 1);
+    while (places[place] != 0) {
+      place = (place + 1) & (places.length - 1);
+    }
+    places[place] = used;
+  }
+
+  /**
+   * The entry of the key, or -1. A script can choose keys with the same hash, and pays for them.
+   */
+  int find(Budget payer, Object key, int hash) {
+    int place = hash & (places.length - 1);
+    int probes = 0;
+    while (places[place] != 0) {
+      if (++probes > payer.prices().scripts().freeProbes()) {
+        payer.charge(1);
+      }
+      int entry = places[place] - 1;
+      Object there = content[2 * entry];
+      if (there == key || there.equals(key)) {
+        return entry;
+      }
+      place = (place + 1) & (places.length - 1);
+    }
+    return -1;
+  }
+}

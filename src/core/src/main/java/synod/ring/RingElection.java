@@ -1,0 +1,274 @@
+package synod.ring;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import synod.paxos.Ballot;
+import synod.paxos.Event;
+import synod.paxos.Event.ElectionAborted.Reason;
+import synod.paxos.Message.AskSuspicion;
+import synod.paxos.Message.Coordinator;
+import synod.paxos.Message.Suspicion;
+import synod.paxos.Message.Token;
+import synod.paxos.Message.TokenAck;
+import synod.paxos.Message.TokenEntry;
+import synod.paxos.Outbox;
+import synod.paxos.ReplicaId;
+import synod.ring.Tokens.TokenId;
+
+/**
+ * Holds elections: starts tokens, forwards them, closes the ring and announces the winner. Where no
+ * token comes round, it asks all peers directly.
+ *
+ * <ol>
+ *   <li>It forwards no token below the greatest it has seen, none twice, and closes none twice.
+ *   <li>It starts no token while one that it has forwarded may still be on its way, unless an
+ *       operator asks for it.
+ *   <li>It asks the own proposer to lead only when a ring closed with this replica as the winner.
+ *   <li>An announcement gives no right and makes no leader: it extends the suspect timer once.
+ * </ol>
+ */
+final class RingElection {
+  private final ElectorState state;
+  private final ReplicaId self;
+  private final long pollMs;
+  private final long takeoverMs;
+  private final TokenSender sender;
+  private Optional<DirectPoll> poll = Optional.empty();
+
+  RingElection(ElectorState state, ElectorSettings.Lap lap) {
+    this.state = state;
+    this.self = state.self;
+    this.pollMs = 2 * lap.hopMs();
+    this.takeoverMs = lap.takeoverMs();
+    this.sender = new TokenSender(lap.hopMs());
+  }
+
+  /** The answers of the peers that were asked directly. */
+  private static final class DirectPoll {
+    private final long round;
+    private final long endAt;
+    private final List<ReplicaId> expected;
+    private final Map<ReplicaId, TokenEntry> entries = new TreeMap<>();
+
+    /**
+     * It is over at {@code endAt}, in ms, or as soon as all the expected replicas have answered.
+     */
+    DirectPoll(long round, long endAt, List<ReplicaId> expected) {
+      this.round = round;
+      this.endAt = endAt;
+      this.expected = expected;
+    }
+
+    void add(TokenEntry entry) {
+      entries.put(entry.replica(), entry);
+    }
+
+    boolean isOver(long now) {
+      return now >= endAt || entries.keySet().containsAll(expected);
+    }
+  }
+
+  boolean isUnderWay(long now) {
+    return state.rounds.isOut(now) || poll.isPresent();
+  }
+
+  void tick(long now, Outbox outbox) {
+    deliver(now, outbox);
+    endPoll(now, outbox);
+  }
+
+  /** A replica leads. A token in hand goes on, since others may wait for it. */
+  void settle() {
+    poll = Optional.empty();
+  }
+
+  // ---------------------------------------------------------------- start
+
+  /** The leader has been silent for the whole timeout. */
+  void begin(long now, Outbox outbox) {
+    if (isUnderWay(now)) {
+      return;
+    }
+    state.rounds.lost(self).ifPresent(id -> lose(id, now));
+    if (!state.timer.isDue(now)) {
+      return;
+    }
+    if (state.shouldAskDirectly(now)) {
+      askDirectly(now, outbox);
+    } else {
+      start(false, now, outbox);
+    }
+  }
+
+  private void lose(TokenId id, long now) {
+    state.rounds.close(id);
+    if (state.hasFailedOften()) {
+      state.timer.failed(now);
+    } else {
+      state.timer.lost();
+    }
+  }
+
+  /** {@code forced}: an operator asked for the election. */
+  void start(boolean forced, long now, Outbox outbox) {
+    long round = state.rounds.next();
+    poll = Optional.empty();
+    var entry = state.entry(round, forced, now);
+    state.leadership.withdraw();
+    outbox.emit(new Event.TokenStarted(round));
+    forward(new Token(round, self, List.of(entry), forced), now, outbox);
+  }
+
+  private void askDirectly(long now, Outbox outbox) {
+    long round = state.rounds.next();
+    state.rounds.here(new TokenId(round, self));
+    DirectPoll asked = new DirectPoll(round, now + pollMs, state.reach.at(now));
+    asked.add(state.entry(round, false, now));
+    poll = Optional.of(asked);
+    outbox.emit(new Event.PeersAsked(round));
+    outbox.sendAll(state.peers, new AskSuspicion(round));
+  }
+
+  // ---------------------------------------------------------------- forward
+
+  /** Every token is acknowledged, even an old one: its sender must not skip this replica. */
+  void token(ReplicaId from, Token token, long now, Outbox outbox) {
+    outbox.send(from, new TokenAck(token.round(), token.initiator(), token.path().size()));
+    TokenId id = Tokens.id(token);
+    boolean back = Tokens.replicas(token.path()).contains(self);
+    if (token.round() < state.rounds.seen()) {
+      outbox.send(token.initiator(), suspicion(state.rounds.seen(), now));
+    }
+    if (state.rounds.isOld(id, back) || !Tokens.isSound(state.ring, token.path())) {
+      return;
+    }
+    state.leadership.hasCompany();
+    if (back) {
+      state.rounds.here(id);
+      close(token, now, outbox);
+    } else {
+      var entry = state.entry(token.round(), token.forced(), now);
+      forward(Tokens.append(token, entry), now, outbox);
+    }
+  }
+
+  private Suspicion suspicion(long round, long now) {
+    return new Suspicion(round, state.entry(round, false, now));
+  }
+
+  private void forward(Token token, long now, Outbox outbox) {
+    state.rounds.out(Tokens.id(token), now + sender.lapMs(state.ring.size()));
+    sender.carry(token, state.order(token.path(), now));
+    deliver(now, outbox);
+  }
+
+  /** A token that no other replica takes has come round. */
+  private void deliver(long now, Outbox outbox) {
+    sender.send(now, outbox).ifPresent(token -> close(token, now, outbox));
+  }
+
+  void acknowledged(ReplicaId from, TokenAck ack) {
+    sender.acknowledged(from, ack);
+  }
+
+  // ---------------------------------------------------------------- close
+
+  private void close(Token token, long now, Outbox outbox) {
+    sender.forget();
+    outbox.emit(
+        new Event.RingClosed(token.round(), token.initiator(), Tokens.replicas(token.path())));
+    decide(token, now, outbox);
+  }
+
+  /**
+   * A peer asks directly. The answer tells it how far rounds have got: a replica that has been away
+   * starts with low rounds, and would need many to be heard.
+   */
+  void asked(ReplicaId from, AskSuspicion ask, long now, Outbox outbox) {
+    outbox.send(from, suspicion(Math.max(ask.round(), state.rounds.seen()), now));
+  }
+
+  void suspicion(ReplicaId from, Suspicion suspicion, long now, Outbox outbox) {
+    if (suspicion.round() > state.rounds.seen()) {
+      state.rounds.overtaken(suspicion.round());
+      poll = Optional.empty();
+    } else if (suspicion.entry().replica().equals(from)) {
+      poll.filter(asked -> asked.round == suspicion.round())
+          .ifPresent(asked -> asked.add(suspicion.entry()));
+      endPoll(now, outbox);
+    }
+  }
+
+  private void endPoll(long now, Outbox outbox) {
+    Optional<DirectPoll> over = poll.filter(asked -> asked.isOver(now));
+    if (over.isPresent()) {
+      poll = Optional.empty();
+      List<TokenEntry> entries = List.copyOf(over.get().entries.values());
+      decide(new Token(over.get().round, self, entries, false), now, outbox);
+    }
+  }
+
+  private void decide(Token token, long now, Outbox outbox) {
+    state.rounds.close(Tokens.id(token));
+    int suspecters = Tokens.suspecters(token.path());
+    Optional<ReplicaId> winner = Tokens.winner(state.ring, token.path(), token.forced());
+    if (!state.ring.isMajority(suspecters)) {
+      abort(token, Reason.FEW_SUSPECT, now, outbox);
+    } else if (winner.isEmpty()) {
+      abort(token, Reason.NO_CANDIDATE, now, outbox);
+    } else {
+      announce(token, winner.get(), now, outbox);
+    }
+  }
+
+  /** A replica that is cut off from a working leader follows it all the same. */
+  private void abort(Token token, Reason reason, long now, Outbox outbox) {
+    int suspecting = Tokens.suspecters(token.path());
+    outbox.emit(new Event.ElectionAborted(token.round(), reason, suspecting, state.ring.size()));
+    if (state.leadership.leader().isEmpty() && isMine(token, now)) {
+      state.timer.failed(now);
+    }
+    state.rounds.heard(Tokens.promised(token.path()));
+    state.leadership.heard(Tokens.live(state.ring, token.path()), outbox);
+  }
+
+  /**
+   * Whether a failed token makes this replica wait longer. One that closes the tokens of all others
+   * would otherwise back off each time, and never start its own.
+   */
+  private boolean isMine(Token token, long now) {
+    return token.initiator().equals(self) || state.timer.isDue(now);
+  }
+
+  private void announce(Token token, ReplicaId winner, long now, Outbox outbox) {
+    outbox.emit(Tokens.elected(state.ring, token, winner));
+    var coordinator = new Coordinator(token.round(), token.initiator(), winner, token.path());
+    outbox.sendAll(state.peers, coordinator);
+    coordinator(coordinator, now, outbox);
+  }
+
+  // ---------------------------------------------------------------- win
+
+  /** An announcement is also old if a ballot was heard since that its path does not know. */
+  void coordinator(Coordinator coordinator, long now, Outbox outbox) {
+    TokenId id = new TokenId(coordinator.round(), coordinator.initiator());
+    Ballot highest = Tokens.promised(coordinator.path());
+    if (state.rounds.isOldAnnouncement(id)
+        || state.promised().isAbove(highest)
+        || state.leadership.ballot().isAbove(highest)) {
+      return;
+    }
+    sender.forget();
+    state.leadership.hasCompany();
+    state.rounds.announce(id);
+    state.rounds.heard(highest);
+    state.timer.announced(now);
+    if (coordinator.winner().equals(self)) {
+      state.stand(Math.max(state.rounds.ballot(), coordinator.round() - 1), now, outbox);
+    } else {
+      state.leadership.yieldUntil(now + takeoverMs);
+    }
+  }
+}

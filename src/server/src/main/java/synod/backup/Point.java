@@ -1,6 +1,0 @@
-package synod.backup;
-
-import java.time.Instant;
-
-/** The state after a slot, and the {@linkplain ChosenSlot#time time} of that slot. */
-public record Point(long slot, Instant time) {}

@@ -1,0 +1,248 @@
+package synod.tools.console.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
+import synod.tools.console.remote.Poll;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.TextTable;
+
+/** The commands that show the replicas, control them, and inject faults. */
+public final class ReplicaCommands {
+  public static final List<String> ROLES = List.of("proposer", "acceptor", "learner", "elector");
+
+  private static final int LINK_TIMEOUT_MS = 2000;
+  private static final int BOTH = 2;
+
+  private final ClusterClient client;
+  private final Screen screen;
+  private final Launcher launcher;
+
+  public ReplicaCommands(ClusterClient client, Screen screen, Launcher launcher) {
+    this.client = client;
+    this.screen = screen;
+    this.launcher = launcher;
+  }
+
+  public List<ConsoleCommand> all() {
+    List<String> replica = List.of("REPLICA");
+    return List.of(
+        new ConsoleCommand("status", List.of(), "all replicas in one table", arguments -> status()),
+        new ConsoleCommand("leader", List.of(), "the replica that leads", arguments -> leader()),
+        new ConsoleCommand(
+            "log",
+            List.of("[FROM]", "[COUNT]"),
+            "applied slots; the last 20 unless given",
+            this::log),
+        new ConsoleCommand(
+            "costs",
+            List.of("[COUNT]"),
+            "the most expensive clients, commands and keys",
+            arguments -> new CostsCommand(client, screen).run(arguments)),
+        new ConsoleCommand(
+            "metrics",
+            List.of("[REPLICA]"),
+            "metrics for Prometheus, of all replicas unless given",
+            arguments -> new MetricsCommand(client, screen).run(arguments)),
+        new ConsoleCommand(
+            "verify", List.of(), "compare all stores while they serve", w -> verify()),
+        new ConsoleCommand("lead", replica, "hand the leadership over to that replica", this::lead),
+        new ConsoleCommand("elect", List.of(), "start an election", arguments -> elect()),
+        new ConsoleCommand(
+            "crash",
+            List.of("REPLICA", "ROLE"),
+            "make a role throw; supervision restarts it",
+            this::crash),
+        new ConsoleCommand("kill", replica, "kill -9 a replica's process", w -> launch("kill", w)),
+        new ConsoleCommand("start", replica, "start a replica's process", w -> launch("start", w)),
+        new ConsoleCommand(
+            "restart",
+            List.of(),
+            "restart one replica after the other",
+            arguments -> launcher.run(List.of("restart", "--rolling"))),
+        new ConsoleCommand("pause", replica, "stop a process where it is", w -> launch("pause", w)),
+        new ConsoleCommand(
+            "resume", replica, "let a paused process continue", w -> launch("resume", w)),
+        new ConsoleCommand(
+            "readmit",
+            replica,
+            "let a replica that lost its disk vote again, if safe",
+            this::readmit),
+        new ConsoleCommand(
+            "cut", List.of("A", "B"), "drop all messages between two replicas", this::cut),
+        new ConsoleCommand(
+            "heal", List.of("[A]", "[B]"), "end cut, for all links unless given", this::heal));
+  }
+
+  // ---------------------------------------------------------------- what the replicas do
+
+  private void status() throws ConsoleCommand.Failed {
+    ClusterStatus status = ClusterStatus.querySettled(client.replicas());
+    status.printTo(screen);
+    if (status.up().isEmpty()) {
+      Poll.requireAdmission(client.replicas());
+      throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
+    }
+  }
+
+  private void leader() throws ConsoleCommand.Failed {
+    if (!(client.callRepeatable("SYNOD", "LEADER") instanceof RespReply.Whole leader)) {
+      throw new ConsoleCommand.Failed(
+          "no leader is known at the moment; 'events' shows the election");
+    }
+    screen.print("leader", leader.number(), "replica " + leader.number());
+  }
+
+  private void log(List<String> arguments) throws ConsoleCommand.Failed {
+    List<String> request = new ArrayList<>(List.of("SYNOD", "LOG"));
+    request.addAll(arguments);
+    TextTable table = new TextTable("slot", "time", "commands", "");
+    if (client.callRepeatable(request.toArray(String[]::new)) instanceof RespReply.Items lines) {
+      lines.items().forEach(line -> table.add(logRow(line.text())));
+    }
+    screen.print(table);
+  }
+
+  /** Splits a line of {@code SYNOD LOG}: slot, time in ms, number of commands, text. */
+  static List<String> logRow(String line) {
+    String[] parts = line.split(" ", 4);
+    if (parts.length < 4 || !parts[1].matches("[0-9]{1,18}")) {
+      return List.of("", "", "", line);
+    }
+    long micros = TimeUnit.MILLISECONDS.toMicros(Long.parseLong(parts[1]));
+    return List.of(parts[0], Screen.time(micros), parts[2], parts[3]);
+  }
+
+  private void verify() throws ConsoleCommand.Failed {
+    new StoreComparison(client.replicas(), screen).run();
+  }
+
+  // ---------------------------------------------------------------- control
+
+  private void lead(List<String> arguments) throws ConsoleCommand.Failed {
+    Address replica = client.find(arguments.get(0));
+    client.callWithoutTimeout(replica, "SYNOD", "LEAD");
+    screen.print("ok: replica " + replica.id() + " leads");
+  }
+
+  private void elect() throws ConsoleCommand.Failed {
+    client.callOnce("SYNOD", "ELECT");
+    screen.print(
+        "ok: an election starts; another replica leads if it knows as much, see 'history'");
+  }
+
+  private void crash(List<String> arguments) throws ConsoleCommand.Failed {
+    Address replica = client.find(arguments.get(0));
+    String role = arguments.get(1).toLowerCase(Locale.ROOT);
+    if (!ROLES.contains(role)) {
+      throw new ConsoleCommand.Failed(
+          "there is no role '" + RawText.decode(role) + "'; there are " + ROLES);
+    }
+    client.callReplica(replica, "SYNOD", "CRASH", role);
+    screen.print(
+        "ok: the " + role + " of replica " + replica.id() + " crashes; 'status' counts restarts");
+  }
+
+  private void launch(String command, List<String> arguments) throws ConsoleCommand.Failed {
+    launcher.run(command, client.find(arguments.get(0)));
+  }
+
+  private void readmit(List<String> arguments) throws ConsoleCommand.Failed {
+    Address replica = client.find(arguments.get(0));
+    new EpochChange(client, screen, List.of("SYNOD", "READMIT")).make(replica);
+    screen.print("ok: 'status' shows when replica " + replica.id() + " is voting");
+  }
+
+  // ---------------------------------------------------------------- links
+
+  private void cut(List<String> arguments) throws ConsoleCommand.Failed {
+    failIfSilent(tellBothEnds("CUT", arguments));
+    screen.print(
+        String.format(
+            Locale.ROOT,
+            "ok: no message passes between %s and %s; 'heal' ends that",
+            arguments.get(0),
+            arguments.get(1)));
+  }
+
+  private void heal(List<String> arguments) throws ConsoleCommand.Failed {
+    if (arguments.isEmpty()) {
+      List<String> silent = new ArrayList<>();
+      for (Address replica : client.replicas()) {
+        tell(replica, silent, "SYNOD", "HEAL");
+      }
+      printHealed(silent, client.replicas().size(), "ok: no link is cut");
+    } else if (arguments.size() == BOTH) {
+      List<String> silent = tellBothEnds("HEAL", arguments);
+      printHealed(
+          silent,
+          BOTH,
+          String.format(
+              Locale.ROOT, "ok: %s and %s are connected", arguments.get(0), arguments.get(1)));
+    } else {
+      throw new ConsoleCommand.Failed("usage: heal, or heal A B");
+    }
+  }
+
+  /** A dead process has no cut links. A silent one may be paused, and keeps its own. */
+  private void printHealed(List<String> silent, int asked, String done)
+      throws ConsoleCommand.Failed {
+    if (silent.size() == asked) {
+      throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
+    }
+    List<String> paused = new ArrayList<>();
+    for (String id : silent) {
+      if (!ClusterClient.reasonForSilence(client.find(id)).equals("down")) {
+        paused.add(id);
+      }
+    }
+    if (paused.isEmpty()) {
+      screen.print(done);
+    } else {
+      throw new ConsoleCommand.Failed(
+          String.format(
+              Locale.ROOT,
+              "the others are healed, but replica %s does not answer and keeps its cuts:"
+                  + " 'resume %s', then 'heal' again",
+              String.join(" ", paused),
+              paused.get(0)));
+    }
+  }
+
+  /** Returns the ends that do not answer. */
+  private List<String> tellBothEnds(String action, List<String> arguments)
+      throws ConsoleCommand.Failed {
+    Address one = client.find(arguments.get(0));
+    Address other = client.find(arguments.get(1));
+    if (one.equals(other)) {
+      throw new ConsoleCommand.Failed("a link has two ends: name two replicas");
+    }
+    List<String> silent = new ArrayList<>();
+    tell(one, silent, "SYNOD", action, arguments.get(1));
+    tell(other, silent, "SYNOD", action, arguments.get(0));
+    return silent;
+  }
+
+  private static void tell(Address replica, List<String> silent, String... arguments)
+      throws ConsoleCommand.Failed {
+    if (Poll.ask(replica, LINK_TIMEOUT_MS, arguments).orFail() instanceof RespReply.Nil) {
+      silent.add(String.valueOf(replica.id()));
+    }
+  }
+
+  private static void failIfSilent(List<String> silent) throws ConsoleCommand.Failed {
+    if (!silent.isEmpty()) {
+      throw new ConsoleCommand.Failed(
+          "replica "
+              + String.join(" ", silent)
+              + " does not answer; only the other end drops messages, if any");
+    }
+  }
+}
