@@ -200,7 +200,9 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage("synod.store..")
-                .and(resideOutsideOfPackages("synod.store.legacy", "synod.store.tables")))
+                .and(
+                    resideOutsideOfPackages(
+                        "synod.store.legacy", "synod.store.tables", "synod.store.encoding")))
         .check(CLASSES);
   }
 
@@ -299,16 +301,24 @@ class ArchitectureTest {
     }
   }
 
-  /** The protocol reads without admission and catch-up, which wrap its roles. */
+  /** The roles read without admission, catch-up and leases, which extend them. */
   @Test
-  void theProtocolDoesNotKnowItsSubPackages() {
-    noClasses()
-        .that()
-        .resideInAPackage("synod.paxos")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("synod.paxos.*..")
-        .check(CLASSES);
+  void thePackagesOfTheProtocolHaveAnOrder() {
+    inOrder(
+        "synod.paxos",
+        "lease",
+        "acceptor.admission",
+        "learner.catchup",
+        "proposer",
+        "acceptor",
+        "learner",
+        "time",
+        ITSELF);
+  }
+
+  @Test
+  void onlyTheDataDirectoryUsesTheFilesOfTheLog() {
+    onlyIn(List.of("synod.storage", "synod.storage.log"), "synod.storage.log");
   }
 
   /**
@@ -418,7 +428,7 @@ class ArchitectureTest {
     onlyIn(
         List.of("synod", "synod.replica..", "synod.config", "synod.akka", "synod.lease"),
         "com.typesafe.config..");
-    onlyIn(List.of("synod.replica.remote", "synod.tools.sim"), "com.fasterxml..");
+    onlyIn(List.of("synod.replica.remote", "synod.tools.sim.world"), "com.fasterxml..");
     onlyIn(List.of("synod.server", "synod.server.net", "synod.transport"), "io.netty..");
     onlyIn(List.of("synod.tools.console", "synod.tools.console.top"), "org.jline..");
     onlyIn(List.of("synod.logging"), "ch.qos.logback..");

@@ -8,12 +8,9 @@
  * surroundings are interfaces: {@link synod.paxos.Journal}, {@link
  * synod.paxos.learner.StateMachine} and {@link synod.paxos.Network}.
  *
- * <p>The log also carries a time, by which keys end. {@link synod.paxos.time.LogTime} has the proof
- * that it never runs ahead.
- *
- * <p>Three sub-packages extend the roles; this package does not know them. {@code admission} keeps
- * an acceptor from voting on a disk that may have forgotten its past. {@code catchup} brings a
- * replica that is behind up to date. {@code lease} lets a leader serve reads without a round.
+ * <p>Each role has a sub-package. This package has what they share, and knows none of them. {@code
+ * time} is the time of the log, by which keys end. {@code lease} lets a leader serve reads without
+ * a confirmation.
  *
  * <ol>
  *   <li>A role writes only through its {@link synod.paxos.Outbox}, which syncs before it sends.
