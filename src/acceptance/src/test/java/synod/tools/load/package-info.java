@@ -1,5 +1,5 @@
 /**
- * Tests of the load generator. Only {@code RunTest} uses the clock; its servers answer what the
+ * Tests of the load generator. Only {@code LoadRunTest} uses the clock; its servers answer what the
  * test says.
  */
 @NullMarked

@@ -3,7 +3,7 @@ package synod.backup.replay;
 import java.util.Optional;
 import java.util.OptionalLong;
 import synod.backup.RestorePoint;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options.WrongUse;
 
 /** The moment that the operator asks for. */
 public sealed interface RestoreTarget {
@@ -60,7 +60,7 @@ public sealed interface RestoreTarget {
   }
 
   /** Takes {@code --until} or {@code --until-slot}. */
-  static RestoreTarget of(ReplayOptions options, Times times) throws WrongUse {
+  static RestoreTarget of(Options options, Times times) throws WrongUse {
     OptionalLong slot = options.number("--until-slot", Long.MAX_VALUE);
     Optional<Times.Typed> time = options.time("--until", times);
     if (slot.isPresent() && time.isPresent()) {

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.UserText;
 
 /**

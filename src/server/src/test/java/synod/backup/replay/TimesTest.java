@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options.WrongUse;
 
 /** Times as people type them. */
 final class TimesTest {
@@ -73,8 +73,8 @@ final class TimesTest {
 
   @Test
   void joinsATimeThatTheShellHasSplitButLeavesTheReplica() throws WrongUse {
-    ReplayOptions options =
-        new ReplayOptions(List.of("dir", "--until", "2026-03-01", "14:05", "UTC", "2"));
+    Options options =
+        new Options(List.of("dir", "--until", "2026-03-01", "14:05", "UTC", "2"));
 
     Times.Typed time = options.time("--until", berlin).orElseThrow();
 
@@ -92,7 +92,7 @@ final class TimesTest {
         "--untill 5"
       })
   void refusesWrongOptions(String line) {
-    ReplayOptions options = new ReplayOptions(List.of(line.split(" ", -1)));
+    Options options = new Options(List.of(line.split(" ", -1)));
 
     assertThrows(
         WrongUse.class,

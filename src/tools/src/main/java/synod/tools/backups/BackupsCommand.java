@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import synod.backup.replay.Catalog;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.Times;
 import synod.tools.console.shell.HelpTable;
 import synod.tools.offline.OfflineCommand;
@@ -31,7 +31,7 @@ public final class BackupsCommand {
 
   private static boolean isSuccess(
       List<String> arguments, Times times, PrintStream out, PrintStream errors) throws WrongUse {
-    ReplayOptions options = new ReplayOptions(arguments);
+    Options options = new Options(arguments);
     SearchQuery query = SearchQuery.of(options, times);
     List<String> rest = options.rest(USAGE);
     if (rest.size() != 1) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.Times;
 import synod.base.UserText;
 import synod.commands.table.RedisCommands;
@@ -30,7 +30,7 @@ record SearchQuery(
 
   static final String DELETE_USER = "acl deluser";
 
-  static SearchQuery of(ReplayOptions options, Times times) throws WrongUse {
+  static SearchQuery of(Options options, Times times) throws WrongUse {
     KeySelection keys = KeySelection.of(options);
     Optional<String> command =
         options.text("--command").map(name -> name.toLowerCase(Locale.ROOT).replace('|', ' '));

@@ -7,8 +7,8 @@ import java.util.List;
 import synod.backup.replay.Catalog;
 import synod.backup.replay.HeapAdvice;
 import synod.backup.replay.PastState;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.RestoreTarget;
 import synod.backup.replay.Times;
 import synod.base.StoreException;
@@ -37,7 +37,7 @@ public final class BackupExport {
   /** Returns the exit code. */
   public static int run(List<String> arguments, PrintStream out, PrintStream errors) {
     try {
-      export(new ReplayOptions(arguments), new Screen(out, 0, Screen.Style.PLAIN), errors);
+      export(new Options(arguments), new Screen(out, 0, Screen.Style.PLAIN), errors);
       return 0;
     } catch (WrongUse e) {
       errors.println("error: " + Endpoint.hidePasswords(String.valueOf(e.getMessage())));
@@ -51,7 +51,7 @@ public final class BackupExport {
     }
   }
 
-  private static void export(ReplayOptions options, Screen screen, PrintStream errors)
+  private static void export(Options options, Screen screen, PrintStream errors)
       throws WrongUse, ConsoleCommand.Failed {
     KeySelection keys = KeySelection.of(options);
     RestoreTarget target = RestoreTarget.of(options, Times.ofMachine());

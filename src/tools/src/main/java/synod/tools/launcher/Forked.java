@@ -1,5 +1,9 @@
 package synod.tools.launcher;
 
+import synod.tools.recover.RecoverCommand;
+import synod.tools.backups.BackupsCommand;
+import synod.tools.certificates.CertificatesCommand;
+import synod.tools.restore.RestoreCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.PrintStream;
@@ -30,15 +34,15 @@ public enum Forked {
       case RESTORE ->
           OfflineCommand.run(
               arguments,
-              (file, rest) -> new synod.tools.restore.RestoreCommand(file, rest, around).run());
+              (file, rest) -> new RestoreCommand(file, rest, around).run());
       case RECOVER ->
           OfflineCommand.run(
               arguments,
-              (file, rest) -> new synod.tools.recover.RecoverCommand(file, rest, around).run());
+              (file, rest) -> new RecoverCommand(file, rest, around).run());
       case BACKUPS ->
-          synod.tools.backups.BackupsCommand.run(arguments, Times.ofMachine(), out, errors);
+          BackupsCommand.run(arguments, Times.ofMachine(), out, errors);
       case EXPORT -> BackupExport.run(arguments, out, errors);
-      case CERTIFICATES -> synod.tools.certificates.CertificatesCommand.run(arguments);
+      case CERTIFICATES -> CertificatesCommand.run(arguments);
     };
   }
 }

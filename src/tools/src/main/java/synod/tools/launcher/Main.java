@@ -1,5 +1,6 @@
 package synod.tools.launcher;
 
+import synod.tools.console.ConsoleSession;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -9,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Access;
@@ -240,7 +241,7 @@ public final class Main {
   }
 
   private void start(List<String> arguments) throws Refused, IOException, WrongUse {
-    ReplayOptions options = HelpTable.options("start", arguments);
+    Options options = HelpTable.options("start", arguments);
     boolean waits = !options.flag(NO_WAIT);
     start(options.rest(HelpTable.synopsis("start")), waits);
   }
@@ -262,7 +263,7 @@ public final class Main {
   }
 
   private void join(List<String> arguments) throws Refused, IOException, WrongUse {
-    ReplayOptions options = HelpTable.options("join", arguments);
+    Options options = HelpTable.options("join", arguments);
     boolean waits = !options.flag(NO_WAIT);
     List<String> wanted = options.rest(HelpTable.synopsis("join"));
     require(!wanted.isEmpty(), "which replica joins?", "join");
@@ -399,7 +400,7 @@ public final class Main {
 
   private int console(String mode, List<String> arguments) throws Refused, IOException {
     Path script = url.isEmpty() ? installation.script() : Launcher.NONE;
-    return new synod.tools.console.ConsoleSession(
+    return new ConsoleSession(
             client(), Terminal.screen(), script, installation.run())
         .run(mode, arguments);
   }

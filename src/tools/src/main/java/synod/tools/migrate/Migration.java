@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.config.Settings;
@@ -57,7 +57,7 @@ public final class Migration {
   }
 
   private void run(List<String> commandLine) throws WrongUse {
-    ReplayOptions options = new ReplayOptions(commandLine);
+    Options options = new Options(commandLine);
     Optional<Path> to =
         options.text("--to").map(name -> Path.of(name).toAbsolutePath().normalize());
     List<String> arguments = options.rest(HelpTable.synopsis("migrate"));

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import synod.backup.replay.HeapAdvice;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.config.BadSettings;
 import synod.config.Settings;
@@ -31,7 +31,7 @@ public final class OfflineCommand {
   private OfflineCommand() {}
 
   /** Takes the highest fencing token that the operator knows. */
-  public static OptionalLong above(ReplayOptions options) throws WrongUse {
+  public static OptionalLong above(Options options) throws WrongUse {
     try {
       return options.text("--above").stream().mapToLong(BackupRestore.Known::parseToken).findAny();
     } catch (IllegalArgumentException e) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;

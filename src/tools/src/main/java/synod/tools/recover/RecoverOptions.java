@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.UserText;
 import synod.paxos.ReplicaId;
 import synod.tools.console.shell.HelpTable;
@@ -36,7 +36,7 @@ record RecoverOptions(
   private static final String USAGE = HelpTable.synopsis("recover");
 
   static RecoverOptions parse(List<String> arguments, Surroundings around) throws WrongUse {
-    ReplayOptions options = HelpTable.options("recover", arguments);
+    Options options = HelpTable.options("recover", arguments);
     boolean isDryRun = options.flag("--dry-run");
     boolean usesBackups = !options.flag(NO_BACKUPS);
     Optional<String> to = options.text("--to");

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import synod.backup.BackupDirectory;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.config.HostAddress;

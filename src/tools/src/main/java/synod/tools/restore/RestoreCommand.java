@@ -11,7 +11,7 @@ import synod.backup.BackupDirectory;
 import synod.backup.replay.Catalog;
 import synod.backup.replay.PastRestore;
 import synod.backup.replay.PastState;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.RestoreTarget;
 import synod.backup.replay.Times;
 import synod.base.StoreException;

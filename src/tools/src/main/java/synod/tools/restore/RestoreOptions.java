@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.RestoreTarget;
 import synod.backup.replay.Times;
 import synod.base.UserText;
@@ -36,7 +36,7 @@ record RestoreOptions(
 
   static RestoreOptions parse(List<String> arguments, Settings settings, Surroundings around)
       throws WrongUse {
-    ReplayOptions options = new ReplayOptions(arguments);
+    Options options = new Options(arguments);
     OptionalLong clusterId = clusterId(options);
     OptionalLong above = OfflineCommand.above(options);
     RestoreTarget target = RestoreTarget.of(options, Times.ofMachine());
@@ -67,7 +67,7 @@ record RestoreOptions(
     return wanted;
   }
 
-  private static OptionalLong clusterId(ReplayOptions options) throws WrongUse {
+  private static OptionalLong clusterId(Options options) throws WrongUse {
     Optional<String> id = options.text(CLUSTER_ID);
     if (id.isEmpty()) {
       return OptionalLong.empty();

@@ -1,5 +1,7 @@
 package synod.tools.offline;
 
+import synod.tools.recover.RecoverCommand;
+import synod.tools.restore.RestoreCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,7 +23,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options.WrongUse;
 import synod.backup.replay.WrittenHistory;
 import synod.base.StoreException;
 import synod.config.BadSettings;
@@ -143,10 +145,10 @@ public final class OperatorDirectory implements AutoCloseable {
         switch (words.get(0)) {
           case "restore" ->
               (file, around) ->
-                  new synod.tools.restore.RestoreCommand(file, arguments, around).run();
+                  new RestoreCommand(file, arguments, around).run();
           case "recover" ->
               (file, around) ->
-                  new synod.tools.recover.RecoverCommand(file, arguments, around).run();
+                  new RecoverCommand(file, arguments, around).run();
           default -> throw new IllegalArgumentException(line);
         });
   }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import synod.backup.replay.ReplayOptions;
+import synod.backup.replay.Options;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.StoreWriter;
@@ -61,7 +61,7 @@ public final class FollowCommand {
   }
 
   private void run(List<String> arguments) throws ConsoleCommand.Failed {
-    ReplayOptions options = HelpTable.options("import", arguments);
+    Options options = HelpTable.options("import", arguments);
     boolean follows = options.flag(FOLLOW);
     boolean finishes = options.flag(FINISH);
     boolean abandons = options.flag(ABANDON);
@@ -89,10 +89,10 @@ public final class FollowCommand {
   }
 
   /** The error does not repeat the option, whose value may be a password. */
-  private List<String> sources(ReplayOptions options) throws ConsoleCommand.Failed {
+  private List<String> sources(Options options) throws ConsoleCommand.Failed {
     try {
       return options.rest("");
-    } catch (ReplayOptions.WrongUse e) {
+    } catch (Options.WrongUse e) {
       throw new ConsoleCommand.Failed("import has no such option; usage: " + command().usage());
     }
   }

@@ -2,8 +2,8 @@ package synod.tools.console.keys;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import synod.backup.replay.ReplayOptions;
-import synod.backup.replay.ReplayOptions.WrongUse;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
 import synod.base.Bytes;
 import synod.base.UserText;
 
@@ -18,7 +18,7 @@ public record KeySelection(Bytes start, boolean isOneName, Optional<Integer> dat
   public static final KeySelection ALL = new KeySelection(Bytes.EMPTY, false, Optional.empty());
 
   /** Takes its options from the command line. */
-  public static KeySelection of(ReplayOptions options) throws WrongUse {
+  public static KeySelection of(Options options) throws WrongUse {
     Optional<String> key = options.text("--key");
     Optional<String> prefix = options.text("--prefix");
     OptionalLong number = options.number("--database", Integer.MAX_VALUE);

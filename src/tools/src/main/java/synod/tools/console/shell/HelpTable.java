@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import synod.backup.replay.ReplayOptions;
+import synod.backup.replay.Options;
 
 /**
  * The launcher's commands and their flags, from {@code help.txt}. The table is text because {@code
@@ -48,14 +48,14 @@ public final class HelpTable {
   }
 
   /** The parser for the arguments of a command. Its flags without a value may be repeated. */
-  public static ReplayOptions options(String name, List<String> arguments) {
+  public static Options options(String name, List<String> arguments) {
     List<String> once = new ArrayList<>(arguments);
     for (String flag : FLAG.matcher(synopsis(name)).results().map(MatchResult::group).toList()) {
       while (once.indexOf(flag) < once.lastIndexOf(flag)) {
         once.remove(once.lastIndexOf(flag));
       }
     }
-    return new ReplayOptions(once);
+    return new Options(once);
   }
 
   private static Optional<String> paragraph(String name) {

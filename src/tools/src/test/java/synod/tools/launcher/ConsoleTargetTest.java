@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class TargetTest {
+final class ConsoleTargetTest {
   private static List<String> split(String line) {
     return new ArrayList<>(List.of(line.split(" ")));
   }

@@ -10,10 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import synod.backup.replay.ReplayOptions;
+import synod.backup.replay.Options;
 import synod.fixtures.Tools;
 
-final class CommandTableTest {
+final class HelpTableTest {
   @Test
   void theOverviewNamesEachCommandAndEachHelpFitsAScreen() throws IOException {
     List<String> overview = List.of(HelpTable.help("").split("\\W+", -1));
@@ -26,14 +26,14 @@ final class CommandTableTest {
   }
 
   @Test
-  void onlyAFlagWithoutAValueMayBeRepeated() throws ReplayOptions.WrongUse {
-    ReplayOptions flags = HelpTable.options("recover", List.of("--dry-run", "1", "--dry-run"));
+  void onlyAFlagWithoutAValueMayBeRepeated() throws Options.WrongUse {
+    Options flags = HelpTable.options("recover", List.of("--dry-run", "1", "--dry-run"));
     assertTrue(flags.flag("--dry-run"));
     assertEquals(List.of("1"), flags.rest(""));
 
-    ReplayOptions values = HelpTable.options("recover", List.of("--to", "a", "--to", "b"));
+    Options values = HelpTable.options("recover", List.of("--to", "a", "--to", "b"));
     assertEquals("a", values.text("--to").orElseThrow());
-    assertThrows(ReplayOptions.WrongUse.class, () -> values.rest(""));
+    assertThrows(Options.WrongUse.class, () -> values.rest(""));
   }
 
   @Test

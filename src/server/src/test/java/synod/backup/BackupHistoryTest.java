@@ -25,7 +25,7 @@ import synod.store.SnapshotWriter;
 import synod.store.Transfers;
 
 /** Reads histories whose files overlap, are torn, damaged or missing. Slot n is of second n. */
-class HistoryTest {
+class BackupHistoryTest {
   private Path directory;
   private Path folder;
 

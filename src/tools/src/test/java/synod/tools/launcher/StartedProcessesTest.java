@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Test;
 import synod.tools.launcher.StartedProcesses.State;
 
-class ProcessesTest {
+class StartedProcessesTest {
   private static State state(String name, char letter, int threads) {
     return State.parse(
         "731 ("

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-final class StandardStreamsTest {
+final class DashArgumentsTest {
   private final InputStream input = System.in;
   private final PrintStream output = System.out;
 

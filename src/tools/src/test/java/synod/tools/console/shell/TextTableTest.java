@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class TableTest {
+final class TextTableTest {
 
   @Test
   void alignsNumbersRightAndTextLeft() {

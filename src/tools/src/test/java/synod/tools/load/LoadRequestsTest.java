@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-final class RequestsTest {
+final class LoadRequestsTest {
   private static String written(ByteBuffer[] request) {
     StringBuilder text = new StringBuilder();
     for (ByteBuffer part : request) {

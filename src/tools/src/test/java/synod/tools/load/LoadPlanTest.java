@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-final class PlanTest {
+final class LoadPlanTest {
   @Test
   void largeValuesHaveFewerKeys() {
     assertEquals(10_000, new LoadPlan(LoadPlan.Kind.PUT, 1, 1, 100).keys());

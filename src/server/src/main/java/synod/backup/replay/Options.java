@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import synod.base.UserText;
 
-/** The command line of a program that reads backups. State: the arguments not yet taken. */
-public final class ReplayOptions {
+/** The command line of a tool. State: the arguments not yet taken. */
+public final class Options {
   private final List<String> arguments;
 
   /** The command line is wrong. The message says how. */
@@ -24,7 +24,7 @@ public final class ReplayOptions {
     }
   }
 
-  public ReplayOptions(List<String> arguments) {
+  public Options(List<String> arguments) {
     this.arguments = new ArrayList<>(arguments);
   }
 

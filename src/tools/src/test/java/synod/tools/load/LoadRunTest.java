@@ -21,7 +21,7 @@ import synod.fixtures.RespServer;
 /** Runs against servers with the replies of a test. */
 @Timeout(60)
 @Tag("full")
-final class RunTest {
+final class LoadRunTest {
   private static final int ENOUGH = 200;
 
   private final AtomicInteger answered = new AtomicInteger();

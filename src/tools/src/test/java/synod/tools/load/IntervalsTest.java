@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link Intervals} and {@link Measurements} with given times. */
-final class TimelineTest {
+final class IntervalsTest {
   private static final long START = ms(5000);
   private static final long INTERVAL = ms(100);
 
   private final Measurements metrics = new Measurements();
   private final Intervals timeline = new Intervals(metrics, INTERVAL, START);
 
-  TimelineTest() {
+  IntervalsTest() {
     metrics.start(START);
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class QuotaTest {
+class LineQuotaTest {
   private static final Act ACT =
       new Act(
           new Act.Author("ann", "10.0.0.1:1", ""),

@@ -19,7 +19,7 @@ import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.Screen;
 
-final class VerificationTest {
+final class StoreComparisonTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
   /** The answers of a replica that remembers some slots, with other hashes from one slot on. */
