@@ -73,8 +73,7 @@ final class TimesTest {
 
   @Test
   void joinsATimeThatTheShellHasSplitButLeavesTheReplica() throws WrongUse {
-    Options options =
-        new Options(List.of("dir", "--until", "2026-03-01", "14:05", "UTC", "2"));
+    Options options = new Options(List.of("dir", "--until", "2026-03-01", "14:05", "UTC", "2"));
 
     Times.Typed time = options.time("--until", berlin).orElseThrow();
 

@@ -1,17 +1,17 @@
 package synod.tools.launcher;
 
-import synod.tools.recover.RecoverCommand;
-import synod.tools.backups.BackupsCommand;
-import synod.tools.certificates.CertificatesCommand;
-import synod.tools.restore.RestoreCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.PrintStream;
 import java.util.List;
 import synod.backup.replay.Times;
+import synod.tools.backups.BackupsCommand;
+import synod.tools.certificates.CertificatesCommand;
 import synod.tools.console.BackupExport;
 import synod.tools.offline.OfflineCommand;
 import synod.tools.offline.Surroundings;
+import synod.tools.recover.RecoverCommand;
+import synod.tools.restore.RestoreCommand;
 
 /** The commands that {@link Programs} runs in a JVM of their own. */
 public enum Forked {
@@ -33,14 +33,11 @@ public enum Forked {
     return switch (this) {
       case RESTORE ->
           OfflineCommand.run(
-              arguments,
-              (file, rest) -> new RestoreCommand(file, rest, around).run());
+              arguments, (file, rest) -> new RestoreCommand(file, rest, around).run());
       case RECOVER ->
           OfflineCommand.run(
-              arguments,
-              (file, rest) -> new RecoverCommand(file, rest, around).run());
-      case BACKUPS ->
-          BackupsCommand.run(arguments, Times.ofMachine(), out, errors);
+              arguments, (file, rest) -> new RecoverCommand(file, rest, around).run());
+      case BACKUPS -> BackupsCommand.run(arguments, Times.ofMachine(), out, errors);
       case EXPORT -> BackupExport.run(arguments, out, errors);
       case CERTIFICATES -> CertificatesCommand.run(arguments);
     };

@@ -1,6 +1,5 @@
 package synod.tools.launcher;
 
-import synod.tools.console.ConsoleSession;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import synod.client.Access;
 import synod.client.Endpoint;
 import synod.config.BadSettings;
 import synod.config.Settings;
+import synod.tools.console.ConsoleSession;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
@@ -400,8 +400,7 @@ public final class Main {
 
   private int console(String mode, List<String> arguments) throws Refused, IOException {
     Path script = url.isEmpty() ? installation.script() : Launcher.NONE;
-    return new ConsoleSession(
-            client(), Terminal.screen(), script, installation.run())
+    return new ConsoleSession(client(), Terminal.screen(), script, installation.run())
         .run(mode, arguments);
   }
 }

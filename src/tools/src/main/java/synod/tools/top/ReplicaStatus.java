@@ -93,7 +93,7 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
    * A number that rises with the ballots: {@code 7.2} has round and replica, and {@code 3.7.2} the
    * epoch before them. 0 if it is none.
    */
-  public static long round(String ballot) {
+  static long round(String ballot) {
     if (!ballot.matches("([0-9]{1,9}[.]){1,2}[0-9]{1,9}")) {
       return 0;
     }

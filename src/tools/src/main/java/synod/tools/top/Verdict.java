@@ -43,7 +43,7 @@ public final class Verdict {
   }
 
   /**
-   * Judges one round of answers.
+   * Judges one answer of each replica.
    *
    * @param statuses of all replicas, also of those that did not answer
    * @param withoutRoute the replicas for which this console has no address that it can use

@@ -1,7 +1,5 @@
 package synod.tools.offline;
 
-import synod.tools.recover.RecoverCommand;
-import synod.tools.restore.RestoreCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,6 +27,8 @@ import synod.base.StoreException;
 import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.storage.disk.MortalDisk;
+import synod.tools.recover.RecoverCommand;
+import synod.tools.restore.RestoreCommand;
 
 /** A directory in which an operator works on {@link HandReplicas}. It opens no port. */
 public final class OperatorDirectory implements AutoCloseable {
@@ -143,12 +143,8 @@ public final class OperatorDirectory implements AutoCloseable {
     return run(
         kills,
         switch (words.get(0)) {
-          case "restore" ->
-              (file, around) ->
-                  new RestoreCommand(file, arguments, around).run();
-          case "recover" ->
-              (file, around) ->
-                  new RecoverCommand(file, arguments, around).run();
+          case "restore" -> (file, around) -> new RestoreCommand(file, arguments, around).run();
+          case "recover" -> (file, around) -> new RecoverCommand(file, arguments, around).run();
           default -> throw new IllegalArgumentException(line);
         });
   }

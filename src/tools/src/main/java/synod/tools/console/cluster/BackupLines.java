@@ -24,7 +24,7 @@ final class BackupLines {
     lines.add(
         with.stream()
             .filter(one -> one.has(AGE))
-            .min(Comparator.comparingLong(one -> one.leadingNumber(AGE)))
+            .min(Comparator.comparingLong(one -> one.number(AGE)))
             .map(BackupLines::newest)
             .orElse("backups: nothing can be restored from " + directory(with.get(0))));
     Map<String, List<String>> problems = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ final class BackupLines {
     return String.format(
         Locale.ROOT,
         "backups: restorable up to %s ago (slot %s) from %s",
-        age(replica.leadingNumber(AGE) / 1000),
+        age(replica.number(AGE) / 1000),
         replica.text("restorable_slot"),
         directory(replica));
   }

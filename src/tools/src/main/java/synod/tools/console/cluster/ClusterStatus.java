@@ -211,7 +211,7 @@ public final class ClusterStatus {
     head.addAll(List.of("id", "state", "ballot", "promised", "chosen", "applied", "lag", "keys"));
     head.addAll(ReplicaCommands.ROLES);
     TextTable table = new TextTable(head.toArray(String[]::new));
-    long chosen = up.values().stream().mapToLong(r -> r.leadingNumber("chosen")).max().orElse(0);
+    long chosen = up.values().stream().mapToLong(r -> r.number("chosen")).max().orElse(0);
     replicas.forEach(replica -> table.add(row(replica.id(), chosen)));
     return table;
   }
@@ -220,7 +220,7 @@ public final class ClusterStatus {
     ReplicaFields replica = fields(id);
     List<String> row = new ArrayList<>(List.of(String.valueOf(id), state(id)));
     List.of("ballot", "promised", "chosen", "applied").forEach(name -> row.add(replica.text(name)));
-    row.add(up.containsKey(id) ? String.valueOf(chosen - replica.leadingNumber("applied")) : "");
+    row.add(up.containsKey(id) ? String.valueOf(chosen - replica.number("applied")) : "");
     row.add(replica.text("keys"));
     ReplicaCommands.ROLES.forEach(role -> row.add(shortened(replica.text("role." + role))));
     return row;

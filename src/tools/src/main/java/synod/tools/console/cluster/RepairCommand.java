@@ -83,7 +83,7 @@ public final class RepairCommand {
     await(
         replica,
         LEARN_SECONDS,
-        status -> status.leadingNumber("applied") >= slot,
+        status -> status.number("applied") >= slot,
         "is still learning: type 'member replace " + id + "' when it has caught up");
     giveVote(replica);
   }

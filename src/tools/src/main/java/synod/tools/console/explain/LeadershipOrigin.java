@@ -32,13 +32,8 @@ final class LeadershipOrigin {
     long msAgo = (closer.number("now") - closer.number("last.elected.at")) / 1000;
     return closer.has("elected.winner")
         && closer.number("elected.winner") == leader.id()
-        && closer.number("elected.round") > round(leader, "stooddown.ballot")
+        && closer.number("elected.round") > leader.round("stooddown.ballot")
         && msAgo <= leader.number("uptime_ms");
-  }
-
-  /** With its epoch, as the rounds of elections are; 0 if the field is absent. */
-  private static long round(ReplicaFields replica, String ballot) {
-    return replica.has(ballot) ? Ballot.parse(replica.text(ballot)).round() : 0;
   }
 
   private static List<String> election(ReplicaFields closer) {
@@ -64,7 +59,7 @@ final class LeadershipOrigin {
     if (wasAsked) {
       return "it was asked to lead at " + leader.time("last.takeoverended.at");
     }
-    long round = round(leader, "led.ballot");
+    long round = leader.round("led.ballot");
     return Ballot.epochOf(round) > 0 && Ballot.numberOf(round) == 1
         ? "it has led since the members changed"
         : "no replica that answers remembers its election";

@@ -344,7 +344,7 @@ public final class ClusterClient {
       throws ConsoleCommand.Failed {
     try (RespConnection connection = new RespConnection(replica, PATIENT_PING_TIMEOUT_MS)) {
       checked(connection.call(List.of("PING")));
-      connection.disableTimeout();
+      connection.setTimeout(0);
       return checked(connection.call(List.of(arguments)));
     } catch (IOException e) {
       throw new ConsoleCommand.Failed(replica + " gave no answer: " + reason(e));

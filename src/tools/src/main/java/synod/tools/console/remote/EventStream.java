@@ -34,7 +34,7 @@ public final class EventStream implements AutoCloseable {
       try {
         RespConnection connection = new RespConnection(replica, CONNECT_TIMEOUT_MS);
         RespReply reply = connection.call(List.of("SYNOD", "EVENTS", "FIELDS"));
-        connection.disableTimeout();
+        connection.setTimeout(0);
         connections.add(connection);
         if (reply instanceof RespReply.Failure failure) {
           listener.accept(replica.id(), refused(failure));

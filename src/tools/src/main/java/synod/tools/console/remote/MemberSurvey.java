@@ -19,8 +19,8 @@ public final class MemberSurvey {
   /** A given address may be the only one, at the end of a slow tunnel. */
   private static final int GIVEN_TIMEOUT_MS = 3000;
 
-  /** Each round follows the members of a later epoch, or tries the next address of a member. */
-  private static final int MOST_ROUNDS = 10;
+  /** Each pass follows the members of a later epoch, or tries the next address of a member. */
+  private static final int MOST_PASSES = 10;
 
   private final Map<Address, ReplicaFields> answers = new LinkedHashMap<>();
   private final Set<Address> asked = new LinkedHashSet<>();
@@ -42,8 +42,8 @@ public final class MemberSurvey {
   static MemberSurvey take(List<Address> known, Routes routes) {
     MemberSurvey survey = new MemberSurvey(known, routes);
     survey.ask(routes.areGiven() ? routes.configured() : known);
-    for (int round = 1; round < MOST_ROUNDS; round++) {
-      survey.ask(survey.answers.isEmpty() && round == 1 ? routes.configured() : survey.members);
+    for (int pass = 1; pass < MOST_PASSES; pass++) {
+      survey.ask(survey.answers.isEmpty() && pass == 1 ? routes.configured() : survey.members);
     }
     return survey;
   }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import synod.paxos.Ballot;
 import synod.tools.console.shell.Screen;
-import synod.tools.top.ReplicaStatus;
 
 /** The fields that one replica answered. Fields that it does not know are absent. */
 public record ReplicaFields(int id, Map<String, String> fields) {
@@ -30,15 +30,9 @@ public record ReplicaFields(int id, Map<String, String> fields) {
     return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : 0;
   }
 
-  /** A number that rises with the ballots of a field; 0 if it is absent. */
+  /** The round of a ballot, with its epoch as in the rounds of elections; 0 if it is absent. */
   public long round(String name) {
-    return ReplicaStatus.round(text(name));
-  }
-
-  /** The whole number at the beginning of a field; 0 if none. */
-  public long leadingNumber(String name) {
-    String digits = text(name).replaceAll("[^0-9].*", "");
-    return digits.isEmpty() ? 0 : Long.parseLong(digits);
+    return has(name) ? Ballot.parse(text(name)).round() : 0;
   }
 
   /** The time of day of a field in microseconds. */

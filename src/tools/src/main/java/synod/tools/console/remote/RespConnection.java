@@ -73,10 +73,6 @@ public final class RespConnection implements Closeable {
     return socket.getOutputStream();
   }
 
-  void disableTimeout() throws IOException {
-    socket.setSoTimeout(0);
-  }
-
   /** Sends a command and waits for its reply. {@code arguments}: as in {@link RawText}. */
   public RespReply call(List<String> arguments) throws IOException {
     return callAll(List.of(arguments)).get(0);

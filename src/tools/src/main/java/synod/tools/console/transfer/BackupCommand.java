@@ -169,7 +169,7 @@ public final class BackupCommand {
 
   private static long applied(Map<Integer, RespReply> statuses, int id) {
     return new ReplicaFields(id, statuses.getOrDefault(id, new RespReply.Nil()).fields())
-        .leadingNumber("applied");
+        .number("applied");
   }
 
   private boolean isOfLevelEight(Address replica) throws ConsoleCommand.Failed {

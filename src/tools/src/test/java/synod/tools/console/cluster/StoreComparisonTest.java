@@ -3,24 +3,16 @@ package synod.tools.console.cluster;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import synod.tools.console.Commands;
+import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.Address;
-import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.Launcher;
-import synod.tools.console.shell.Screen;
 
-final class StoreComparisonTest {
-  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+final class StoreComparisonTest extends ConsoleFixture {
 
   /** The answers of a replica that remembers some slots, with other hashes from one slot on. */
   private record Answers(int first, int last, int differsFrom, boolean sound) {
@@ -63,24 +55,20 @@ final class StoreComparisonTest {
     }
     addresses.add(FakeReplica.closed(9));
     try {
-      Screen screen =
-          new Screen(new PrintStream(output, true, StandardCharsets.UTF_8), 0, Screen.Style.PLAIN);
-      Launcher launcher = new Launcher(Path.of("run-cluster.sh"), screen);
-      return new Commands(new ClusterClient(addresses), screen, launcher, Path.of("target"))
-          .run("verify");
+      return commands(addresses.toArray(Address[]::new)).run("verify");
     } finally {
       replicas.forEach(FakeReplica::close);
     }
   }
 
   private void assertPrinted(String expected) {
-    String text = output.toString(StandardCharsets.UTF_8);
+    String text = output() + "\n";
     assertTrue(text.contains(expected), text);
   }
 
   @Test
   void comparesReplicasAtTheirCommonSlots() throws IOException {
-    assertTrue(verify(Answers.of(1, 20), Answers.of(5, 30)), output::toString);
+    assertTrue(verify(Answers.of(1, 20), Answers.of(5, 30)), this::output);
 
     assertPrinted("equal: slots 5 to 20 at 2 replicas");
     assertPrinted("no answer: replica 9");
