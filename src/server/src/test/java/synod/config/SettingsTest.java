@@ -313,11 +313,4 @@ final class SettingsTest {
     assertEquals(directory.resolve("here/2"), Settings.load(file, Map.of()).dataOf(two));
     assertEquals(Path.of("/mine"), Settings.load(file, Map.of("SYNOD_DATA", "/mine")).dataOf(two));
   }
-
-  @Test
-  void printsTheDataDirectoryAndTheReplicasForTheLauncher() throws BadSettings {
-    assertEquals(
-        "data run/data\nreplica 1 a 1 3 2\nreplica 2 b 1 3 2\nreplica 3 c 1 3 2",
-        PrintSettings.brief(Settings.parse(THREE, Map.of())));
-  }
 }

@@ -59,6 +59,13 @@ final class WrittenSettingsTest {
     assertEquals(effect, with(line).effective().get(key));
   }
 
+  /** Prints the settings that a file gives in the environment of its process. */
+  static final class PrintSettings {
+    public static void main(String[] file) throws BadSettings {
+      System.out.println(Settings.load(Path.of(file[0]), System.getenv()).describe());
+    }
+  }
+
   /** HOCON reads the environment of the process. */
   @Test
   void numbersAndSwitchesComeFromTheEnvironment() throws Exception {
