@@ -88,6 +88,16 @@ final class LastReplyTest extends ServerFixture {
       awaitUntil(
           "only one connection is open",
           () -> other.call("INFO", "clients").reply().contains("connected_clients:1\r"));
+      awaitUntil("the server has closed its socket", () -> !takesBytes(silent));
+    }
+  }
+
+  private static boolean takesBytes(RawClient client) {
+    try {
+      client.send("x");
+      return true;
+    } catch (IOException reset) {
+      return false;
     }
   }
 }
