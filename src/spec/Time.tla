@@ -1,7 +1,7 @@
 -------------------------------- MODULE Time --------------------------------
 (***************************************************************************)
-(* The time of the log: the classes LogTime, Stamper and LogClock of the   *)
-(* package synod.paxos.                                                    *)
+(* The time of the log: the classes LogTime, Stamper and LogClock below    *)
+(* synod.paxos.                                                            *)
 (*                                                                         *)
 (* Of Paxos this needs only that an applied slot never changes.  So there  *)
 (* are no acceptors and no messages.  An adversary fills each slot with a  *)
