@@ -22,14 +22,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.Jedis;
 import synod.base.StoreException;
 import synod.fixtures.RedisServer;
-import synod.server.call.ServerSettings;
 import synod.storage.BackupRestore;
 import synod.store.SnapshotWriter;
 import synod.store.tables.Tables;
@@ -41,32 +38,13 @@ import synod.tools.console.shell.Screen;
 
 /** {@code import} of the files that real servers write. */
 @Tag("full")
-final class MovingFilesTest extends ServerFixture {
+final class MovingFilesTest extends MovingFixture {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
   @TempDir Path directory;
-  private RedisServer other;
-  private Jedis redis;
-  private Jedis store;
-
-  @Override
-  public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
-  }
 
   private void start(String program, String... options) throws Exception {
-    other = RedisServer.start(program, directory, List.of(options));
-    redis = new Jedis("127.0.0.1", other.port(), 60_000);
-    store = new Jedis("127.0.0.1", server.port(), 60_000);
-  }
-
-  @AfterEach
-  void disconnect() {
-    if (other != null) {
-      redis.close();
-      store.close();
-      other.close();
-    }
+    connect(RedisServer.start(program, directory, List.of(options)));
   }
 
   private Path saved() {

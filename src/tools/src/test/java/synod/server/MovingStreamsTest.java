@@ -11,43 +11,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import synod.fixtures.RedisServer;
-import synod.server.call.ServerSettings;
 import synod.tools.console.ConsoleProcess;
 
 /** Streams move between a real Redis 7 and the store, with their groups and pending entries. */
-final class MovingStreamsTest extends ServerFixture {
+final class MovingStreamsTest extends MovingFixture {
   private static final long HOUR = 3_600_000;
 
-  private RedisServer other;
-  private Jedis redis;
-  private Jedis store;
-
-  @Override
-  public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
-  }
-
   @BeforeEach
-  void connect(@TempDir Path directory) throws Exception {
-    other = RedisServer.start(directory);
-    redis = new Jedis("127.0.0.1", other.port(), 60_000);
-    store = new Jedis("127.0.0.1", server.port(), 60_000);
+  void startRedis(@TempDir Path directory) throws Exception {
+    connect(RedisServer.start(directory));
     replica.advance(System.currentTimeMillis() + 60_000); // no time of Redis is in the log's future
-  }
-
-  @AfterEach
-  void disconnect() {
-    if (other != null) {
-      redis.close();
-      store.close();
-      other.close();
-    }
   }
 
   @Test

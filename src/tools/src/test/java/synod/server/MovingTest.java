@@ -23,53 +23,44 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.params.SetParams;
 import synod.fixtures.RedisServer;
-import synod.server.call.ServerSettings;
 import synod.tools.console.ConsoleProcess;
 
 /** Keys move from a Redis into the store with {@code import}, and back with {@code export}. */
 @Tag("full")
-final class MovingTest extends ServerFixture {
+final class MovingTest extends MovingFixture {
   private static final int ALL = 0;
   private static final int NOT_ALL = 1;
 
   /** So many elements are copied in pieces. */
   private static final int MANY = 1500;
 
-  @Override
-  public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
-  }
-
   @Test
   void movesThereAndBack(@TempDir Path directory) throws Exception {
-    try (RedisServer other = RedisServer.start(directory);
-        Jedis redis = new Jedis("127.0.0.1", other.port());
-        Jedis store = new Jedis("127.0.0.1", server.port())) {
-      fill(redis);
-      String address = "127.0.0.1:" + other.port();
+    connect(RedisServer.start(directory));
+    fill(redis);
+    String address = "127.0.0.1:" + other.port();
 
-      assertEquals(ALL, console("import", address));
-      assertEquals(contents(redis), contents(store));
+    assertEquals(ALL, console("import", address));
+    assertEquals(contents(redis), contents(store));
 
-      long version = version(store, "text");
-      redis.hset("hash", "b", "changed");
-      redis.del("list");
-      store.set("only here", "1");
-      assertEquals(ALL, console("import", address, "--delete", "--yes"));
-      assertEquals(contents(redis), contents(store));
-      assertEquals(version, version(store, "text"), "what has not changed is left alone");
+    long version = version(store, "text");
+    redis.hset("hash", "b", "changed");
+    redis.del("list");
+    store.set("only here", "1");
+    assertEquals(ALL, console("import", address, "--delete", "--yes"));
+    assertEquals(contents(redis), contents(store));
+    assertEquals(version, version(store, "text"), "what has not changed is left alone");
 
-      Path file = directory.resolve("exported");
-      Map<String, String> before = contents(redis);
-      assertEquals(ALL, console("export", file.toString()));
-      redis.flushAll();
-      send(Files.readAllBytes(file), other.port());
-      assertEquals(before, contents(redis));
+    Path file = directory.resolve("exported");
+    Map<String, String> before = contents(redis);
+    assertEquals(ALL, console("export", file.toString()));
+    redis.flushAll();
+    send(Files.readAllBytes(file), other.port());
+    assertEquals(before, contents(redis));
 
-      redis.set("too long", "x".repeat(limits().maxValueBytes() + 1));
-      assertEquals(NOT_ALL, console("import", address));
-      assertEquals(before, contents(store));
-    }
+    redis.set("too long", "x".repeat(limits().maxValueBytes() + 1));
+    assertEquals(NOT_ALL, console("import", address));
+    assertEquals(before, contents(store));
   }
 
   @Test
@@ -266,15 +257,12 @@ final class MovingTest extends ServerFixture {
   @Test
   void importsValuesOfTheGreatestSize(@TempDir Path directory) throws Exception {
     String value = "0123456789abcdef".repeat(limits().maxValueBytes() / 16);
-    try (RedisServer other = RedisServer.start("redis-server", directory, List.of());
-        Jedis redis = new Jedis("127.0.0.1", other.port(), 60_000);
-        Jedis store = new Jedis("127.0.0.1", server.port(), 60_000)) {
-      redis.set("string", value);
-      redis.hset("hash", "field", value);
+    connect(RedisServer.start("redis-server", directory, List.of()));
+    redis.set("string", value);
+    redis.hset("hash", "field", value);
 
-      assertEquals(ALL, console("import", "127.0.0.1:" + other.port()));
-      assertTrue(value.equals(store.get("string")));
-      assertTrue(value.equals(store.hget("hash", "field")));
-    }
+    assertEquals(ALL, console("import", "127.0.0.1:" + other.port()));
+    assertTrue(value.equals(store.get("string")));
+    assertTrue(value.equals(store.hget("hash", "field")));
   }
 }

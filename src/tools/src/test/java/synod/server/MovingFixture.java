@@ -1,0 +1,34 @@
+package synod.server;
+
+
+import org.junit.jupiter.api.AfterEach;
+import redis.clients.jedis.Jedis;
+import synod.fixtures.RedisServer;
+import synod.server.call.ServerSettings;
+
+/** A store and a real server beside it, with a client of each. */
+abstract class MovingFixture extends ServerFixture {
+  RedisServer other;
+  Jedis redis;
+  Jedis store;
+
+  @Override
+  public ServerSettings.Limits limits() {
+    return ServerSettings.Limits.DEFAULTS;
+  }
+
+  void connect(RedisServer started) {
+    other = started;
+    redis = new Jedis("127.0.0.1", other.port(), 60_000);
+    store = new Jedis("127.0.0.1", server.port(), 60_000);
+  }
+
+  @AfterEach
+  void disconnect() {
+    if (other != null) {
+      redis.close();
+      store.close();
+      other.close();
+    }
+  }
+}
