@@ -1,6 +1,5 @@
 package synod.server;
 
-
 import org.junit.jupiter.api.AfterEach;
 import redis.clients.jedis.Jedis;
 import synod.fixtures.RedisServer;
