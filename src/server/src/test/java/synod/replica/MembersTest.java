@@ -34,6 +34,11 @@ class MembersTest {
         Quorums.majority(voters.size()));
   }
 
+  /** A change is done when a quorum has it. The other replicas learn it a moment later. */
+  private static void awaitEpoch(TestCluster cluster, int id, int number) {
+    awaitUntil(id + " has epoch " + number, () -> cluster.replica(id).members().number() >= number);
+  }
+
   @Test
   void fewerMembersGoOnWithoutTheOthers() {
     try (TestCluster cluster = TestCluster.ofFive()) {
@@ -93,6 +98,7 @@ class MembersTest {
       cluster.replica(1).change(next(cluster, 1, THREE), third, done::complete);
       assertInstanceOf(ChangeOutcome.Done.class, TestCluster.await(done));
       cluster.kill(1);
+      awaitEpoch(cluster, 3, 1);
 
       cluster.put(3, "key", "with the new disk");
       cluster.awaitEqualStores();
@@ -107,6 +113,7 @@ class MembersTest {
       clients.awaitProgress(10);
 
       for (int i = 0; i < 5; i++) {
+        awaitEpoch(cluster, 1 + i, i);
         assertInstanceOf(
             ChangeOutcome.Done.class, change(cluster, 1 + i, next(cluster, 1 + i, ALL)));
       }
