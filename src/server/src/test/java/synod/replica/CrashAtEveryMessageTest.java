@@ -8,18 +8,21 @@ import static synod.fixtures.Waits.holdsWithin;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import synod.diagnostics.Fact;
 import synod.diagnostics.RoleName;
 import synod.paxos.Ballot;
 import synod.paxos.Epoch;
+import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 
@@ -40,23 +43,28 @@ class CrashAtEveryMessageTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private final Faults faults = new Faults();
-  private final TestCluster cluster =
-      TestCluster.ofFive(
-          String.format(
-              Locale.ROOT,
-              """
-          supervision.restarts = 1000
-          gateway { retry = 100 ms, command-timeout = 60 s }
-          proposer.retransmit = 100 ms
-          log.max-slots = %d
-          """,
-              KEPT_SLOTS),
-          faults);
+  private static final String SETTINGS =
+      """
+      supervision.restarts = 1000
+      gateway { retry = 100 ms, command-timeout = 60 s }
+      proposer.retransmit = 100 ms
+      """
+          + "log.max-slots = "
+          + KEPT_SLOTS;
+
+  /** A learner also waits this long for each piece of a snapshot that a crash has lost. */
+  private static final String SUSPECT = "liveness.suspect = 5 s\n";
+
+  /** With the usual timeouts a busy machine causes elections, which no crash has called for. */
+  private final Crashes underOneLeader =
+      new Crashes(faults -> TestCluster.withSteadyLeader(5, SUSPECT + SETTINGS, faults));
+
+  private final Crashes inElections = new Crashes(faults -> TestCluster.ofFive(SETTINGS, faults));
 
   @AfterAll
   void close() {
-    cluster.close();
+    underOneLeader.cluster.close();
+    inElections.cluster.close();
   }
 
   /** Makes replicas send messages that the load alone does not cause. */
@@ -168,26 +176,14 @@ class CrashAtEveryMessageTest {
 
   private void crashAt(Class<? extends Message> kind) {
     Provocation provocation = PROVOCATIONS.getOrDefault(kind, Provocation.LOAD);
-    int leader = cluster.awaitLeader();
-    int other = leader % 5 + 1;
-    CountingClients clients = CountingClients.start(cluster, ALL, kind.getSimpleName());
-    clients.awaitProgress(1);
-
-    Faults.Trap trap = faults.crashAt(kind);
-    long began = System.nanoTime();
-    do {
-      assertTrue(System.nanoTime() - began < TIMEOUT.toNanos(), "no such message: " + kind);
-      provoke(provocation, other);
-    } while (!holdsWithin(REPEAT_AFTER, trap::hasCrashedBothWays));
-
-    clients.awaitProgress(10);
-    faults.disarm();
-    clients.end();
-    assertTrue(trap.crashes() >= 2);
     if (keepsItsLeader(kind, provocation)) {
-      assertEquals(leader, cluster.awaitLeader(), "no election was called for");
+      int leader = underOneLeader.cluster.awaitLeader();
+      underOneLeader.run(kind, provocation);
+      assertEquals(List.of(), underOneLeader.elections, "no election was called for");
+      assertEquals(leader, underOneLeader.cluster.awaitLeader());
+    } else {
+      inElections.run(kind, provocation);
     }
-    cluster.awaitEqualStores();
   }
 
   /** If proposer and elector crash together, the replica does not know that it was the leader. */
@@ -201,65 +197,105 @@ class CrashAtEveryMessageTest {
     return ALL.stream().filter(id -> id != one).toList();
   }
 
-  private void provoke(Provocation provocation, int other) {
-    switch (provocation) {
-      case LOAD -> {}
-      case CRASH_OF_A_PROPOSER -> crashAndAwaitRestart(cluster.awaitLeader(), RoleName.PROPOSER);
-      case CRASH_OF_AN_ACCEPTOR -> crashAndAwaitRestart(other, RoleName.ACCEPTOR);
-      case CRASH_OF_A_LEARNER -> crashAndAwaitRestart(other, RoleName.LEARNER);
-      case ELECTION -> cluster.replica(other).elect();
-      case SHORT_ABSENCE -> cutOff(other, KEPT_SLOTS / 4);
-      case LONG_ABSENCE -> {
-        restartLearners();
-        cutOff(other, 2 * KEPT_SLOTS);
-      }
-      case OLD_QUESTION -> cluster.send(other, other % 5 + 1, new Message.AskSuspicion(1));
-      case OLD_CANDIDATE -> {
-        long round = cluster.replica(other).status().ballot().round() + 1;
-        Ballot ballot = new Ballot(round, new ReplicaId(other));
-        cluster.send(other, other, new Message.Prepare(ballot, 1_000_000));
-      }
-      case HANDOVER -> cluster.replica(other).lead(why -> {});
-      case WRONG_HINT -> {
-        Message hint = new Message.Gone(new ReplicaId(cluster.awaitLeader()));
-        cluster.send(other, other, hint);
-      }
-      case CHANGE_OF_MEMBERS -> {
-        Epoch now = cluster.replica(other).members();
-        Epoch next = now.next(now.level(), now.members(), now.quorums());
-        cluster.replica(other).change(next, Set.of(), outcome -> {});
-      }
-      case LEASES -> {
-        cluster.turnLeases(other, true);
-        cluster.turnLeases(other, false);
+  /** A cluster whose roles crash. */
+  private static final class Crashes {
+    private final Faults faults = new Faults();
+    private final TestCluster cluster;
+
+    /** Those that have named a winner during the last run. */
+    private final List<Fact.Happened> elections = new CopyOnWriteArrayList<>();
+
+    Crashes(Function<Faults, TestCluster> start) {
+      cluster = start.apply(faults);
+      ALL.forEach(id -> cluster.replica(id).follow(this::notice));
+    }
+
+    private void notice(Fact.Happened event) {
+      if (event.kind().equals(Event.Elected.class.getSimpleName())) {
+        elections.add(event);
       }
     }
-  }
 
-  private void crashAndAwaitRestart(int id, RoleName role) {
-    int before = cluster.restarts(id, role);
-    cluster.replica(id).crash(role);
-    awaitUntil("a restart", () -> cluster.restarts(id, role) > before);
-    cluster.awaitLeader();
-  }
+    void run(Class<? extends Message> kind, Provocation provocation) {
+      CountingClients clients = CountingClients.start(cluster, ALL, kind.getSimpleName());
+      clients.awaitProgress(1);
+      int other = cluster.awaitLeader() % 5 + 1;
+      elections.clear();
 
-  /**
-   * Learners keep the log for a replica that has recently taken a snapshot. A restart ends that.
-   */
-  private void restartLearners() {
-    ALL.forEach(id -> crashAndAwaitRestart(id, RoleName.LEARNER));
-  }
+      Faults.Trap trap = faults.crashAt(kind);
+      long began = System.nanoTime();
+      do {
+        assertTrue(System.nanoTime() - began < TIMEOUT.toNanos(), "no such message: " + kind);
+        provoke(provocation, other);
+      } while (!holdsWithin(REPEAT_AFTER, trap::hasCrashedBothWays));
 
-  private void cutOff(int id, int slots) {
-    long before = applied(id);
-    cluster.split(List.of(id), without(id));
-    awaitUntil("more slots", () -> applied(id % 5 + 1) > before + slots);
-    long chosen = applied(id % 5 + 1);
-    cluster.heal();
-    awaitUntil(id + " has caught up", () -> applied(id) >= chosen);
-  }
+      clients.awaitProgress(10);
+      faults.disarm();
+      clients.end();
+      assertTrue(trap.crashes() >= 2);
+      cluster.awaitEqualStores();
+    }
 
-  private long applied(int id) {
-    return cluster.replica(id).status().applied();
+    private void provoke(Provocation provocation, int other) {
+      switch (provocation) {
+        case LOAD -> {}
+        case CRASH_OF_A_PROPOSER -> crashAndAwaitRestart(cluster.awaitLeader(), RoleName.PROPOSER);
+        case CRASH_OF_AN_ACCEPTOR -> crashAndAwaitRestart(other, RoleName.ACCEPTOR);
+        case CRASH_OF_A_LEARNER -> crashAndAwaitRestart(other, RoleName.LEARNER);
+        case ELECTION -> cluster.replica(other).elect();
+        case SHORT_ABSENCE -> cutOff(other, KEPT_SLOTS / 4);
+        case LONG_ABSENCE -> {
+          restartLearners();
+          cutOff(other, 2 * KEPT_SLOTS);
+        }
+        case OLD_QUESTION -> cluster.send(other, other % 5 + 1, new Message.AskSuspicion(1));
+        case OLD_CANDIDATE -> {
+          long round = cluster.replica(other).status().ballot().round() + 1;
+          Ballot ballot = new Ballot(round, new ReplicaId(other));
+          cluster.send(other, other, new Message.Prepare(ballot, 1_000_000));
+        }
+        case HANDOVER -> cluster.replica(other).lead(why -> {});
+        case WRONG_HINT -> {
+          Message hint = new Message.Gone(new ReplicaId(cluster.awaitLeader()));
+          cluster.send(other, other, hint);
+        }
+        case CHANGE_OF_MEMBERS -> {
+          Epoch now = cluster.replica(other).members();
+          Epoch next = now.next(now.level(), now.members(), now.quorums());
+          cluster.replica(other).change(next, Set.of(), outcome -> {});
+        }
+        case LEASES -> {
+          cluster.turnLeases(other, true);
+          cluster.turnLeases(other, false);
+        }
+      }
+    }
+
+    private void crashAndAwaitRestart(int id, RoleName role) {
+      int before = cluster.restarts(id, role);
+      cluster.replica(id).crash(role);
+      awaitUntil("a restart", () -> cluster.restarts(id, role) > before);
+      cluster.awaitLeader();
+    }
+
+    /**
+     * Learners keep the log for a replica that has recently taken a snapshot. A restart ends that.
+     */
+    private void restartLearners() {
+      ALL.forEach(id -> crashAndAwaitRestart(id, RoleName.LEARNER));
+    }
+
+    private void cutOff(int id, int slots) {
+      long before = applied(id);
+      cluster.split(List.of(id), without(id));
+      awaitUntil("more slots", () -> applied(id % 5 + 1) > before + slots);
+      long chosen = applied(id % 5 + 1);
+      cluster.heal();
+      awaitUntil(id + " has caught up", () -> applied(id) >= chosen);
+    }
+
+    private long applied(int id) {
+      return cluster.replica(id).status().applied();
+    }
   }
 }

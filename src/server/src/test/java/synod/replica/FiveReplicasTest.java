@@ -190,7 +190,7 @@ class FiveReplicasTest {
 
   @Test
   void aRestartedReplicaCatchesUpWithoutAnElection() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.withSteadyLeader(5, "")) {
       int leader = cluster.awaitLeader();
       int away = leader == 5 ? 4 : 5;
       cluster.kill(away);

@@ -88,8 +88,12 @@ final class TestCluster implements AutoCloseable {
 
   /** One token elects a leader at once, and a busy machine causes no other election. */
   static TestCluster withSteadyLeader(int size, String configuration) {
+    return withSteadyLeader(size, configuration, replica -> ReplicaParts.Hooks.none());
+  }
+
+  static TestCluster withSteadyLeader(int size, String configuration, Hooks hooks) {
     String timeouts = "liveness { suspect = 15 s, leader-timeout = 30 s }, ring.hop-timeout = 5 s";
-    TestCluster cluster = of(size, timeouts + "\n" + configuration);
+    TestCluster cluster = started(new TestCluster(size, timeouts + "\n" + configuration, hooks));
     awaitUntil("all reach all", () -> cluster.alive().stream().allMatch(cluster::reachesAll));
     cluster.replica(1).elect();
     return cluster;
