@@ -3,7 +3,6 @@ package synod.server.call;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -111,13 +110,8 @@ public final class Client {
 
   /** Names the client for an operator, in the format of CLIENT LIST. */
   public String label() {
-    return String.format(
-        Locale.ROOT,
-        "id=%d addr=%s user=%s%s",
-        id,
-        address,
-        shownUser(),
-        name.isEmpty() ? "" : " name=" + name);
+    String named = name.isEmpty() ? "" : " name=" + name;
+    return "id=" + id + " addr=" + address + " user=" + shownUser() + named;
   }
 
   public Share memory() {
