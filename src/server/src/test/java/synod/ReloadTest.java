@@ -37,6 +37,22 @@ class ReloadTest {
   }
 
   @Test
+  void aDeleteMakesRoomForTheNextCommandsOfItsPipeline() throws Exception {
+    try (Synod synod = Synod.start(write("store.max-memory = 2 MiB"), 1);
+        RawClient client = new RawClient(synod.port())) {
+      assertEquals(":2200001", say(client, "SETRANGE large 2200000 x"));
+      String script = "EVAL \"return redis.call('INCR', 'a')\" 0";
+
+      client.send(String.join("\r\n", "INCR a", "DEL large", "INCR a", script, ""));
+
+      assertTrue(client.reply().startsWith("-OOM"));
+      assertEquals(":1", client.reply());
+      assertEquals(":1", client.reply());
+      assertEquals(":2", client.reply());
+    }
+  }
+
+  @Test
   void theFileAndConfigSetChangeARunningReplica() throws Exception {
     try (Synod synod = Synod.start(write(""), 1);
         RawClient client = new RawClient(synod.port())) {

@@ -442,6 +442,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return spare == 0 ? memory() : Math.max(0, storage.tables().footprint() - spare);
   }
 
+  /** The memory of the state as all replicas count it. */
+  public long footprint() {
+    return storage.tables().footprint();
+  }
+
   /** See {@link Tables#regionWaste}. */
   public long regionWaste() {
     return storage.tables().regionWaste();

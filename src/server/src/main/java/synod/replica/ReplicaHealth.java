@@ -15,17 +15,12 @@ import synod.diagnostics.LeaderlessWarning;
 import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
-import synod.gateway.Capacities;
-import synod.heap.HeapPlan;
 import synod.storage.Backups;
-import synod.store.KvStateMachine;
 
 /** Watches the memory, disk, pauses and leader of a replica, for its log and its status. */
 final class ReplicaHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaHealth.class);
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-  private static final boolean HAS_REGIONS = Boolean.getBoolean(HeapPlan.HAS_REGIONS);
-  private static final long TOLERATED_WASTE = Runtime.getRuntime().maxMemory() / 10;
 
   private final ReplicaParts.Disk disk;
   private final FlightRecorder recorder;
@@ -43,32 +38,14 @@ final class ReplicaHealth {
     this.disk = parts.storage().disk();
     this.recorder = recorder;
     this.certificateEnds = certificateEnds;
-    Capacities capacities = parts.capacities();
-    KvStateMachine machine = parts.storage().machine();
     this.resources =
-        new ResourceGuard(
-            () -> machine.memory() + waste(machine.regionWaste()),
-            () ->
-                machine.fixedMemory()
-                    + waste(machine.regionWaste() - machine.caches().wasteBytes()),
-            () ->
-                Math.min(
-                    capacities.own().maxMemory(), capacities.stored().get().agreed().maxMemory()),
-            disk);
+        new ResourceGuard(new StateMemory(parts.storage().machine(), parts.capacities()), disk);
     this.leaderless =
         new LeaderlessWarning(parts.settings().liveness().suspect(), millis(), LOG::warn);
     this.pauses =
         new Pauses(
             parts.settings().liveness().suspect().toMillis() / 2, millis(), ReplicaHealth::log);
     this.backupThread = ScheduledBackups.start(parts, resources);
-  }
-
-  /**
-   * What large values waste in the heap beyond what its reserves absorb. It would end the process
-   * before the agreed limit is reached.
-   */
-  private static long waste(long bytes) {
-    return HAS_REGIONS ? Math.max(0, bytes - TOLERATED_WASTE) : 0;
   }
 
   ResourceGuard guard() {

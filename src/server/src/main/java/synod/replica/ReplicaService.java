@@ -193,11 +193,6 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public boolean hasRoomForData() {
-    return !resources.isShort();
-  }
-
-  @Override
   public Command.Room room() {
     return resources.isShort() ? resources.roomWhileShort() : Command.Room.FREE;
   }

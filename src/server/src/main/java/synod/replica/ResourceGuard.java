@@ -3,7 +3,6 @@ package synod.replica;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 import synod.commands.Arguments;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Usage;
@@ -17,9 +16,10 @@ import synod.store.log.Outcome.NotDone;
  * of all replicas do not fill up in the same second. Deletes still work.
  *
  * <p>Each replica checks its own disk, and refuses only the commands of its own clients. The limit
- * of memory is decided where a command is applied ({@link synod.store.keys.AgreedLimit}). Here it
- * only keeps commands out of the log that would be refused there. For a numbered command, the log
- * has the last word: see {@link SessionRequest.Refuse}.
+ * of memory is decided where a command is applied ({@link synod.store.keys.AgreedLimit}). The state
+ * here may lack a delete that precedes the command. So this guard refuses for memory only where the
+ * replica needs more than the log counts. For a numbered command, the log has the last word: see
+ * {@link SessionRequest.Refuse}.
  */
 final class ResourceGuard {
   /** Space for the log. The next snapshot needs as much again as the state. */
@@ -36,9 +36,7 @@ final class ResourceGuard {
   /** While space is short, the files of others are listed anew once in so many checks. */
   private static final int CHECKS_PER_SEARCH = 100;
 
-  private final LongSupplier used;
-  private final LongSupplier fixed;
-  private final LongSupplier limit;
+  private final Memory memory;
   private final ReplicaParts.Disk disk;
   private volatile long lastFree = Long.MAX_VALUE;
   private volatile long lastReclaimable;
@@ -51,17 +49,21 @@ final class ResourceGuard {
   /** The number of checks since that search. Only the disk's thread uses it. */
   private int searchedFor;
 
-  /**
-   * All sizes are in bytes.
-   *
-   * @param used the memory that the state takes
-   * @param fixed the part of it that eviction cannot free
-   * @param limit the memory that it may take
-   */
-  ResourceGuard(LongSupplier used, LongSupplier fixed, LongSupplier limit, ReplicaParts.Disk disk) {
-    this.used = used;
-    this.fixed = fixed;
-    this.limit = limit;
+  /** The memory of the state, in bytes. */
+  interface Memory {
+    long used();
+
+    /** The part that eviction cannot free. */
+    long fixed();
+
+    long limit();
+
+    /** Whether the log counts the state as full too, and as nearly as large as it is here. */
+    boolean isFullInLog();
+  }
+
+  ResourceGuard(Memory memory, ReplicaParts.Disk disk) {
+    this.memory = memory;
     this.disk = disk;
   }
 
@@ -103,15 +105,15 @@ final class ResourceGuard {
   }
 
   long used() {
-    return used.getAsLong();
+    return memory.used();
   }
 
   private long fixed() {
-    return fixed.getAsLong();
+    return memory.fixed();
   }
 
   long limit() {
-    return limit.getAsLong();
+    return memory.limit();
   }
 
   /** The free space at the last check, in bytes; empty if there was none, or no disk. */
@@ -188,7 +190,9 @@ final class ResourceGuard {
   }
 
   private Optional<NotDone> refusal() {
-    return fixed() > limit() ? Optional.of(NotDone.of(Cause.NO_MEMORY)) : refusalOfDisk();
+    return fixed() > limit() && !memory.isFullInLog()
+        ? Optional.of(NotDone.of(Cause.NO_MEMORY))
+        : refusalOfDisk();
   }
 
   private static boolean grows(Command command) {

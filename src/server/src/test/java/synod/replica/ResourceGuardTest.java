@@ -22,11 +22,30 @@ class ResourceGuardTest {
   private long free = 10 * ResourceGuard.LOG_RESERVE;
   private long reclaimable = 50;
   private int rooms;
+  private boolean isFullInLog;
   private final ResourceGuard guard =
       new ResourceGuard(
-          () -> used,
-          () -> used - cached,
-          () -> 100,
+          new ResourceGuard.Memory() {
+            @Override
+            public long used() {
+              return used;
+            }
+
+            @Override
+            public long fixed() {
+              return used - cached;
+            }
+
+            @Override
+            public long limit() {
+              return 100;
+            }
+
+            @Override
+            public boolean isFullInLog() {
+              return isFullInLog;
+            }
+          },
           new ReplicaParts.Disk() {
             @Override
             public void run(Runnable task) {
@@ -82,6 +101,17 @@ class ResourceGuardTest {
     assertEquals(Optional.empty(), refusal(DELETE));
     assertEquals(Optional.empty(), refusal(inSession(DELETE)));
     assertEquals(Optional.empty(), refusal(Command.Call.of("getdel", "k")));
+  }
+
+  @Test
+  void leavesTheRefusalToALogThatCountsTheMemoryAsFull() {
+    used = 101;
+    isFullInLog = true;
+
+    assertEquals(Optional.empty(), refusal(PUT));
+    assertEquals("memory", guard.full());
+    free = ResourceGuard.LOG_RESERVE;
+    assertEquals(Optional.of(Cause.DISK_SHORT), refusal(PUT));
   }
 
   @Test

@@ -175,8 +175,8 @@ public final class MemoryReplica implements Replica {
   }
 
   @Override
-  public boolean hasRoomForData() {
-    return true;
+  public Command.Room room() {
+    return Command.Room.FREE;
   }
 
   @Override

@@ -114,8 +114,8 @@ final class TestReplica implements Replica {
   }
 
   @Override
-  public boolean hasRoomForData() {
-    return true;
+  public Command.Room room() {
+    return Command.Room.FREE;
   }
 
   @Override

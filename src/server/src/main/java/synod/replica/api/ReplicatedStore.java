@@ -67,13 +67,8 @@ public interface ReplicatedStore {
   /** The memory that the clients of this replica hold. */
   Accounts accounts();
 
-  /** Whether memory and disk space suffice here for commands that add data. */
-  boolean hasRoomForData();
-
-  /** Which commands may add data. */
-  default Command.Room room() {
-    return hasRoomForData() ? Command.Room.FREE : Command.Room.FULL;
-  }
+  /** Which commands may add data, by the memory and the disk space of this replica. */
+  Command.Room room();
 
   /** Passes the events of every applied slot to the follower until the subscription is closed. */
   Subscription followStore(KvStateMachine.Follower follower);
