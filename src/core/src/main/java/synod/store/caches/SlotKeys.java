@@ -12,7 +12,7 @@ public interface SlotKeys {
    * A stored key, which may have expired.
    *
    * @param recordBytes the memory of its own records
-   * @param elementBytes that of its elements; an estimate if they are many
+   * @param elementBytes that of its elements
    * @param expiresAt in the log, or {@link Lifetime#NEVER}
    * @param mustStay it is a lock, or a value that an import still gathers
    */

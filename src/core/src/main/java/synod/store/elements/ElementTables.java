@@ -32,9 +32,6 @@ import synod.store.tables.Undo;
  * them, so the tables do not grow while they hold any.
  */
 public final class ElementTables {
-  private static final int SAMPLED_PARTS = 4;
-  private static final int SAMPLED_PART = 16;
-
   private final Prices prices;
   private final boolean hasRanks;
   private final boolean hasOneZero;
@@ -101,23 +98,11 @@ public final class ElementTables {
     return from.readLong() == id ? Optional.of(from.readRest()) : Optional.empty();
   }
 
-  /** The memory of the elements with an id. Of many, a few parts stand for all. */
+  /** The memory of the elements with an id. */
   public long footprint(long id) {
-    return footprint(elements, id) + footprint(order, id);
-  }
-
-  private static long footprint(LoggedTable table, long id) {
-    long first = table.rank(key(id, Bytes.EMPTY));
-    long count = table.rank(key(id + 1, Bytes.EMPTY)) - first;
-    if (count <= SAMPLED_PARTS * SAMPLED_PART) {
-      return table.footprint(first, count);
-    }
-    long sum = 0;
-    for (int part = 0; part < SAMPLED_PARTS; part++) {
-      long start = (count - SAMPLED_PART) * part / (SAMPLED_PARTS - 1);
-      sum += table.footprint(first + start, SAMPLED_PART);
-    }
-    return sum / (SAMPLED_PARTS * SAMPLED_PART) * count;
+    Bytes from = key(id, Bytes.EMPTY);
+    Bytes end = key(id + 1, Bytes.EMPTY);
+    return elements.footprint(from, end) + order.footprint(from, end);
   }
 
   /** No key refers to this id any more. */

@@ -59,6 +59,9 @@ final class BPlusTree {
     /** The number of records in this node, or below it. */
     long size();
 
+    /** The sum of their {@link Footprint}s. */
+    long footprint();
+
     /** How full it is, from 0 to {@link #FULL}. A leaf with one large record has more. */
     int fill();
   }
@@ -217,23 +220,18 @@ final class BPlusTree {
     return footprint;
   }
 
-  /** The same for so many records from a key on. It copies none of them. */
-  long footprint(Bytes from, long count) {
-    long sum = 0;
-    long left = count;
-    byte[] key = from.array();
-    for (LeafNode leaf = leafFrom(key); leaf != null; leaf = leafFrom(key)) {
-      steps++;
-      int first = leaf.rank(key);
-      int end = (int) Math.min(leaf.count(), first + left);
-      sum += leaf.footprint(first, end);
-      left -= end - first;
-      if (left == 0) {
-        break;
-      }
-      key = after(leaf);
+  /** The same for the records before a key. */
+  long footprintBefore(Bytes key) {
+    steps++;
+    Node node = root;
+    long before = 0;
+    while (node instanceof InnerNode inner) {
+      int child = inner.childOf(key.array());
+      before += inner.footprintBefore(child);
+      node = inner.child(child);
     }
-    return sum;
+    LeafNode leaf = (LeafNode) node;
+    return before + leaf.footprint(0, leaf.rank(key.array()));
   }
 
   /** How many searches, visits of records and changes of leaves there were. */
@@ -331,9 +329,16 @@ final class BPlusTree {
   /** See {@link Tables#patch}. It splits no leaf: a later {@link #put} of the record does. */
   void patch(Bytes key, int offset, ByteBuffer part) {
     steps++;
-    Node node = ownRoot();
-    while (node instanceof InnerNode inner) {
-      node = ownChild(inner, inner.childOf(key.array()));
+    patch(ownRoot(), key, offset, part);
+  }
+
+  private void patch(Node node, Bytes key, int offset, ByteBuffer part) {
+    if (node instanceof InnerNode inner) {
+      int child = inner.childOf(key.array());
+      long oldFootprint = footprint;
+      patch(ownChild(inner, child), key, offset, part);
+      inner.addToFootprint(child, footprint - oldFootprint);
+      return;
     }
     LeafNode leaf = (LeafNode) node;
     int record = leaf.find(key.array());
@@ -367,17 +372,19 @@ final class BPlusTree {
       return false;
     }
     size += more.count();
-    footprint += more.footprint(0, more.count());
+    long added = more.footprint();
+    footprint += added;
     bytes += more.bytes() - (long) LeafNode.HEADER * more.count();
-    grow(adopt(ownRoot(), first, more));
+    grow(adopt(ownRoot(), first, more, added));
     return true;
   }
 
-  private @Nullable Split adopt(Node node, byte[] first, LeafNode more) {
+  private @Nullable Split adopt(Node node, byte[] first, LeafNode more, long added) {
     if (node instanceof InnerNode inner) {
       int child = inner.childOf(first);
       inner.addToSize(child, more.count());
-      return inner.insertAfter(child, adopt(ownChild(inner, child), first, more));
+      inner.addToFootprint(child, added);
+      return inner.insertAfter(child, adopt(ownChild(inner, child), first, more, added));
     }
     LeafNode leaf = (LeafNode) node;
     discount(leaf);
@@ -397,7 +404,9 @@ final class BPlusTree {
     InnerNode inner = (InnerNode) node;
     int child = inner.childOf(key);
     long before = size;
+    long oldFootprint = footprint;
     Split split = put(ownChild(inner, child), key, value, gone);
+    inner.addToFootprint(child, footprint - oldFootprint);
     inner.addToSize(child, size - before);
     return inner.insertAfter(child, split);
   }
@@ -448,7 +457,9 @@ final class BPlusTree {
     int highest = first == last ? lowest : inner.childOf(last);
     for (int child = highest; child >= lowest; child--) {
       long before = size;
+      long oldFootprint = footprint;
       boolean isEmpty = remove(ownChild(inner, child), first, last, gone);
+      inner.addToFootprint(child, footprint - oldFootprint);
       inner.addToSize(child, size - before);
       if (isEmpty) {
         if (inner.child(child) instanceof LeafNode leaf) {

@@ -23,6 +23,9 @@ final class InnerNode implements Node {
   /** The number of records below each child. A rank is their sum, and reads no other child. */
   private final long[] sizes = new long[MAX_CHILDREN + 1];
 
+  /** The same for their {@link Footprint}s. */
+  private final long[] footprints = new long[MAX_CHILDREN + 1];
+
   private byte[] prefix = new byte[0];
   private int count;
   private long size;
@@ -42,6 +45,7 @@ final class InnerNode implements Node {
     System.arraycopy(lowest, 0, copy.lowest, 0, count);
     System.arraycopy(heads, 0, copy.heads, 0, count);
     System.arraycopy(sizes, 0, copy.sizes, 0, count);
+    System.arraycopy(footprints, 0, copy.footprints, 0, count);
     copy.generation = wanted;
     copy.prefix = prefix;
     copy.count = count;
@@ -59,6 +63,7 @@ final class InnerNode implements Node {
     InnerNode root = new InnerNode();
     root.children[0] = lower;
     root.count = 1;
+    root.footprints[0] = lower.footprint() + split.upper().footprint();
     root.insert(1, split);
     root.countRecords();
     return root;
@@ -101,6 +106,26 @@ final class InnerNode implements Node {
     long sum = 0;
     for (int i = 0; i < child; i++) {
       sum += sizes[i];
+    }
+    return sum;
+  }
+
+  @Override
+  public long footprint() {
+    return footprintBefore(count);
+  }
+
+  void addToFootprint(int child, long bytes) {
+    if (bytes != 0) {
+      footprints[child] += bytes;
+    }
+  }
+
+  /** The footprint of the records below the children before this one. */
+  long footprintBefore(int child) {
+    long sum = 0;
+    for (int i = 0; i < child; i++) {
+      sum += footprints[i];
     }
     return sum;
   }
@@ -176,6 +201,8 @@ final class InnerNode implements Node {
     heads[at] = head(key);
     sizes[at - 1] = children[at - 1].size();
     sizes[at] = children[at].size();
+    footprints[at] = children[at].footprint();
+    footprints[at - 1] -= footprints[at];
     count++;
     boolean isOnlyKey = count == 2;
     if (isOnlyKey || compareToPrefix(key) != 0) {
@@ -197,12 +224,14 @@ final class InnerNode implements Node {
       lower.append(upper, lowest[at + 1]);
     }
     sizes[at] += sizes[at + 1];
+    footprints[at] += footprints[at + 1];
     remove(at + 1);
   }
 
   private void append(InnerNode upper, byte[] itsLowest) {
     System.arraycopy(upper.children, 0, children, count, upper.count);
     System.arraycopy(upper.lowest, 0, lowest, count, upper.count);
+    System.arraycopy(upper.footprints, 0, footprints, count, upper.count);
     lowest[count] = itsLowest;
     count += upper.count;
     countRecords();
@@ -215,6 +244,7 @@ final class InnerNode implements Node {
     System.arraycopy(lowest, from, lowest, to, count - from);
     System.arraycopy(heads, from, heads, to, count - from);
     System.arraycopy(sizes, from, sizes, to, count - from);
+    System.arraycopy(footprints, from, footprints, to, count - from);
   }
 
   private Split split(boolean lastIsNew) {
@@ -224,6 +254,7 @@ final class InnerNode implements Node {
     upper.count = count - first;
     System.arraycopy(children, first, upper.children, 0, upper.count);
     System.arraycopy(lowest, first, upper.lowest, 0, upper.count);
+    System.arraycopy(footprints, first, upper.footprints, 0, upper.count);
     Arrays.fill(children, first, count, this);
     count = first;
     for (InnerNode half : new InnerNode[] {this, upper}) {

@@ -227,6 +227,11 @@ final class LeafNode implements BPlusTree.Node {
     return page.length <= 2 * MAX_BYTES ? 0 : HeapPlan.wasteInRegions(page.length);
   }
 
+  @Override
+  public long footprint() {
+    return footprint(0, count);
+  }
+
   /** The sum of the {@link Footprint}s of the records from {@code first} to before {@code end}. */
   long footprint(int first, int end) {
     long sum = 0;

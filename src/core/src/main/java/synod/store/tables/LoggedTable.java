@@ -124,9 +124,9 @@ public final class LoggedTable {
     return key;
   }
 
-  /** The sum of the {@link Footprint}s of so many records from a rank on. It copies no value. */
-  public long footprint(long rank, long count) {
-    return count == 0 ? 0 : tables.footprint(table, keyAt(rank), count);
+  /** The sum of the {@link Footprint}s of the records from one key to before another. */
+  public long footprint(Bytes from, Bytes end) {
+    return tables.footprint(table, from, end);
   }
 
   // ---------------------------------------------------------------- scans

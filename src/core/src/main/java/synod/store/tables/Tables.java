@@ -342,9 +342,9 @@ public final class Tables {
     return all.footprint;
   }
 
-  /** The sum for so many records of a table from a key on. */
-  synchronized long footprint(Table table, Bytes from, long count) {
-    return tree(table).footprint(from, count);
+  /** The sum for the records of a table from one key to before another. */
+  synchronized long footprint(Table table, Bytes from, Bytes end) {
+    return tree(table).footprintBefore(end) - tree(table).footprintBefore(from);
   }
 
   /** Renews all that is derived from the trees. */

@@ -244,6 +244,15 @@ class EvictionTest {
   }
 
   @Test
+  void aLargeElementAmongManySmallOnesGivesWayToo() {
+    state.addCache(1, "", 0);
+    state.writeAll(1, "hset page field:# 1", 1000);
+    state.write(1, "hset page field:500 " + KILOBYTE.repeat(800));
+
+    assertEquals("800001", state.write(0, "setrange job 800000 x"));
+  }
+
+  @Test
   void theElementsOfADeletedQueueCostTheCacheNoKey() {
     state.addCache(1, "", 0);
     state.writeAll(0, "rpush jobs 1", 20_000);
@@ -383,6 +392,17 @@ class EvictionTest {
 
     assertEquals("100", state.read(1, "dbsize"));
     assertEquals(100, state.count(1, "page:", 100));
+  }
+
+  @Test
+  void oneLargeElementDoesNotMakeAKeyTooLargeForItsCache() {
+    state.addCache(1, "", LIMIT / 4);
+    state.writeAll(1, "rpush pages #", 1000);
+
+    state.write(1, "rpush pages " + KILOBYTE.repeat(20));
+
+    assertEquals("1001", state.read(1, "llen pages"));
+    assertEquals((double) state.footprint(), (double) state.onlyCache().bytes(), SLACK);
   }
 
   @Test

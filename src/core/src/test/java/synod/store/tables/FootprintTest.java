@@ -3,6 +3,10 @@ package synod.store.tables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +38,41 @@ class FootprintTest {
     }
 
     assertEquals(tables.copy().footprint(), tables.footprint());
+  }
+
+  /** The tree grows to three levels, and shrinks again. */
+  @Test
+  void aRangeCountsForExactlyItsRecordsAfterEachKindOfChange() {
+    for (int pass = 0; pass < 40; pass++) {
+      tables.freeze();
+      for (int i = 0; i < (pass < 20 ? 400 : 10); i++) {
+        Bytes key = key(random.nextInt(10_000), 12);
+        int length = random.nextInt(1 << random.nextInt(13));
+        tables.exchange(Table.DATA, key, Optional.of(Bytes.of(new byte[length])));
+        tables.patch(Table.DATA, key, length, ByteBuffer.allocate(random.nextInt(3)));
+      }
+      int first = random.nextInt(10_000);
+      List<Records> gone = new ArrayList<>();
+      tables.cut(Table.DATA, key(first, 12), key(first + 1500, 12), gone::add);
+      if (pass < 20) {
+        gone.forEach(tables::putBack);
+      }
+
+      assertExactRanges(tables);
+      assertExactRanges(tables.copy());
+    }
+  }
+
+  private static void assertExactRanges(Tables state) {
+    long[] sum = {0};
+    state.scan(
+        Table.DATA,
+        Bytes.EMPTY,
+        (key, value) -> {
+          assertEquals(sum[0], state.footprint(Table.DATA, Bytes.EMPTY, key));
+          sum[0] += Footprint.of(key.size(), value.size());
+          return true;
+        });
   }
 
   @ParameterizedTest
