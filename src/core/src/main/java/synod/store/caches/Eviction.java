@@ -135,12 +135,19 @@ final class Eviction {
     lastUsed = used;
     caches.spareBytes = caches.garbageBytes + caches.staleBytes;
     caches.hasBacklog = caches.spareBytes > 0;
+    boolean mayFindMore = false;
     for (Cache cache : caches.all()) {
       if (!keys.isImporting(cache.database())) {
         caches.spareBytes += cache.bytes() + cache.unseenBytes;
+        mayFindMore |= cache.isCounting();
       }
       caches.hasBacklog |=
           cache.isCounting() || ((cache.isTooLarge() || isOverLimit()) && mayLose(cache));
+    }
+    // The keys that may be evicted can all be among those that are not counted yet.
+    long credit = keys.limit() / DEBT_PART - caches.debt;
+    if (mayFindMore && credit > 0) {
+      caches.spareBytes = Math.max(caches.spareBytes, used - keys.limit() + credit);
     }
   }
 

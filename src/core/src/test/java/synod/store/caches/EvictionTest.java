@@ -607,6 +607,22 @@ class EvictionTest {
     assertTrue(state.write(0, "set more 1").startsWith("OOM"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"ex 1000, OK", "keepttl, OOM"})
+  void aFullStoreTakesWritesUntilAPolicyHasSeenAllKeys(String lifetime, String inTheEnd) {
+    state.limitTo(2 * LIMIT);
+    state.writeAll(0, "set job:# 1", 10_000);
+    state.writeAll(0, "set page:# " + KILOBYTE + " " + lifetime, 700);
+    state.limitTo(LIMIT);
+
+    state.setPolicy(EvictionPolicy.VOLATILE_LRU);
+
+    assertEquals("OK", state.write(0, "set early 1"));
+    assertTrue(state.write(0, "setrange large 900000 x").startsWith("OOM"));
+    state.finishBacklog();
+    assertTrue(state.write(0, "set late 1").startsWith(inTheEnd));
+  }
+
   @Test
   void aNamedCacheGivesWayBeforeThePolicyTakesOtherKeys() {
     state.setPolicy(EvictionPolicy.ALLKEYS_LRU);
