@@ -3,6 +3,7 @@ package synod.server.pubsub;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import synod.commands.Reply;
+import synod.heap.Account;
 import synod.heap.Share;
 import synod.heap.SharedBytes;
 
@@ -29,6 +30,12 @@ final class MessageQueue {
 
   long bytes() {
     return bytes;
+  }
+
+  /** While the heap has room, a message counts as on the wire, with an eighth of its overhead. */
+  boolean isFull() {
+    long discounted = memory.accounts().hasRoom(Account.MESSAGES, 0) ? waiting.size() : 0;
+    return bytes - discounted * (OVERHEAD - OVERHEAD / 8) > memory.accounts().ceiling();
   }
 
   boolean isEmpty() {

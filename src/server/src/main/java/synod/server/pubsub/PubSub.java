@@ -1,6 +1,5 @@
 package synod.server.pubsub;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -157,7 +156,7 @@ public final class PubSub implements StoreEvents.Listener {
 
   @Override
   public boolean wantsChanges() {
-    return !topics.isEmpty() || hasWatchers();
+    return bytes() > 0 || hasWatchers();
   }
 
   @Override
@@ -218,21 +217,20 @@ public final class PubSub implements StoreEvents.Listener {
   private void publish(Notification notification) {
     Bytes key = notification.key();
     String database = notification.database() + "__:";
-    byte[] event = notification.event().getBytes(StandardCharsets.UTF_8);
+    Bytes event = Bytes.utf8(notification.event());
     Predicate<Subscriber> mayKnow = client -> client.mayRead(notification.database(), key);
     if (notification.isStandard()) {
-      publish(
-          join(KEY_SPACE + database, key.array()), Bytes.of(event), notifiesAllPatterns, mayKnow);
+      publish(join(KEY_SPACE + database, key), event, notifiesAllPatterns, mayKnow);
       publish(join(KEY_EVENT + database, event), key, notifiesAllPatterns, mayKnow);
     } else {
       publishWithoutPatterns(join(KEY_EVENT + database, event), key, mayKnow);
     }
   }
 
-  private static Topic join(String prefix, byte[] name) {
-    byte[] start = prefix.getBytes(StandardCharsets.UTF_8);
-    byte[] all = Arrays.copyOf(start, start.length + name.length);
-    System.arraycopy(name, 0, all, start.length, name.length);
+  private static Topic join(String prefix, Bytes name) {
+    byte[] start = Bytes.utf8(prefix).array();
+    byte[] all = Arrays.copyOf(start, start.length + name.size());
+    System.arraycopy(name.array(), 0, all, start.length, name.size());
     return new Topic(Topic.Kind.CHANNEL, Bytes.of(all));
   }
 
@@ -263,9 +261,7 @@ public final class PubSub implements StoreEvents.Listener {
 
   private static Message message(SharedBytes bytes, String kind, Bytes... arguments) {
     List<Reply> items = new ArrayList<>(List.of(Reply.text(kind)));
-    for (Bytes argument : arguments) {
-      items.add(new Reply.Bulk(argument));
-    }
+    Arrays.stream(arguments).map(Reply.Bulk::new).forEach(items::add);
     return new Message(new Reply.Message(items), bytes.within(MessageQueue.OVERHEAD), 0);
   }
 

@@ -57,7 +57,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
 
   @Override
   public void deliver(Message message) {
-    if (messages.bytes() > memory.accounts().ceiling()) {
+    if (messages.isFull()) {
       disconnect("it reads too slowly, and its messages take more than clients.max-memory");
     } else if (!isClosed) {
       messages.add(message);

@@ -98,10 +98,6 @@ final class Topics implements Topic.Subscribers {
     }
   }
 
-  boolean isEmpty() {
-    return bytes == 0;
-  }
-
   /** The memory of all subscriptions. */
   long bytes() {
     return bytes;
