@@ -39,15 +39,6 @@ final class DashArguments {
     return program.run(arguments);
   }
 
-  /** For a command whose paths are all directories. */
-  static List<String> refuse(List<String> arguments) throws Refused {
-    if (arguments.contains(RawText.STANDARD_STREAM)) {
-      throw new Refused(
-          Refused.WRONG_USE, "this command needs a directory; one with the name '-' is './-'");
-    }
-    return arguments;
-  }
-
   private static int withInput(List<String> arguments, int at, Program program)
       throws Refused, IOException {
     try (TemporaryFile file = new TemporaryFile("standard-input")) {

@@ -163,11 +163,11 @@ public final class Main {
         yield DashArguments.run(arguments, 0, programs::restore);
       }
       case "backups" -> DashArguments.run(arguments, 0, programs::backups);
-      case "recover" -> programs.recover(DashArguments.refuse(arguments));
+      case "recover" -> programs.recover(arguments);
       case "migrate" -> DashArguments.run(arguments, 0, programs::migrate);
       case "certificates" -> {
         require(!arguments.isEmpty(), "which directory?", command);
-        yield programs.certificates(DashArguments.refuse(arguments));
+        yield programs.certificates(arguments);
       }
       case "check" -> {
         require(arguments.size() == 1, "which history?", command);
@@ -297,13 +297,14 @@ public final class Main {
     Bootstrap.run(settings(), replicas().member(id).id(), Surroundings.ofProcess());
   }
 
-  private void clean(List<String> arguments) throws Refused, IOException {
+  private void clean(List<String> arguments) throws Refused, IOException, WrongUse {
+    Options options = HelpTable.options("clean", arguments);
+    boolean isConfirmed = options.flag(Clean.YES);
+    List<String> rest = options.rest(HelpTable.synopsis("clean"));
+    require(rest.isEmpty(), "clean deletes the data of all replicas;", "clean");
     Clean clean = new Clean(installation.run());
-    if (arguments.isEmpty()) {
+    if (!isConfirmed) {
       clean.requireConsent(Terminal.person());
-    } else {
-      require(
-          arguments.equals(List.of(Clean.YES)), "clean deletes the data of all replicas;", "clean");
     }
     Replicas.stopAll(installation);
     DataInUse.refuseAny(installation.run());

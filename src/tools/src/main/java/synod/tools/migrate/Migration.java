@@ -57,7 +57,7 @@ public final class Migration {
   }
 
   private void run(List<String> commandLine) throws WrongUse {
-    Options options = new Options(commandLine);
+    Options options = new Options(commandLine.stream().map(Migration::asPath).toList());
     Optional<Path> to =
         options.text("--to").map(name -> Path.of(name).toAbsolutePath().normalize());
     List<String> arguments = options.rest(HelpTable.synopsis("migrate"));
@@ -68,6 +68,11 @@ public final class Migration {
     } else {
       throw new WrongUse("--to FILE is missing: it names the new backup");
     }
+  }
+
+  /** Each word but the one flag names a file, also if it begins with dashes. */
+  private static String asPath(String word) {
+    return word.matches("(?s)--(?!to$|to=).*") ? "./" + word : word;
   }
 
   private static void say(String line) {
