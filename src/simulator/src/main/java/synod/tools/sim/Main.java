@@ -5,114 +5,41 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import synod.tools.sim.script.Script;
-import synod.tools.sim.swarm.Swarm;
-import synod.tools.sim.world.PlainHost;
+import synod.backup.replay.Options.WrongUse;
+import synod.tools.check.CheckCommand;
+import synod.tools.console.shell.HelpTable;
 
-/**
- * {@code ./run-cluster.sh simulate}: runs many seeds, one seed, or a script. Exit code 0: all runs
- * were sound; 1: an invariant did not hold; 2: wrong command line.
- */
+/** Runs the launcher's commands that need the jar of the simulator. */
 public final class Main {
-  private static final int SOUND = 0;
-  private static final int VIOLATED = 1;
-  private static final int USAGE = 2;
+  private static final int WRONG_USE = 2;
 
-  private final PrintStream out;
+  private Main() {}
 
-  private Main(PrintStream out) {
-    this.out = out;
-  }
-
-  public static void main(String[] args) {
+  /** Takes the name of a command, and then its arguments. */
+  public static void main(String[] line) {
     PrintStream out = new PrintStream(System.out, false, UTF_8);
-    int code = run(List.of(args), out, System.err);
+    int code = run(line[0], List.of(line).subList(1, line.length), out, System.err);
     out.flush();
     System.exit(code);
   }
 
   /** Returns the exit code. */
-  static int run(List<String> args, PrintStream out, PrintStream err) {
+  static int run(String command, List<String> args, PrintStream out, PrintStream err) {
     try {
-      return new Main(out).run(SimulateOptions.parse(args));
+      return switch (command) {
+        case "simulate" -> new SimulateCommand(out).run(SimulateOptions.parse(args));
+        case "compare" -> new CompareCommand(args).run(out, err);
+        case "check" -> CheckCommand.run(Path.of(args.get(0)), out, err);
+        default -> throw new IllegalArgumentException("say simulate, compare or check first");
+      };
+    } catch (WrongUse e) {
+      String usage = "usage: " + HelpTable.synopsis(command);
+      err.println(command + ": " + e.getMessage().replace("; " + usage, "") + "\n" + usage);
     } catch (IllegalArgumentException | UncheckedIOException e) {
       out.flush();
-      err.println("simulate: " + e.getMessage());
-      return USAGE;
+      err.println(command + ": " + e.getMessage());
     }
-  }
-
-  private int run(SimulateOptions options) {
-    if (options.script().isPresent()) {
-      return runOne(Script.read(Path.of(options.script().get())), options);
-    } else if (options.seed().isPresent()) {
-      return runOne(Swarm.draw(options.seed().get()), options);
-    }
-    return runCampaign(options);
-  }
-
-  private int runOne(Script script, SimulateOptions options) {
-    RunOutput output = new RunOutput(script, options, out);
-    script.lines().forEach(out::println);
-    Simulation.Result result = new Simulation(script, PlainHost::new, output.observers()).go();
-    out.println("----");
-    out.println(result);
-    output.finish();
-    return result.failure().isPresent() ? VIOLATED : SOUND;
-  }
-
-  private int runCampaign(SimulateOptions options) {
-    Campaign campaign = new Campaign(options.first(), options.seeds());
-    long begun = System.nanoTime();
-    long end = begun + options.seconds() * 1_000_000_000L;
-    List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < options.threads(); i++) {
-      Thread thread =
-          new Thread(() -> campaign.work(() -> System.nanoTime() - end > 0), "sim-" + i);
-      threads.add(thread);
-      thread.start();
-    }
-    threads.forEach(thread -> await(thread, campaign, begun));
-    out.println(progress(campaign, begun));
-    campaign.events().forEach((name, count) -> out.printf(Locale.ROOT, "%12d %s%n", count, name));
-    campaign.failed().forEach(this::explain);
-    return campaign.failed().isEmpty() ? SOUND : VIOLATED;
-  }
-
-  private void await(Thread thread, Campaign campaign, long begun) {
-    try {
-      while (thread.isAlive()) {
-        thread.join(10_000);
-        if (thread.isAlive()) {
-          out.println(progress(campaign, begun));
-          out.flush();
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private static String progress(Campaign campaign, long begun) {
-    double seconds = (System.nanoTime() - begun) / 1e9;
-    return String.format(
-        Locale.ROOT, "%s; %.0f histories a second", campaign, campaign.runs() / seconds);
-  }
-
-  /** Prints the failure, and the smallest script that shows it, to be kept as a test. */
-  private void explain(Campaign.FailedSeed failed) {
-    out.println(failed);
-    out.flush();
-    Script small = failed.shrunk(500);
-    out.printf(
-        Locale.ROOT,
-        "%n# Seed %d, made smaller, to be kept in src/simulator/src/test/resources/scripts.%n%n",
-        failed.seed());
-    small.lines().forEach(out::println);
-    out.println("----");
-    out.println(Simulation.of(small));
+    return WRONG_USE;
   }
 }

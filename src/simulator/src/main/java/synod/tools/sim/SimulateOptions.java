@@ -2,6 +2,9 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.Optional;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
+import synod.tools.console.shell.HelpTable;
 
 /**
  * The command line of {@code simulate}.
@@ -11,10 +14,6 @@ import java.util.Optional;
  */
 record SimulateOptions(
     Seeds seedRange, Optional<Long> seed, Optional<String> script, Output output) {
-  private static final String USAGE =
-      "usage: simulate [--seeds N] [--first N] [--seconds N] [--threads N]"
-          + " | --seed N [SHOW...] | --script FILE [SHOW...]\n"
-          + "SHOW: --transcript | --svg FILE | --ladder | --step";
   private static final long SECONDS_A_DAY = 86_400;
   private static final long MOST_SECONDS = 1_000_000_000;
   private static final int MOST_THREADS = 1_024;
@@ -35,76 +34,32 @@ record SimulateOptions(
     }
   }
 
-  long first() {
-    return seedRange.first();
-  }
-
-  long seeds() {
-    return seedRange.seeds();
-  }
-
-  long seconds() {
-    return seedRange.seconds();
-  }
-
-  int threads() {
-    return seedRange.threads();
-  }
-
-  static SimulateOptions parse(List<String> args) {
-    int threads = Runtime.getRuntime().availableProcessors();
-    SimulateOptions options =
-        new SimulateOptions(
-            new Seeds(1, 1_000, SECONDS_A_DAY, threads),
-            Optional.empty(),
-            Optional.empty(),
-            new Output(false, Optional.empty(), false, false));
-    OptionReader rest = new OptionReader(args, USAGE);
-    while (!rest.isEmpty()) {
-      options = options.with(rest.next(), rest);
-    }
-    return options.checked(rest);
-  }
-
-  private SimulateOptions checked(OptionReader arguments) {
-    boolean one = seed.isPresent() || script.isPresent();
-    if (!one && !output.isEmpty()) {
-      throw arguments.wrong(
+  static SimulateOptions parse(List<String> args) throws WrongUse {
+    Options options = HelpTable.options("simulate", args);
+    Flags flags = new Flags(options);
+    Seeds seeds = seeds(flags, String.join(" ", args));
+    Optional<Long> seed = flags.number("--seed", Long.MAX_VALUE);
+    Optional<String> script = flags.text("--script");
+    Optional<String> svg = flags.text("--svg");
+    Output output =
+        new Output(
+            options.flag("--transcript"), svg, options.flag("--ladder"), options.flag("--step"));
+    flags.requireNoRest("simulate");
+    if (seed.isEmpty() && script.isEmpty() && !output.isEmpty()) {
+      throw new WrongUse(
           "--transcript, --svg, --ladder and --step show one run: name it by --seed or --script");
     }
-    return this;
+    return new SimulateOptions(seeds, seed, script, output);
   }
 
-  private SimulateOptions with(String option, OptionReader rest) {
-    Seeds c = seedRange;
-    Output s = output;
-    return switch (option) {
-      case "--first" -> with(new Seeds(rest.number(option), c.seeds(), c.seconds(), c.threads()));
-      case "--seeds" -> with(new Seeds(c.first(), rest.number(option), c.seconds(), c.threads()));
-      case "--seconds" ->
-          with(
-              new Seeds(
-                  c.first(), Long.MAX_VALUE / 2, rest.number(option, MOST_SECONDS), c.threads()));
-      case "--threads" ->
-          with(
-              new Seeds(
-                  c.first(), c.seeds(), c.seconds(), (int) rest.number(option, MOST_THREADS)));
-      case "--seed" -> new SimulateOptions(c, Optional.of(rest.number(option)), script, s);
-      case "--script" -> new SimulateOptions(c, seed, Optional.of(rest.word(option)), s);
-      case "--transcript" -> with(new Output(true, s.svg(), s.ladder(), s.step()));
-      case "--svg" ->
-          with(new Output(s.transcript(), Optional.of(rest.word(option)), s.ladder(), s.step()));
-      case "--ladder" -> with(new Output(s.transcript(), s.svg(), true, s.step()));
-      case "--step" -> with(new Output(s.transcript(), s.svg(), s.ladder(), true));
-      default -> throw rest.unknown(option);
-    };
-  }
-
-  private SimulateOptions with(Seeds other) {
-    return new SimulateOptions(other, seed, script, output);
-  }
-
-  private SimulateOptions with(Output other) {
-    return new SimulateOptions(seedRange, seed, script, other);
+  /** A time lifts the limit on the number of seeds, unless that number follows it. */
+  private static Seeds seeds(Flags flags, String line) throws WrongUse {
+    long seeds = flags.number("--seeds", Long.MAX_VALUE).orElse(1_000L);
+    long cores = Runtime.getRuntime().availableProcessors();
+    return new Seeds(
+        flags.number("--first", Long.MAX_VALUE).orElse(1L),
+        line.lastIndexOf("--seconds") > line.lastIndexOf("--seeds") ? Long.MAX_VALUE / 2 : seeds,
+        flags.number("--seconds", MOST_SECONDS).orElse(SECONDS_A_DAY),
+        flags.number("--threads", MOST_THREADS).orElse(cores).intValue());
   }
 }

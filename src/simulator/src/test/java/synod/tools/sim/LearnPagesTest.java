@@ -83,8 +83,7 @@ class LearnPagesTest {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     List<String> args = List.of(options.split(" ", -1));
-    int code =
-        command.equals("compare") ? CompareMain.run(args, out, out) : Main.run(args, out, out);
+    int code = Main.run(command, args, out, out);
     assertTrue(code < 2, () -> bytes.toString(UTF_8));
     return bytes.toString(UTF_8);
   }

@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.backup.replay.Options.WrongUse;
 
 /** The output and the exit codes of {@code simulate} and {@code compare}. */
 class MainTest {
@@ -27,11 +29,11 @@ class MainTest {
   private final PrintStream err = new PrintStream(errors, true, UTF_8);
 
   private int simulate(String... args) {
-    return Main.run(List.of(args), out, err);
+    return Main.run("simulate", List.of(args), out, err);
   }
 
   private int compare(String... args) {
-    return CompareMain.run(List.of(args), out, err);
+    return Main.run("compare", List.of(args), out, err);
   }
 
   private String output() {
@@ -82,6 +84,19 @@ class MainTest {
   }
 
   @Test
+  void theLastValueOfAFlagCounts() throws WrongUse {
+    assertEquals(
+        Optional.of(Long.MAX_VALUE),
+        parse("--seed 1 --step --step --seed " + Long.MAX_VALUE).seed());
+    assertEquals(3, parse("--seconds 9 --seeds 3").seedRange().seeds());
+    assertEquals(Long.MAX_VALUE / 2, parse("--seeds 3 --seconds 9").seedRange().seeds());
+  }
+
+  private static SimulateOptions parse(String line) throws WrongUse {
+    return SimulateOptions.parse(List.of(line.split(" ", -1)));
+  }
+
+  @Test
   void printsTheUsageAfterAWrongCommandLine() {
     for (List<String> wrong :
         List.of(
@@ -93,7 +108,7 @@ class MainTest {
             List.of("--script", "no/such/file"),
             List.of("--step"))) {
       errors.reset();
-      assertEquals(2, Main.run(wrong, out, err), wrong::toString);
+      assertEquals(2, Main.run("simulate", wrong, out, err), wrong::toString);
       assertTrue(errorOutput().startsWith("simulate: "), this::errorOutput);
     }
     assertTrue(errorOutput().contains("name it by --seed or --script\nusage: simulate "));
@@ -123,7 +138,8 @@ class MainTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--fly            | there is no option '--fly'",
+        "--fly            | the option --fly is unknown or repeated",
+        "fly              | there is no option 'fly'",
         "--seed           | --seed needs a value",
         "--seed x         | --seed needs a number from 1 to 60000, not 'x'",
         "--crash-ms 0     | --crash-ms needs a number from 1 to 60000, not '0'",

@@ -47,6 +47,7 @@ class SameSeedTest {
             "-cp",
             System.getProperty("java.class.path", ""),
             "synod.tools.sim.Main",
+            "simulate",
             "--seed",
             SEED,
             "--transcript");

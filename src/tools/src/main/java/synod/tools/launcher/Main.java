@@ -169,12 +169,10 @@ public final class Main {
         require(!arguments.isEmpty(), "which directory?", command);
         yield programs.certificates(arguments);
       }
-      case "check" -> {
-        require(arguments.size() == 1, "which history?", command);
-        yield simulator(programs, "synod.tools.check.Main", arguments);
+      case "simulate", "compare", "check" -> {
+        require(!command.equals("check") || arguments.size() == 1, "which history?", command);
+        yield DashArguments.run(arguments, 0, given -> programs.simulator(command, given));
       }
-      case "simulate" -> simulator(programs, "synod.tools.sim.Main", arguments);
-      case "compare" -> simulator(programs, "synod.tools.sim.CompareMain", arguments);
       default -> {
         if (ConsoleTarget.takesUrl(command)) {
           yield console(command, arguments);
@@ -185,11 +183,6 @@ public final class Main {
                 + "': '%s help' names them all; 'exec' runs those of the console");
       }
     };
-  }
-
-  private static int simulator(Programs programs, String program, List<String> arguments)
-      throws Refused, IOException {
-    return DashArguments.run(arguments, 0, given -> programs.simulator(program, given));
   }
 
   /** For a service manager, which has no password, and must hear of an invalid file. */

@@ -187,14 +187,15 @@ record Programs(Installation installation) {
   }
 
   /** No replica has the simulator's jar on its class path. */
-  int simulator(String program, List<String> arguments) throws Refused, IOException {
+  int simulator(String command, List<String> arguments) throws Refused, IOException {
     Path jar = installation.simulator();
     if (!Files.exists(jar)) {
       throw new Refused(
           Refused.WRONG_USE,
           "there is no " + jar + ": run 'mvn package', or copy target/lib with its directories");
     }
-    return run(SMALL, jar + File.pathSeparator + installation.classPath(), program, arguments);
+    String classPath = jar + File.pathSeparator + installation.classPath();
+    return run(SMALL, classPath, "synod.tools.sim.Main", after(command, arguments));
   }
 
   /** For a program that has all keys in memory, and so may take the heap of a replica. */
@@ -206,12 +207,15 @@ record Programs(Installation installation) {
   }
 
   private List<String> configured(List<String> arguments) {
-    String file = installation.configuration().toString();
-    return Stream.concat(Stream.of(file), arguments.stream()).toList();
+    return after(installation.configuration().toString(), arguments);
+  }
+
+  private static List<String> after(String first, List<String> arguments) {
+    return Stream.concat(Stream.of(first), arguments.stream()).toList();
   }
 
   private int run(List<String> options, Forked command, List<String> arguments) throws IOException {
-    List<String> line = Stream.concat(Stream.of(command.name()), arguments.stream()).toList();
+    List<String> line = after(command.name(), arguments);
     return run(options, installation.classPath(), Forked.class.getName(), line);
   }
 

@@ -1,7 +1,5 @@
 package synod.tools.sim;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -10,53 +8,35 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import synod.backup.replay.Options.WrongUse;
+import synod.tools.console.shell.HelpTable;
 
 /**
  * {@code ./run-cluster.sh compare}: shows one crash under two-phase commit and under Paxos. Exit
  * code 0: both are shown; 1: a picture could not be written; 2: wrong command line.
  */
-public final class CompareMain {
-  private static final String USAGE =
-      "usage: compare [--seed N] [--crash-ms N] [--back-ms N] [--svg FILE]";
+final class CompareCommand {
   private static final long MOST = 60_000;
 
-  private long seed = 1;
-  private long crashMs = 2_000;
-  private long backMs = 3_000;
-  private Optional<Path> svg = Optional.empty();
+  private final long seed;
+  private final long crashMs;
+  private final long backMs;
+  private final Optional<Path> svg;
 
-  private CompareMain(List<String> args) {
-    OptionReader rest = new OptionReader(args, USAGE);
-    while (!rest.isEmpty()) {
-      take(rest.next(), rest);
-    }
-  }
-
-  private void take(String option, OptionReader rest) {
-    switch (option) {
-      case "--seed" -> seed = rest.number(option, MOST);
-      case "--crash-ms" -> crashMs = rest.number(option, MOST);
-      case "--back-ms" -> backMs = rest.number(option, MOST);
-      case "--svg" -> svg = Optional.of(RunOutput.writableSvg(rest.word(option)));
-      default -> throw rest.unknown(option);
-    }
-  }
-
-  public static void main(String[] args) {
-    PrintStream out = new PrintStream(System.out, false, UTF_8);
-    int code = run(List.of(args), out, System.err);
-    out.flush();
-    System.exit(code);
+  CompareCommand(List<String> args) throws WrongUse {
+    Flags flags = new Flags(HelpTable.options("compare", args));
+    this.seed = flags.number("--seed", MOST).orElse(1L);
+    this.crashMs = flags.number("--crash-ms", MOST).orElse(2_000L);
+    this.backMs = flags.number("--back-ms", MOST).orElse(3_000L);
+    this.svg = flags.text("--svg").map(RunOutput::writableSvg);
+    flags.requireNoRest("compare");
   }
 
   /** Returns the exit code. */
-  static int run(List<String> args, PrintStream out, PrintStream err) {
+  int run(PrintStream out, PrintStream err) {
     try {
-      new CompareMain(args).run(out);
+      run(out);
       return 0;
-    } catch (IllegalArgumentException e) {
-      err.println("compare: " + e.getMessage());
-      return 2;
     } catch (IOException e) {
       err.println("compare: cannot write the picture: " + e);
       return 1;

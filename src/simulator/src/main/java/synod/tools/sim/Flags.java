@@ -1,0 +1,38 @@
+package synod.tools.sim;
+
+import java.util.List;
+import java.util.Optional;
+import synod.backup.replay.Options;
+import synod.backup.replay.Options.WrongUse;
+import synod.tools.console.shell.HelpTable;
+
+/** The values of the simulator's flags. If a flag is repeated, its last value counts. */
+record Flags(Options options) {
+  Optional<String> text(String name) throws WrongUse {
+    Optional<String> value = options.text(name);
+    return value.isEmpty() ? value : text(name).or(() -> value);
+  }
+
+  /** A number from 1 to {@code most}. */
+  Optional<Long> number(String name, long most) throws WrongUse {
+    Optional<String> word = text(name);
+    try {
+      Optional<Long> number = word.map(Long::valueOf);
+      if (number.filter(one -> one < 1 || one > most).isEmpty()) {
+        return number;
+      }
+    } catch (NumberFormatException e) {
+      // reported below
+    }
+    String range = most == Long.MAX_VALUE ? "of 1 or more" : "from 1 to " + most;
+    throw new WrongUse(name + " needs a number " + range + ", not '" + word.orElse("") + "'");
+  }
+
+  /** The simulator takes no arguments but flags. */
+  void requireNoRest(String command) throws WrongUse {
+    List<String> rest = options.rest(HelpTable.synopsis(command));
+    if (!rest.isEmpty()) {
+      throw new WrongUse("there is no option '" + rest.get(0) + "'");
+    }
+  }
+}
