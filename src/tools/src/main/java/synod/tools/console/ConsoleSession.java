@@ -11,6 +11,7 @@ import synod.tools.console.cluster.RollingRestart;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 
@@ -57,7 +58,7 @@ public final class ConsoleSession {
     }
     return switch (mode) {
       case "exec" -> execute(arguments);
-      case "status" -> status(arguments.contains("--json"));
+      case "status" -> status(HelpTable.options(mode, arguments).flag("--json"));
       case "train" ->
           execute(List.of("status", "put a 1", "get a", "delete a", "log", "help"))
               + Prompt.train(commands);

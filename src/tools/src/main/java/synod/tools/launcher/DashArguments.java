@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import synod.backup.replay.Options.WrongUse;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.TemporaryFile;
 
@@ -21,13 +22,14 @@ final class DashArguments {
 
   /** Runs with these arguments, and returns the exit code. */
   interface Program {
-    int run(List<String> arguments) throws Refused, IOException;
+    int run(List<String> arguments) throws Refused, IOException, WrongUse;
   }
 
   private DashArguments() {}
 
   /** Arguments before {@code from} stay as they are. */
-  static int run(List<String> arguments, int from, Program program) throws Refused, IOException {
+  static int run(List<String> arguments, int from, Program program)
+      throws Refused, IOException, WrongUse {
     for (int at = from; at < arguments.size(); at++) {
       String option = at > 0 ? arguments.get(at - 1) : "";
       if (arguments.get(at).equals(RawText.STANDARD_STREAM) && !OF_TEXT.contains(option)) {
@@ -40,7 +42,7 @@ final class DashArguments {
   }
 
   private static int withInput(List<String> arguments, int at, Program program)
-      throws Refused, IOException {
+      throws Refused, IOException, WrongUse {
     try (TemporaryFile file = new TemporaryFile("standard-input")) {
       Files.copy(System.in, file.path());
       return run(with(file, arguments, at), at + 1, program);
@@ -48,7 +50,7 @@ final class DashArguments {
   }
 
   private static int withOutput(List<String> arguments, int at, Program program)
-      throws Refused, IOException {
+      throws Refused, IOException, WrongUse {
     PrintStream out = System.out;
     System.setOut(System.err);
     try (TemporaryFile file = new TemporaryFile("standard-output")) {

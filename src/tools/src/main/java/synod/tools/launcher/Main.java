@@ -116,7 +116,8 @@ public final class Main {
   }
 
   /** The commands whose exit code is that of another program. */
-  private int runProgram(String command, List<String> arguments) throws Refused, IOException {
+  private int runProgram(String command, List<String> arguments)
+      throws Refused, IOException, WrongUse {
     Programs programs = new Programs(installation);
     return switch (command) {
       case "status" -> {

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import synod.backup.replay.Options.WrongUse;
 import synod.storage.files.FileKind;
+import synod.tools.console.shell.HelpTable;
 import synod.tools.offline.RunningReplicas;
 
 /** The commands that run in a JVM of their own, in the foreground. */
@@ -84,7 +86,7 @@ record Programs(Installation installation) {
     try (lock) {
       needNoReplica("");
       int exitCode = run(large(), Forked.RECOVER, configured(arguments));
-      if (exitCode == 0 && !arguments.contains("--dry-run")) {
+      if (exitCode == 0 && !HelpTable.options("recover", arguments).flag("--dry-run")) {
         new Clean(installation.run()).protect();
       }
       return exitCode;
@@ -100,8 +102,8 @@ record Programs(Installation installation) {
   }
 
   /** Only this command needs RocksDB, so only this command fetches it. */
-  int migrate(List<String> arguments) throws Refused, IOException {
-    boolean onlyBackup = arguments.stream().anyMatch(one -> one.matches("(?s)--to(=.*)?"));
+  int migrate(List<String> arguments) throws Refused, IOException, WrongUse {
+    boolean onlyBackup = HelpTable.options("migrate", arguments).text("--to").isPresent();
     if (!onlyBackup) {
       needNoReplica("");
       if (!installation.variable("SYNOD_DATA").isEmpty()) {

@@ -9,16 +9,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.backup.replay.Options;
 import synod.fixtures.Tools;
 
 final class HelpTableTest {
+  private static final Path TABLE =
+      Path.of("src/tools/src/main/resources/synod/tools/launcher/help.txt");
+
   @Test
   void theOverviewNamesEachCommandAndEachHelpFitsAScreen() throws IOException {
     List<String> overview = List.of(HelpTable.help("").split("\\W+", -1));
-    Path table = Path.of("src/tools/src/main/resources/synod/tools/launcher/help.txt");
-    for (String line : Files.readAllLines(table)) {
+    for (String line : Files.readAllLines(TABLE)) {
       String name = line.split("\\W", 2)[0];
       assertTrue(line.length() <= 80 && HelpTable.help(name).lines().count() < 24, line);
       assertTrue(name.isEmpty() || overview.contains(name), line);
@@ -34,6 +41,28 @@ final class HelpTableTest {
     Options values = HelpTable.options("recover", List.of("--to", "a", "--to", "b"));
     assertEquals("a", values.text("--to").orElseThrow());
     assertThrows(Options.WrongUse.class, () -> values.rest(""));
+  }
+
+  @Test
+  void theTableHasExactlyTheFlagsThatTheCodeReads() throws IOException {
+    Set<String> read = new TreeSet<>();
+    for (String code :
+        List.of("tools/src/main", "simulator/src/main", "server/src/main/java/synod/backup")) {
+      try (Stream<Path> files = Files.walk(Path.of("src", code))) {
+        for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
+          read.addAll(found("(?<=\")--[a-z][a-z-]*(?=\")", file));
+        }
+      }
+    }
+    // Two other names of commands, a flag of the console's 'delete', and two of git.
+    read.removeAll(Set.of("--help", "--version", "--all", "--always", "--dirty"));
+
+    assertEquals(found("(?<=\\[|\\| )--[a-z-]+", TABLE), read);
+  }
+
+  private static Set<String> found(String pattern, Path file) throws IOException {
+    Stream<MatchResult> all = Pattern.compile(pattern).matcher(Files.readString(file)).results();
+    return new TreeSet<>(all.map(MatchResult::group).toList());
   }
 
   @Test
