@@ -1,5 +1,6 @@
 package synod.tools.launcher;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,8 +77,29 @@ final class ConsoleTarget {
     return Optional.empty();
   }
 
-  /** A client of the configured replicas. */
-  static ClusterClient client(Settings settings, Access access) {
+  /** The directory with certificates, if clients use TLS. */
+  static Optional<Path> certificates(Settings settings) {
+    return settings
+        .security()
+        .certificates()
+        .filter(directory -> settings.security().clients() != Settings.ClientTls.OFF);
+  }
+
+  static ClusterClient client(Optional<String> url, Installation installation) throws Refused {
+    if (url.isPresent()) {
+      List<Endpoint> urls = Endpoint.parseList(url.get());
+      return new ClusterClient(Address.of(urls, Access.of(installation.environment())))
+          .inDatabase(Endpoint.database(urls));
+    }
+    Settings settings = installation.settings();
+    if (installation.variable("SYNOD_TLS").isEmpty()) {
+      certificates(settings)
+          .ifPresent(dir -> installation.environment().put("SYNOD_TLS", dir.toString()));
+    }
+    return client(settings, Access.of(installation.environment()));
+  }
+
+  private static ClusterClient client(Settings settings, Access access) {
     List<Address> replicas = new ArrayList<>();
     List<Address> detours = new ArrayList<>();
     for (Settings.Member one : settings.replicas()) {

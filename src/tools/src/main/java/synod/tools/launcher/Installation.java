@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Properties;
 import synod.base.TextInput;
 import synod.base.UserText;
+import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.storage.DataDirectory;
 import synod.tools.console.shell.Await;
@@ -90,6 +91,35 @@ record Installation(
     } catch (IOException e) {
       Optional<Path> parent = Optional.ofNullable(absolute.getParent());
       return parent.map(above -> real(above).resolve(above.relativize(absolute))).orElse(absolute);
+    }
+  }
+
+  Settings settings() throws Refused {
+    return settings(false);
+  }
+
+  /** Only a start needs the first password, which may be in the environment. */
+  Settings settingsToStart() throws Refused {
+    return settings(true);
+  }
+
+  private Settings settings(boolean startsReplicas) throws Refused {
+    if (!Files.isReadable(configuration)) {
+      throw new Refused(
+          Refused.WRONG_USE,
+          "there is no configuration file "
+              + configuration
+              + " that "
+              + System.getProperty("user.name")
+              + " may read: SYNOD_CONF names another");
+    }
+    try {
+      return startsReplicas
+          ? Settings.load(configuration, environment)
+          : Settings.loadForTool(configuration, environment);
+    } catch (BadSettings e) {
+      System.err.println(e.getMessage());
+      throw new Refused(Refused.WRONG_USE, configuration + " cannot be used: see above");
     }
   }
 

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 /** Reads the ends of the replicas' logs. */
 final class Logs {
   private static final int MOST_BYTES = 256 * 1024;
+  private static final int LOG_LINES = 40;
+  private static final int MERGED_LINES = 60;
 
   /** An entry begins with its time. The lines below it, such as a stack trace, have none. */
   private static final Pattern TIME =
@@ -43,6 +45,26 @@ final class Logs {
   private static final long START_IS_OLD_MS = 15_000;
 
   private Logs() {}
+
+  /** Prints the end of one log, or of all if {@code id} is empty. */
+  static void print(Installation installation, Replicas replicas, String id)
+      throws Refused, IOException {
+    if (id.isEmpty()) {
+      List<List<String>> logs = new ArrayList<>();
+      for (String each : replicas.ids()) {
+        logs.add(tail(installation.log(each), 0, Integer.MAX_VALUE));
+      }
+      merge(logs, MERGED_LINES).forEach(System.out::println);
+      return;
+    }
+    replicas.member(id);
+    if (!Files.isReadable(installation.log(id))) {
+      throw new Refused(
+          Refused.FAILED,
+          "replica " + id + " has no log in " + installation.run().resolve("logs") + " yet");
+    }
+    tail(installation.log(id), 0, LOG_LINES).forEach(System.out::println);
+  }
 
   /** How far the replicas here have come that still load their data, and so answer nobody. */
   static List<String> starts(Path directory) throws IOException {

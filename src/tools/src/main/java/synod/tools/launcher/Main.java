@@ -2,7 +2,6 @@ package synod.tools.launcher;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,12 +12,9 @@ import synod.backup.replay.Options;
 import synod.backup.replay.Options.WrongUse;
 import synod.base.StoreException;
 import synod.base.UserText;
-import synod.client.Access;
 import synod.client.Endpoint;
-import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.tools.console.ConsoleSession;
-import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.HelpTable;
@@ -31,9 +27,6 @@ import synod.tools.offline.Surroundings;
 public final class Main {
   private static final String START_SECONDS = "60";
   private static final String NO_WAIT = "--no-wait";
-
-  private static final int LOG_LINES = 40;
-  private static final int MERGED_LINES = 60;
 
   private final Installation installation = Installation.find();
   private final StartedProcesses processes = new StartedProcesses(installation.run());
@@ -88,7 +81,7 @@ public final class Main {
       case "stop" -> stop(first);
       case "restart" -> {
         if (first.equals("--rolling")) {
-          new Replicas(installation, settings(true), startLimit).needAll();
+          new Replicas(installation, installation.settingsToStart(), startLimit).needAll();
           return console("rolling", List.of());
         }
         stop(first);
@@ -97,7 +90,7 @@ public final class Main {
       case "kill" -> replicas().kill(first);
       case "pause" -> replicas().pause(first);
       case "resume" -> replicas().resume(first);
-      case "logs" -> logs(first);
+      case "logs" -> Logs.print(installation, replicas(), first);
       case "clean" -> clean(arguments);
       case "help", "-h", "--help" -> help(first);
       case "version", "--version" -> System.out.println(installation.version());
@@ -188,7 +181,7 @@ public final class Main {
 
   /** For a service manager, which has no password, and must hear of an invalid file. */
   private int reloadBySignal(String pid) throws Refused, IOException {
-    settings();
+    installation.settings();
     StartedProcesses.signal("HUP", StartedProcesses.replica(pid));
     System.out.println("the replica reads its file again; its log says what has changed");
     return 0;
@@ -204,34 +197,8 @@ public final class Main {
     return new Refused(Refused.WRONG_USE, format.replace("%s", installation.name()));
   }
 
-  private Settings settings() throws Refused {
-    return settings(false);
-  }
-
-  /** Only a start needs the first password, which may be in the environment. */
-  private Settings settings(boolean startsReplicas) throws Refused {
-    Path file = installation.configuration();
-    if (!Files.isReadable(file)) {
-      throw new Refused(
-          Refused.WRONG_USE,
-          "there is no configuration file "
-              + file
-              + " that "
-              + System.getProperty("user.name")
-              + " may read: SYNOD_CONF names another");
-    }
-    try {
-      return startsReplicas
-          ? Settings.load(file, installation.environment())
-          : Settings.loadForTool(file, installation.environment());
-    } catch (BadSettings e) {
-      System.err.println(e.getMessage());
-      throw new Refused(Refused.WRONG_USE, file + " cannot be used: see above");
-    }
-  }
-
   private Replicas replicas() throws Refused {
-    return new Replicas(installation, settings(), startLimit);
+    return new Replicas(installation, installation.settings(), startLimit);
   }
 
   private void start(List<String> arguments) throws Refused, IOException, WrongUse {
@@ -245,7 +212,7 @@ public final class Main {
       throw usage(
           "SYNOD_DATA is one replica's directory: use it with '%s replica N', and SYNOD_RUN here");
     }
-    Settings settings = settings(true);
+    Settings settings = installation.settingsToStart();
     settings.warnings().forEach(warning -> System.err.println("warning: " + warning));
     Replicas replicas = new Replicas(installation, settings, startLimit);
     for (String id : wanted) {
@@ -288,7 +255,7 @@ public final class Main {
   }
 
   private void bootstrap(String id) throws Refused {
-    Bootstrap.run(settings(), replicas().member(id).id(), Surroundings.ofProcess());
+    Bootstrap.run(installation.settings(), replicas().member(id).id(), Surroundings.ofProcess());
   }
 
   private void clean(List<String> arguments) throws Refused, IOException, WrongUse {
@@ -305,25 +272,6 @@ public final class Main {
     List<Path> left = clean.delete();
     System.out.println("deleted data and logs in " + installation.run());
     left.forEach(file -> System.out.println("kept " + UserText.inLine(file.toString())));
-  }
-
-  private void logs(String id) throws Refused, IOException {
-    Replicas replicas = replicas();
-    if (id.isEmpty()) {
-      List<List<String>> logs = new ArrayList<>();
-      for (String each : replicas.ids()) {
-        logs.add(Logs.tail(installation.log(each), 0, Integer.MAX_VALUE));
-      }
-      Logs.merge(logs, MERGED_LINES).forEach(System.out::println);
-      return;
-    }
-    replicas.member(id);
-    if (!Files.isReadable(installation.log(id))) {
-      throw new Refused(
-          Refused.FAILED,
-          "replica " + id + " has no log in " + installation.run().resolve("logs") + " yet");
-    }
-    Logs.tail(installation.log(id), 0, LOG_LINES).forEach(System.out::println);
   }
 
   private void help(String command) {
@@ -347,7 +295,7 @@ public final class Main {
     }
     console("status", List.of());
     String tls =
-        certificates(settings())
+        ConsoleTarget.certificates(installation.settings())
             .map(d -> " --tls --cacert " + UserText.quoteForShell(d + "/ca.pem"))
             .orElse("");
     System.out.printf(
@@ -358,7 +306,7 @@ public final class Main {
             + "  redis-cli -p %2$s%3$s get a            any Redis client, on any replica%n"
             + "  %1$s stop                          end%n",
         installation.command(),
-        settings().replicas().get(0).listen().clientPort(),
+        installation.settings().replicas().get(0).listen().clientPort(),
         tls);
     return 0;
   }
@@ -371,31 +319,10 @@ public final class Main {
     }
   }
 
-  /** The directory with certificates, if clients use TLS. */
-  private static Optional<Path> certificates(Settings settings) {
-    return settings
-        .security()
-        .certificates()
-        .filter(directory -> settings.security().clients() != Settings.ClientTls.OFF);
-  }
-
-  private ClusterClient client() throws Refused {
-    if (url.isPresent()) {
-      List<Endpoint> urls = Endpoint.parseList(url.get());
-      return new ClusterClient(Address.of(urls, Access.of(installation.environment())))
-          .inDatabase(Endpoint.database(urls));
-    }
-    Settings settings = settings();
-    if (installation.variable("SYNOD_TLS").isEmpty()) {
-      certificates(settings)
-          .ifPresent(dir -> installation.environment().put("SYNOD_TLS", dir.toString()));
-    }
-    return ConsoleTarget.client(settings, Access.of(installation.environment()));
-  }
-
   private int console(String mode, List<String> arguments) throws Refused, IOException {
     Path script = url.isEmpty() ? installation.script() : Launcher.NONE;
-    return new ConsoleSession(client(), Terminal.screen(), script, installation.run())
+    ClusterClient client = ConsoleTarget.client(url, installation);
+    return new ConsoleSession(client, Terminal.screen(), script, installation.run())
         .run(mode, arguments);
   }
 }
