@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import synod.storage.files.DurableFiles;
 import synod.tools.console.shell.Await;
 
 /**
@@ -255,15 +256,8 @@ final class ClassArchives {
 
   /** With all that is in it. */
   static void delete(Path directory) throws IOException {
-    if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-      return;
-    }
     if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
-      List<Path> content;
-      try (Stream<Path> files = Files.list(directory)) {
-        content = files.toList();
-      }
-      for (Path file : content) {
+      for (Path file : DurableFiles.list(directory)) {
         delete(file);
       }
     }

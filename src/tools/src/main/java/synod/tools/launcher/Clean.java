@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import synod.storage.DirectoryContent;
+import synod.storage.files.DurableFiles;
 
 /**
  * Deletes what replicas and the launcher have left in a run directory. It goes by the names that
@@ -31,7 +31,7 @@ record Clean(Path run) {
    *
    * @param person answers a question; empty in a script
    */
-  void requireConsent(Optional<Predicate<String>> person) throws Refused, IOException {
+  void requireConsent(Optional<Predicate<String>> person) throws Refused {
     List<Path> stores =
         named(run.resolve("data"), DATA).stream()
             .filter(DirectoryContent::mayHaveWrites)
@@ -109,15 +109,9 @@ record Clean(Path run) {
     return left;
   }
 
-  private static List<Path> named(Path directory, String pattern) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(file -> String.valueOf(file.getFileName()).matches(pattern))
-          .sorted()
-          .toList();
-    }
+  private static List<Path> named(Path directory, String pattern) {
+    return DurableFiles.list(directory).stream()
+        .filter(file -> String.valueOf(file.getFileName()).matches(pattern))
+        .toList();
   }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
-import java.util.stream.Stream;
+import synod.storage.files.DurableFiles;
 
 /**
  * Finds replicas that {@code start} has not started, such as those of systemd, by the locks of
@@ -17,13 +17,8 @@ final class DataInUse {
   private DataInUse() {}
 
   static void refuseAny(Path run) throws Refused, IOException {
-    Path data = run.resolve("data");
-    if (Files.isDirectory(data)) {
-      try (Stream<Path> directories = Files.list(data)) {
-        for (Path directory : directories.sorted().toList()) {
-          refuse(run, String.valueOf(directory.getFileName()));
-        }
-      }
+    for (Path directory : DurableFiles.list(run.resolve("data"))) {
+      refuse(run, String.valueOf(directory.getFileName()));
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import synod.storage.files.DurableFiles;
 
 /** Reads the ends of the replicas' logs. */
 final class Logs {
@@ -69,18 +69,16 @@ final class Logs {
   /** How far the replicas here have come that still load their data, and so answer nobody. */
   static List<String> starts(Path directory) throws IOException {
     List<String> lines = new ArrayList<>();
-    if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
+    if (!Files.isReadable(directory)) {
       return lines;
     }
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.sorted().toList()) {
-        Matcher name = REPLICA.matcher(String.valueOf(file.getFileName()));
-        long age = System.currentTimeMillis() - file.toFile().lastModified();
-        if (name.matches() && age < START_IS_OLD_MS) {
-          Matcher start = START.matcher(String.join("", tail(file, 0, 1)));
-          if (start.find()) {
-            lines.add("replica " + name.group(1) + " " + start.group());
-          }
+    for (Path file : DurableFiles.list(directory)) {
+      Matcher name = REPLICA.matcher(String.valueOf(file.getFileName()));
+      long age = System.currentTimeMillis() - file.toFile().lastModified();
+      if (name.matches() && age < START_IS_OLD_MS) {
+        Matcher start = START.matcher(String.join("", tail(file, 0, 1)));
+        if (start.find()) {
+          lines.add("replica " + name.group(1) + " " + start.group());
         }
       }
     }

@@ -1,11 +1,8 @@
 package synod.tools.migrate;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +15,8 @@ import synod.base.StoreException;
 import synod.config.Settings;
 import synod.storage.BackupRestore;
 import synod.storage.DataDirectory;
+import synod.storage.files.DurableFiles;
+import synod.storage.files.WholeFile;
 import synod.store.SnapshotWriter;
 import synod.store.StateImport;
 import synod.store.tables.StateSummary;
@@ -190,24 +189,17 @@ public final class Migration {
 
   /** The file gets its name when it is durable. */
   private static void write(Tables tables, Path to) {
-    Path draft = to.resolveSibling(to.getFileName() + ".migrating.tmp");
-    Replacement.delete(draft);
     try {
-      Files.createDirectories(draft.resolveSibling(".").normalize());
+      Files.createDirectories(to.resolveSibling(""));
       try (SnapshotWriter from = new SnapshotWriter(tables);
-          FileChannel file =
-              FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+          WholeFile file = new WholeFile(to)) {
         for (Optional<Bytes> piece = from.next(); piece.isPresent(); piece = from.next()) {
-          ByteBuffer bytes = ByteBuffer.wrap(piece.get().array());
-          while (bytes.hasRemaining()) {
-            file.write(bytes);
-          }
+          file.out().write(piece.get().array());
         }
-        file.force(true);
+        file.complete();
       }
     } catch (IOException e) {
-      throw Replacement.failure("write", draft, e);
+      throw DurableFiles.failure("write", to, e);
     }
-    Replacement.rename(draft, to);
   }
 }

@@ -1,11 +1,11 @@
 package synod.tools.migrate;
 
+import static synod.storage.files.DurableFiles.failure;
+
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.storage.DataDirectory;
+import synod.storage.files.DurableFiles;
 
 /**
  * Puts new data directories in the places of the old ones. All new directories are complete before
@@ -136,28 +137,14 @@ final class Replacement {
                 "%s was made after the migration had begun: move it away, and repeat the command",
                 place.data()));
       }
-      rename(place.data(), place.old());
+      DurableFiles.rename(place.data(), place.old());
     }
-    rename(place.next(), place.data());
+    DurableFiles.rename(place.next(), place.data());
   }
 
   // ---------------------------------------------------------------- files
 
-  static void rename(Path from, Path to) {
-    try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-      sync(parent(to));
-    } catch (IOException e) {
-      throw failure("rename " + from + " to", to, e);
-    }
-  }
-
-  static void sync(Path file) throws IOException {
-    try (FileChannel channel = FileChannel.open(file)) {
-      channel.force(true);
-    }
-  }
-
+  /** Unlike {@link DurableFiles#delete}, it follows no link. */
   static void delete(Path path) {
     if (!Files.exists(path)) {
       return;
@@ -173,9 +160,5 @@ final class Replacement {
 
   private static Path parent(Path path) {
     return path.toAbsolutePath().resolveSibling(".").normalize();
-  }
-
-  static StoreException failure(String what, Path path, IOException e) {
-    return new StoreException("cannot " + what + " " + path + ": " + e, e);
   }
 }

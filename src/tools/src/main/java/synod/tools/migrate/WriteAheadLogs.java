@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import synod.base.StoreException;
+import synod.storage.files.DurableFiles;
 
 /**
  * Looks through the logs of a RocksDB database before RocksDB does. Version 10.10 reads for ever
@@ -36,7 +37,7 @@ final class WriteAheadLogs {
         check(log, database);
       }
     } catch (IOException e) {
-      throw Replacement.failure("read", database, e);
+      throw DurableFiles.failure("read", database, e);
     }
   }
 
