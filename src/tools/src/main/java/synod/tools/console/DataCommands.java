@@ -84,7 +84,7 @@ final class DataCommands {
   }
 
   private void exists(List<String> arguments) throws ConsoleCommand.Failed {
-    boolean exists = isOne(client.callRepeatable("EXISTS", arguments.get(0)));
+    boolean exists = client.callRepeatable("EXISTS", arguments.get(0)).number() == 1;
     screen.print("exists", exists, exists ? "yes" : "no");
   }
 
@@ -108,8 +108,8 @@ final class DataCommands {
   }
 
   private void expire(List<String> arguments) throws ConsoleCommand.Failed {
-    screen.print(
-        isOne(client.callOnce("EXPIRE", arguments.get(0), arguments.get(1))) ? "ok" : "(none)");
+    boolean exists = client.callOnce("EXPIRE", arguments.get(0), arguments.get(1)).number() == 1;
+    screen.print(exists ? "ok" : "(none)");
   }
 
   private void ttl(List<String> arguments) throws ConsoleCommand.Failed {
@@ -134,10 +134,6 @@ final class DataCommands {
 
   private void print(String name, RespReply reply) {
     screen.print(name, reply.jsonValue(), reply.display());
-  }
-
-  private static boolean isOne(RespReply reply) {
-    return reply.equals(new RespReply.Whole(1));
   }
 
   // ---------------------------------------------------------------- sessions

@@ -306,8 +306,7 @@ final class Demo {
       int turn = 0;
       for (List<String> keys : requests()) {
         Address replica = client.replicas().get(turn++ % client.replicas().size());
-        RespReply reply = client.callReplica(replica, request("MGET", keys));
-        List<RespReply> found = reply instanceof RespReply.Items items ? items.items() : List.of();
+        List<RespReply> found = client.callReplica(replica, request("MGET", keys)).items();
         for (int i = 0; i < keys.size(); i++) {
           String value = values.get(keys.get(i));
           RespReply expected = value == null ? new RespReply.Nil() : new RespReply.Text(value);

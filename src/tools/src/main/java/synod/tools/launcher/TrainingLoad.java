@@ -92,9 +92,7 @@ final class TrainingLoad {
   }
 
   private static int errors(RespReply reply) {
-    if (reply instanceof RespReply.Items array) {
-      return array.items().stream().mapToInt(TrainingLoad::errors).sum();
-    }
-    return reply instanceof RespReply.Failure ? 1 : 0;
+    int within = reply.items().stream().mapToInt(TrainingLoad::errors).sum();
+    return reply instanceof RespReply.Failure ? 1 : within;
   }
 }

@@ -1,12 +1,9 @@
 package synod.tools.console.cluster;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
@@ -84,41 +81,28 @@ public final class CacheCommand {
   }
 
   private void show() throws ConsoleCommand.Failed {
-    RespReply reply = client.callRepeatable("SYNOD", "CACHES");
-    List<RespReply> caches = reply instanceof RespReply.Items all ? all.items() : List.of();
+    List<RespReply> caches = client.callRepeatable("SYNOD", "CACHES").items();
     if (caches.isEmpty()) {
       screen.print("no key may be evicted: 'cache add DATABASE' names a cache");
       return;
     }
     TextTable table =
         new TextTable("database", "prefix", "policy", "size", "memory", "keys", "evicted");
-    caches.forEach(cache -> table.add(row(fields(cache))));
+    caches.forEach(cache -> table.add(row(cache)));
     screen.print(table);
   }
 
-  /** The values are integers and binary strings. */
-  private static ReplicaFields fields(RespReply cache) {
-    List<RespReply> items = cache instanceof RespReply.Items all ? all.items() : List.of();
-    Map<String, String> fields = new LinkedHashMap<>();
-    for (int at = 0; at + 1 < items.size(); at += 2) {
-      RespReply value = items.get(at + 1);
-      fields.put(
-          items.get(at).text(),
-          value instanceof RespReply.Text text ? text.raw() : value.display());
-    }
-    return new ReplicaFields(0, fields);
-  }
-
-  private static List<String> row(ReplicaFields cache) {
-    String more = cache.number("counting") == 1 ? "+" : "";
+  private static List<String> row(RespReply cache) {
+    String more = cache.field("counting").number() == 1 ? "+" : "";
     return List.of(
-        cache.text("database"),
-        cache.text("prefix").isEmpty() ? "-" : RawText.display(cache.text("prefix")),
-        cache.text("policy") + (cache.number("named") == 1 ? "" : " (maxmemory-policy)"),
-        cache.number("size") == 0 ? "-" : size(cache.number("size")),
-        size(cache.number("memory")) + more,
-        cache.text("keys") + more,
-        cache.text("evicted"));
+        cache.field("database").display(),
+        cache.field("prefix").raw().isEmpty() ? "-" : cache.field("prefix").display(),
+        cache.field("policy").display()
+            + (cache.field("named").number() == 1 ? "" : " (maxmemory-policy)"),
+        cache.field("size").number() == 0 ? "-" : size(cache.field("size").number()),
+        size(cache.field("memory").number()) + more,
+        cache.field("keys").display() + more,
+        cache.field("evicted").display());
   }
 
   private static String size(long bytes) {

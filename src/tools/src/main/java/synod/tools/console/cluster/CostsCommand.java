@@ -81,9 +81,7 @@ final class CostsCommand {
     Map<String, Cost> costs = new LinkedHashMap<>();
     replies.forEach(
         (id, reply) -> {
-          List<RespReply> lines =
-              reply instanceof RespReply.Items items ? items.items() : List.of();
-          for (RespReply line : lines) {
+          for (RespReply line : reply.items()) {
             String[] parts = line.text().split(" ", 5);
             if (parts.length == 5) {
               // Client 7 of one replica is not client 7 of another.

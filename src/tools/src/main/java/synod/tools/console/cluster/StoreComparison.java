@@ -123,9 +123,7 @@ public final class StoreComparison {
   }
 
   private static String firstLine(RespReply reply) {
-    return reply instanceof RespReply.Items lines && !lines.items().isEmpty()
-        ? lines.items().get(0).text()
-        : "the slot is not in its log";
+    return reply.items().isEmpty() ? "the slot is not in its log" : reply.items().get(0).text();
   }
 
   private void auditStores() {

@@ -201,11 +201,7 @@ public final class ExplainCommands {
     }
     History history = new History();
     replies.forEach(
-        (id, reply) -> {
-          if (reply instanceof RespReply.Items items) {
-            history.add(id, items.items().stream().map(RespReply::text).toList());
-          }
-        });
+        (id, reply) -> history.add(id, reply.items().stream().map(RespReply::text).toList()));
     history.lastLines(count).forEach(screen::print);
     client.replicas().stream()
         .filter(replica -> !replies.containsKey(replica.id()))

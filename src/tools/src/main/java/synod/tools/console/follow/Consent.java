@@ -60,7 +60,7 @@ final class Consent {
 
   private static long count(CommandSender store, int database) throws ConsoleCommand.Failed {
     store.select(database);
-    return KeyReader.number(store.callSure("DBSIZE"));
+    return store.callSure("DBSIZE").number();
   }
 
   private static String describe(Map<Integer, Long> keys) {

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.client.ErrorCode;
 import synod.tools.console.keys.CommandSender;
-import synod.tools.console.keys.KeyReader;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 
@@ -42,14 +41,13 @@ record ImportState(
   /** With the notes whose names have this prefix. */
   static List<ImportState> all(CommandSender store, String prefix) throws ConsoleCommand.Failed {
     List<ImportState> all = new ArrayList<>();
-    for (RespReply each : KeyReader.items(store.callSure("SYNOD", "IMPORTS", prefix))) {
-      List<RespReply> parts = KeyReader.items(each);
-      ImportState state = empty(KeyReader.raw(parts.get(0)), KeyReader.raw(parts.get(1)));
-      KeyReader.items(parts.get(2))
-          .forEach(one -> state.databases.add((int) KeyReader.number(one)));
-      List<RespReply> notes = KeyReader.items(parts.get(3));
+    for (RespReply each : store.callSure("SYNOD", "IMPORTS", prefix).array()) {
+      List<RespReply> parts = each.array();
+      ImportState state = empty(parts.get(0).raw(), parts.get(1).raw());
+      parts.get(2).array().forEach(one -> state.databases.add((int) one.number()));
+      List<RespReply> notes = parts.get(3).array();
       for (int i = 0; i < notes.size(); i += 2) {
-        state.notes.put(KeyReader.raw(notes.get(i)), KeyReader.raw(notes.get(i + 1)));
+        state.notes.put(notes.get(i).raw(), notes.get(i + 1).raw());
       }
       all.add(state);
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import synod.tools.console.follow.DatabaseMapping.SourceKey;
 import synod.tools.console.keys.CommandSender;
-import synod.tools.console.keys.KeyReader;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 
@@ -85,9 +84,9 @@ final class Pass {
   }
 
   private List<String> scan(CommandSender server) throws ConsoleCommand.Failed {
-    List<RespReply> page = KeyReader.items(server.callSure("SCAN", cursor, "COUNT", PAGE));
-    cursor = KeyReader.raw(page.get(0));
-    return KeyReader.items(page.get(1)).stream().map(KeyReader::raw).toList();
+    List<RespReply> page = server.callSure("SCAN", cursor, "COUNT", PAGE).array();
+    cursor = page.get(0).raw();
+    return page.get(1).array().stream().map(RespReply::raw).toList();
   }
 
   private List<String> small(CommandSender server, List<String> names)

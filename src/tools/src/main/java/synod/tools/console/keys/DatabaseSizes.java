@@ -41,7 +41,7 @@ public final class DatabaseSizes {
       return Optional.empty();
     }
     SortedMap<Integer, Long> sizes = new TreeMap<>();
-    LINE.matcher(KeyReader.raw(info))
+    LINE.matcher(info.raw())
         .results()
         .forEach(line -> sizes.put(Integer.valueOf(line.group(1)), Long.valueOf(line.group(2))));
     return Optional.of(sizes);

@@ -80,7 +80,7 @@ public final class ExpiryTimes {
 
   /** The clock of a server, in ms since 1970. */
   public static double timeOfDay(CommandSender server) throws ConsoleCommand.Failed {
-    List<RespReply> time = KeyReader.items(server.callSure("TIME"));
+    List<RespReply> time = server.callSure("TIME").array();
     return Long.parseLong(time.get(0).text()) * 1000.0 + Long.parseLong(time.get(1).text()) / 1e3;
   }
 

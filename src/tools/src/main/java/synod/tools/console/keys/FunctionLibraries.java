@@ -20,11 +20,11 @@ public final class FunctionLibraries {
     if (all.is(ErrorCode.ERR)) {
       return texts;
     }
-    for (RespReply library : KeyReader.items(all)) {
+    for (RespReply library : all.array()) {
       // One at a time, so that no reply is too large. The pattern ignores the case.
       String name = field(library, "library_name");
       for (RespReply found :
-          KeyReader.items(server.callSure("FUNCTION", "LIST", "LIBRARYNAME", name, "WITHCODE"))) {
+          server.callSure("FUNCTION", "LIST", "LIBRARYNAME", name, "WITHCODE").array()) {
         texts.put(field(found, "library_name"), field(found, "library_code"));
       }
     }
@@ -32,11 +32,8 @@ public final class FunctionLibraries {
   }
 
   private static String field(RespReply library, String name) throws ConsoleCommand.Failed {
-    List<String> flat = KeyReader.items(library).stream().map(KeyReader::raw).toList();
-    for (int i = 0; i + 1 < flat.size(); i += 2) {
-      if (flat.get(i).equals(name)) {
-        return flat.get(i + 1);
-      }
+    if (library.field(name) instanceof RespReply.Text text) {
+      return text.raw();
     }
     throw new ConsoleCommand.Failed("FUNCTION LIST: the answer has no " + name);
   }

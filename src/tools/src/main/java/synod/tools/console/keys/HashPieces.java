@@ -69,7 +69,7 @@ public final class HashPieces {
     IntStream.range(0, count).forEach(i -> question.add(pairs.get(2 * i)));
     RespReply reply = server.call(List.of(question)).get(0);
     if (!(reply instanceof RespReply.Failure failure)) {
-      return KeyReader.items(reply).stream().map(KeyReader::number).toList();
+      return reply.array().stream().map(RespReply::number).toList();
     }
     if (hasTimes(server, key)) {
       throw new ConsoleCommand.Failed("HPEXPIRETIME: " + failure.message(), failure.code());

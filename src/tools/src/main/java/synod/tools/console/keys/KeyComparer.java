@@ -62,7 +62,7 @@ public final class KeyComparer {
       throws ConsoleCommand.Failed {
     List<RespReply> left = store.callEach("PTTL", names);
     for (int i = 0; i < names.size(); i++) {
-      long ms = KeyReader.number(left.get(i));
+      long ms = left.get(i).number();
       if (ms == -1 || ms > SAME_MS) {
         found.put(names.get(i), Difference.EXTRA);
       }
@@ -133,7 +133,7 @@ public final class KeyComparer {
     List<KeyDump> dumps = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       long expiry = times.read(replies.get(2 * i)).orElse(0);
-      KeyDump dump = new KeyDump(keys.get(i), expiry, KeyReader.raw(replies.get(2 * i + 1)));
+      KeyDump dump = new KeyDump(keys.get(i), expiry, replies.get(2 * i + 1).raw());
       dumps.add(dump.shifted(times.clockShift()));
     }
     return dumps;
@@ -182,8 +182,8 @@ public final class KeyComparer {
     private void ask() throws ConsoleCommand.Failed {
       List<RespReply> replies = store.call(questions);
       for (int i = 0; i < replies.size(); i++) {
-        for (RespReply time : KeyReader.items(replies.get(i))) {
-          areClose &= isClose(expected.get(i), KeyReader.number(time));
+        for (RespReply time : replies.get(i).array()) {
+          areClose &= isClose(expected.get(i), time.number());
         }
       }
       questions.clear();

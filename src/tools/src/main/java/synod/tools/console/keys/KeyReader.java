@@ -86,9 +86,9 @@ public final class KeyReader {
           prefix.isEmpty()
               ? server.callSure("SCAN", cursor, "COUNT", PAGE)
               : server.callSure("SCAN", cursor, "MATCH", escaped(prefix) + "*", "COUNT", "1000");
-      List<RespReply> parts = items(reply);
-      cursor = raw(parts.get(0));
-      List<String> names = items(parts.get(1)).stream().map(KeyReader::raw).toList();
+      List<RespReply> parts = reply.array();
+      cursor = parts.get(0).raw();
+      List<String> names = parts.get(1).array().stream().map(RespReply::raw).toList();
       if (!names.isEmpty()) {
         pages.accept(names);
       }
@@ -98,21 +98,6 @@ public final class KeyReader {
   /** A prefix as a pattern that matches nothing else. */
   static String escaped(String prefix) {
     return prefix.replaceAll("([*?\\[\\]\\\\^])", "\\\\$1");
-  }
-
-  public static List<RespReply> items(RespReply reply) throws ConsoleCommand.Failed {
-    if (reply instanceof RespReply.Items array) {
-      return array.items();
-    }
-    throw new ConsoleCommand.Failed("unexpected answer: " + reply.display());
-  }
-
-  public static String raw(RespReply reply) {
-    return reply instanceof RespReply.Text text ? text.raw() : "";
-  }
-
-  public static long number(RespReply reply) {
-    return reply instanceof RespReply.Whole whole ? whole.number() : 0;
   }
 
   // ---------------------------------------------------------------- sizes
@@ -151,12 +136,12 @@ public final class KeyReader {
     }
     List<List<String>> sizes = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
-      sizes.add(List.of(sizeCommand(raw(types.get(i))), names.get(i)));
+      sizes.add(List.of(sizeCommand(types.get(i).raw()), names.get(i)));
     }
     List<RespReply> lengths = server.call(sizes);
     List<List<String>> usages = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
-      boolean isFew = !sizes.get(i).get(0).equals("STRLEN") && number(lengths.get(i)) <= MANY;
+      boolean isFew = !sizes.get(i).get(0).equals("STRLEN") && lengths.get(i).number() <= MANY;
       usages.add(
           isFew
               ? List.of("MEMORY", "USAGE", names.get(i), "SAMPLES", "0")
@@ -165,10 +150,10 @@ public final class KeyReader {
     List<RespReply> memory = server.call(usages);
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
-      String type = raw(types.get(i));
-      long length = number(lengths.get(i));
+      String type = types.get(i).raw();
+      long length = lengths.get(i).number();
       boolean isMeasured = usages.get(i).get(0).equals("MEMORY");
-      long bytes = isMeasured ? number(memory.get(i)) : type.equals("string") ? length : LARGE;
+      long bytes = isMeasured ? memory.get(i).number() : type.equals("string") ? length : LARGE;
       if (!type.equals("none") && !type.isEmpty()) {
         entries.add(new Entry(names.get(i), type, bytes));
       }
@@ -226,7 +211,7 @@ public final class KeyReader {
     for (long from = 0; from < key.bytes(); from += LONG_STRING) {
       String last = String.valueOf(from + LONG_STRING - 1);
       RespReply piece = server.callSure("GETRANGE", key.name(), String.valueOf(from), last);
-      commands.accept(List.of("APPEND", to, raw(piece)));
+      commands.accept(List.of("APPEND", to, piece.raw()));
     }
   }
 
@@ -238,8 +223,8 @@ public final class KeyReader {
       String from = cursor;
       List<RespReply> parts =
           gathered.ask(count -> List.of(command, key, from, "COUNT", String.valueOf(count)));
-      cursor = raw(parts.get(0));
-      gathered.add(items(parts.get(1)));
+      cursor = parts.get(0).raw();
+      gathered.add(parts.get(1).array());
     } while (!cursor.equals("0"));
     gathered.end();
   }
@@ -280,14 +265,14 @@ public final class KeyReader {
         count = 1;
         reply = server.callSure(question.apply(count).toArray(String[]::new));
       }
-      return items(reply);
+      return reply.array();
     }
 
     private void add(List<RespReply> found) throws ConsoleCommand.Failed {
       long before = bytes;
       for (RespReply element : found) {
-        elements.add(raw(element));
-        bytes += raw(element).length();
+        elements.add(element.raw());
+        bytes += element.raw().length();
       }
       count = nextCount(count, found.size(), bytes - before);
       if (elements.size() >= MANY || bytes >= PIECE_BYTES) {

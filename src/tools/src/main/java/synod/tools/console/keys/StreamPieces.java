@@ -1,9 +1,5 @@
 package synod.tools.console.keys;
 
-import static synod.tools.console.keys.KeyReader.items;
-import static synod.tools.console.keys.KeyReader.number;
-import static synod.tools.console.keys.KeyReader.raw;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,39 +48,38 @@ final class StreamPieces {
       return;
     }
     for (RespReply group : groups) {
-      addGroup(items(group), Math.max(1, PENDING_AT_ONCE / groups.size()), copy);
+      addGroup(group, Math.max(1, PENDING_AT_ONCE / groups.size()), copy);
     }
     copy.finish(new Pages<>(from -> entries(from, past.get().last()), StreamEntry::id), past.get());
   }
 
   /** Redis 6 tells only the last id. */
   private Optional<Past> past() throws ConsoleCommand.Failed {
-    List<RespReply> info = ask("XINFO", "STREAM", key);
-    if (info.isEmpty()) {
+    RespReply info = new RespReply.Items(ask("XINFO", "STREAM", key));
+    if (info.items().isEmpty()) {
       return Optional.empty();
     }
-    RespReply deleted = field(info, "max-deleted-entry-id");
+    RespReply deleted = info.field("max-deleted-entry-id");
     return Optional.of(
         new Past(
-            id(field(info, "last-generated-id")),
+            id(info.field("last-generated-id")),
             deleted instanceof RespReply.Nil ? EntryId.ZERO : id(deleted),
-            number(field(info, "entries-added"))));
+            info.field("entries-added").number()));
   }
 
-  private void addGroup(List<RespReply> info, int page, StreamWrites copy)
-      throws ConsoleCommand.Failed {
-    String name = raw(field(info, "name"));
+  private void addGroup(RespReply info, int page, StreamWrites copy) throws ConsoleCommand.Failed {
+    String name = info.field("name").raw();
     long read =
-        field(info, "entries-read") instanceof RespReply.Whole count
+        info.field("entries-read") instanceof RespReply.Whole count
             ? count.number()
             : Position.UNKNOWN;
     List<String> consumers = new ArrayList<>();
     for (RespReply consumer : ask("XINFO", "CONSUMERS", key, name)) {
-      consumers.add(raw(field(items(consumer), "name")));
+      consumers.add(consumer.field("name").raw());
     }
     copy.addGroup(
         name,
-        new Position(id(field(info, "last-delivered-id")), read),
+        new Position(id(info.field("last-delivered-id")), read),
         consumers,
         new Pages<>(from -> pending(name, from, page), Pending::id));
   }
@@ -98,10 +93,10 @@ final class StreamPieces {
     long now = (long) ExpiryTimes.timeOfDay(server) + clockShift;
     List<Pending> page = new ArrayList<>();
     for (RespReply row : rows) {
-      List<RespReply> parts = items(row);
-      long idle = number(parts.get(2)); // -1 after XNACK: any consumer may claim it at once
+      List<RespReply> parts = row.array();
+      long idle = parts.get(2).number(); // -1 after XNACK: any consumer may claim it at once
       EntryId id = id(parts.get(0));
-      long deliveries = number(parts.get(3));
+      long deliveries = parts.get(3).number();
       page.add(
           idle < 0
               ? Pending.released(id, deliveries)
@@ -121,8 +116,8 @@ final class StreamPieces {
             : ask("XRANGE", key, start, end, "COUNT", "1");
     List<StreamEntry> page = new ArrayList<>();
     for (RespReply row : rows) {
-      List<Bytes> fields = items(items(row).get(1)).stream().map(StreamPieces::bytes).toList();
-      page.add(new StreamEntry(id(items(row).get(0)), fields));
+      List<Bytes> fields = row.array().get(1).array().stream().map(StreamPieces::bytes).toList();
+      page.add(new StreamEntry(id(row.array().get(0)), fields));
     }
     long bytes = page.stream().mapToLong(StreamEntry::replyBytes).sum();
     entriesAsked = KeyReader.nextCount(entriesAsked, page.size(), bytes);
@@ -135,21 +130,12 @@ final class StreamPieces {
   private List<RespReply> ask(String... arguments) throws ConsoleCommand.Failed {
     RespReply reply = server.callOne(arguments);
     if (!(reply instanceof RespReply.Failure failure)) {
-      return items(reply);
+      return reply.array();
     }
     if (failure.is(ErrorCode.NOGROUP) || failure.is(ErrorCode.NO_SUCH_KEY)) {
       return List.of();
     }
     throw new ConsoleCommand.Failed(arguments[0] + ": " + failure.message(), failure.code());
-  }
-
-  private static RespReply field(List<RespReply> pairs, String name) {
-    for (int i = 0; i + 1 < pairs.size(); i += 2) {
-      if (raw(pairs.get(i)).equals(name)) {
-        return pairs.get(i + 1);
-      }
-    }
-    return new RespReply.Nil();
   }
 
   private static EntryId id(RespReply reply) throws ConsoleCommand.Failed {
@@ -159,7 +145,7 @@ final class StreamPieces {
   }
 
   private static Bytes bytes(RespReply reply) {
-    return Bytes.of(RawText.toBytes(raw(reply)));
+    return Bytes.of(RawText.toBytes(reply.raw()));
   }
 
   private interface PageReader<T> {

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -179,8 +178,7 @@ public final class LoadCommand {
 
   private int leader() {
     try {
-      RespReply reply = client.callRepeatable("SYNOD", "LEADER");
-      return reply instanceof RespReply.Whole id ? (int) id.number() : 0;
+      return (int) client.callRepeatable("SYNOD", "LEADER").number();
     } catch (ConsoleCommand.Failed e) {
       return 0;
     }

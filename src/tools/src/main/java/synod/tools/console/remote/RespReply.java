@@ -49,6 +49,39 @@ public sealed interface RespReply {
     return this;
   }
 
+  /** The bytes of a string, as in {@link RawText}; empty for any other reply. */
+  default String raw() {
+    return "";
+  }
+
+  /** The value of an integer; 0 for any other reply. */
+  default long number() {
+    return 0;
+  }
+
+  /** The items of an array; none for any other reply. */
+  default List<RespReply> items() {
+    return List.of();
+  }
+
+  /** The items of a reply that must be an array. */
+  default List<RespReply> array() throws ConsoleCommand.Failed {
+    if (this instanceof Items) {
+      return items();
+    }
+    throw new ConsoleCommand.Failed("unexpected answer: " + display());
+  }
+
+  /** A value in an array of alternating names and values; {@link Nil} if there is none. */
+  default RespReply field(String name) {
+    for (int i = 0; i + 1 < items().size(); i += 2) {
+      if (items().get(i).raw().equals(name)) {
+        return items().get(i + 1);
+      }
+    }
+    return new Nil();
+  }
+
   /** The decoded text of a string. */
   default String text() {
     return this instanceof Text text ? RawText.decode(text.raw()) : String.valueOf(this);
@@ -85,7 +118,7 @@ public sealed interface RespReply {
   /** The fields of an array of alternating names and values; empty for any other reply. */
   default Map<String, String> fields() {
     Map<String, String> fields = new LinkedHashMap<>();
-    List<RespReply> items = this instanceof Items array ? array.items() : List.of();
+    List<RespReply> items = items();
     for (int i = 0; i + 1 < items.size(); i += 2) {
       fields.put(items.get(i).text(), items.get(i + 1).text());
     }

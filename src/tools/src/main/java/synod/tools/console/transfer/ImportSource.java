@@ -130,7 +130,7 @@ public final class ImportSource implements CommandSender, AutoCloseable {
 
   public static Map<String, String> fieldsOfInfo(RespReply info) {
     Map<String, String> fields = new TreeMap<>();
-    KeyReader.raw(info)
+    info.raw()
         .lines()
         .map(line -> line.split(":", 2))
         .filter(parts -> parts.length == 2)

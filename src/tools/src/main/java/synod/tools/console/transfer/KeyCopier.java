@@ -89,7 +89,7 @@ public final class KeyCopier {
             keys.get(i).name(), new ConsoleCommand.Failed(failure.message(), failure.code()));
         continue;
       }
-      String payload = KeyReader.raw(reply);
+      String payload = reply.raw();
       // A key that was created between the two commands has a time that nobody knows.
       OptionalLong expiry = times.read(replies.get(2 * i));
       if (expiry.isPresent() && !payload.isEmpty()) {

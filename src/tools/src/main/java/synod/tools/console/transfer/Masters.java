@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import synod.tools.console.keys.KeyReader;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 
@@ -49,7 +48,7 @@ public record Masters(boolean isCluster, List<Master> all) {
               + failure.display()
               + ". Give its user +cluster|nodes");
     }
-    return parse(KeyReader.raw(nodes), host, server.endpoint().isEncrypted());
+    return parse(nodes.raw(), host, server.endpoint().isEncrypted());
   }
 
   /** Each user may say {@code HELLO}. */
@@ -104,7 +103,7 @@ public record Masters(boolean isCluster, List<Master> all) {
     if (!isCluster) {
       return true;
     }
-    String nodes = KeyReader.raw(server.callSure("CLUSTER", "NODES"));
+    String nodes = server.callSure("CLUSTER", "NODES").raw();
     return !nodes.contains("->-")
         && parse(nodes, master.host(), false).all().stream()
             .anyMatch(now -> now.id().equals(master.id()) && now.slots().equals(master.slots()));

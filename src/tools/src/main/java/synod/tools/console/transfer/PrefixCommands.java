@@ -5,7 +5,6 @@ import java.util.List;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.RawText;
@@ -74,9 +73,7 @@ public final class PrefixCommands {
   private void delete(List<String> arguments) throws ConsoleCommand.Failed {
     List<String> options = arguments.subList(1, arguments.size());
     if (options.isEmpty()) {
-      boolean existed =
-          client.callOnce("DEL", arguments.get(0)) instanceof RespReply.Whole one
-              && one.number() == 1;
+      boolean existed = client.callOnce("DEL", arguments.get(0)).number() == 1;
       screen.print(existed ? "deleted" : "(none)");
       return;
     }

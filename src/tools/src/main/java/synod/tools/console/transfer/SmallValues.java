@@ -48,7 +48,7 @@ record SmallValues(CommandSender store, ImportTally tally) {
       RespReply time = replies.get(2 * i);
       OptionalLong expiry =
           time instanceof RespReply.Failure ? OptionalLong.empty() : times.read(time);
-      String payload = KeyReader.raw(replies.get(2 * i + 1));
+      String payload = replies.get(2 * i + 1).raw();
       if (refusesName(time)) {
         tally.refuse(ImportTally.LONG_NAMES, dump.key().name());
       } else if (expiry.isPresent()

@@ -276,10 +276,7 @@ final class KeyCopierTest extends ConsoleFixture {
     LongFunction<KeyDump> until =
         time ->
             new KeyDump(
-                key,
-                0,
-                KeyReader.raw(
-                    dumped(new Dumped.Fields(Map.of(field, field), Map.of(field, time)))));
+                key, 0, dumped(new Dumped.Fields(Map.of(field, field), Map.of(field, time))).raw());
 
     assertEquals(until.apply(5300), until.apply(5000).shifted(300));
     assertTrue(until.apply(5000).isSameAs(until.apply(5002)));
