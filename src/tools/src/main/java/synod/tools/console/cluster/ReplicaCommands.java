@@ -199,7 +199,7 @@ public final class ReplicaCommands {
     }
     List<String> paused = new ArrayList<>();
     for (String id : silent) {
-      if (!ClusterClient.reasonForSilence(client.find(id)).equals("down")) {
+      if (!Poll.reasonForSilence(client.find(id)).equals("down")) {
         paused.add(id);
       }
     }

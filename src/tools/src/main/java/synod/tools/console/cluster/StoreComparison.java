@@ -63,7 +63,7 @@ public final class StoreComparison {
                     screen.style().bad("no answer: ")
                         + replica
                         + ": "
-                        + ClusterClient.reasonForSilence(replica)));
+                        + Poll.reasonForSilence(replica)));
     if (hashes.replicas().isEmpty()) {
       throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
     }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import synod.client.ErrorCode;
-import synod.tools.console.remote.Address;
 import synod.tools.console.remote.Advice;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespConnection;
@@ -19,7 +18,6 @@ import synod.tools.console.shell.ConsoleCommand;
  * repeated. State: the connection and its database, at first that of the console.
  */
 public final class StoreWriter implements CommandSender, AutoCloseable {
-  private static final int TIMEOUT_MS = 15_000;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final long DELAY_MS = 300;
 
@@ -41,16 +39,7 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
     this.patience = patience;
     this.client = client;
     this.database = client.database();
-    this.connection = connect();
-  }
-
-  private RespConnection connect() throws ConsoleCommand.Failed {
-    Address replica = client.firstReachable();
-    try {
-      return new RespConnection(replica, TIMEOUT_MS).in(database);
-    } catch (IOException e) {
-      throw new ConsoleCommand.Failed(replica + " cannot be reached: " + e.getMessage());
-    }
+    this.connection = client.open(database);
   }
 
   @Override
@@ -101,7 +90,9 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
           open.<ConsoleCommand.Failed>callAll(
               commands.subList(done[0], commands.size()),
               reply -> {
-                repeatIfPassing(reply);
+                if (mayPass(reply)) {
+                  throw new IOException(reply.display());
+                }
                 group.add(reply);
                 if (group.size() == size) {
                   replies.accept(List.copyOf(group));
@@ -148,15 +139,9 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
     return reply instanceof RespReply.Failure failure && PASSING.contains(failure.code());
   }
 
-  private static void repeatIfPassing(RespReply reply) throws IOException {
-    if (mayPass(reply)) {
-      throw new IOException(reply.display());
-    }
-  }
-
   private void reconnect() {
     try {
-      RespConnection next = connect();
+      RespConnection next = client.open(database);
       connection.close();
       connection = next;
     } catch (ConsoleCommand.Failed notYet) {

@@ -1,13 +1,16 @@
 package synod.tools.console.remote;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import synod.client.Access;
 import synod.client.ErrorCode;
 import synod.tools.console.shell.ConsoleCommand;
 
-/** Adds the cause to errors of a replica that have the wording of Redis, and so name none. */
+/** Words the errors of a replica and of its connection, with their cause or their remedy. */
 public final class Advice {
   private static final String HOW =
       "SYNOD_USER and SYNOD_PASSWORD give the login, and SYNOD_TLS the directory with certificates";
@@ -36,10 +39,34 @@ public final class Advice {
 
   /** The message of an error, for a user of the console. */
   static String on(RespReply.Failure failure) {
+    if (failure.is(ErrorCode.UNKNOWN)) {
+      return FieldLine.parse(failure.detail(), "session", "number")
+          .map(Advice::onUnknown)
+          .orElse(failure.message());
+    }
     return failure.is(ErrorCode.NOAUTH)
         ? failure.message()
             + " Set SYNOD_PASSWORD, and SYNOD_USER unless the user is default; until then the console cannot log in"
         : failure.message();
+  }
+
+  /** Why a connection has failed. */
+  static String on(IOException e) {
+    if (e instanceof UnknownHostException) {
+      return "its host does not resolve";
+    }
+    return e instanceof SocketTimeoutException
+        ? "timed out"
+        : onRefusal(e).orElse(String.valueOf(e.getMessage()));
+  }
+
+  private static String onUnknown(FieldLine unknown) {
+    return String.format(
+        Locale.ROOT,
+        "the outcome is unknown: %s; 'outcome %s %s' settles it",
+        unknown.rest(),
+        unknown.field("session"),
+        unknown.field("number"));
   }
 
   /** The failure of a {@code SELECT} at a replica. */

@@ -1,16 +1,11 @@
 package synod.tools.console.remote;
 
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.base.UserText;
 import synod.client.Access;
@@ -38,17 +33,12 @@ public final class ClusterClient {
   public static final String NO_REPLICA =
       "no replica answers; '" + LAUNCHER + " start' starts them";
 
-  /** Longer than a gateway keeps a command, so that the replica reports the outcome. */
-  private static final int COMMAND_TIMEOUT_MS = 15_000;
-
-  private static final int PING_TIMEOUT_MS = 1000;
-
   /** For a replica that no other one can stand in for. It may be busy, or have just started. */
   private static final int PATIENT_PING_TIMEOUT_MS = 3000;
 
   private final Routes routes;
   private List<Address> replicas;
-  private final Map<Integer, RespConnection> connections = new TreeMap<>();
+  private final Connections connections = new Connections();
   private Optional<Address> selected = Optional.empty();
   private Optional<MemberSurvey> survey = Optional.empty();
 
@@ -142,13 +132,7 @@ public final class ClusterClient {
   }
 
   private void replaceMembers(List<Address> members) {
-    for (Address old : replicas) {
-      RespConnection open = connections.get(old.id());
-      if (open != null && !members.contains(old)) {
-        connections.remove(old.id());
-        open.close();
-      }
-    }
+    replicas.stream().filter(old -> !members.contains(old)).forEach(connections::close);
     replicas = members;
     order.clear();
     order.addAll(members);
@@ -202,8 +186,7 @@ public final class ClusterClient {
     } catch (ConsoleCommand.Failed e) {
       throw Advice.onSelect(e);
     } finally {
-      connections.values().forEach(RespConnection::close);
-      connections.clear();
+      connections.closeAll();
     }
   }
 
@@ -266,6 +249,16 @@ public final class ClusterClient {
       }
     }
     throw unreachable(errors);
+  }
+
+  /** A connection to {@link #firstReachable}, which the caller owns. */
+  public RespConnection open(int inDatabase) throws ConsoleCommand.Failed {
+    Address replica = firstReachable();
+    try {
+      return Connections.open(replica, inDatabase);
+    } catch (IOException e) {
+      throw new ConsoleCommand.Failed(replica + " cannot be reached: " + Advice.on(e));
+    }
   }
 
   /** The selected replica, or all members, the most promising one first. */
@@ -347,58 +340,18 @@ public final class ClusterClient {
       connection.setTimeout(0);
       return checked(connection.call(List.of(arguments)));
     } catch (IOException e) {
-      throw new ConsoleCommand.Failed(replica + " gave no answer: " + reason(e));
-    }
-  }
-
-  /** Finds out why a replica did not answer. */
-  public static String reasonForSilence(Address replica) {
-    try (RespConnection connection = new RespConnection(replica, PING_TIMEOUT_MS)) {
-      return connection.call(List.of("PING")) instanceof RespReply.Failure failure
-          ? failure.message()
-          : "it did not answer in time, but answers now";
-    } catch (ConnectException e) {
-      return "down";
-    } catch (IOException e) {
-      return reason(e);
+      throw new ConsoleCommand.Failed(replica + " gave no answer: " + Advice.on(e));
     }
   }
 
   // ---------------------------------------------------------------- connections
 
-  /**
-   * Returns an open connection. Pings an old one first, because it may be dead. If it is, the new
-   * one is pinged too: the system accepts connections for a process that is paused, or is ending.
-   */
   private Optional<RespConnection> connect(Address replica, List<String> errors) {
-    RespConnection old = connections.get(replica.id());
-    if (old != null && answers(old)) {
-      return Optional.of(old);
-    }
-    if (old != null) {
-      disconnect(replica);
-    }
     try {
-      RespConnection connection = new RespConnection(replica, COMMAND_TIMEOUT_MS).in(database);
-      connections.put(replica.id(), connection);
-      if (old != null) {
-        connection.setTimeout(PING_TIMEOUT_MS);
-        connection.call(List.of("PING"));
-        connection.setTimeout(COMMAND_TIMEOUT_MS);
-      }
-      return Optional.of(connection);
+      return Optional.of(connections.to(replica, database, () -> tryLast(replica)));
     } catch (IOException e) {
-      Optional.ofNullable(connections.remove(replica.id())).ifPresent(RespConnection::close);
-      errors.add(replica + " cannot be reached: " + reason(e));
+      errors.add(replica + " cannot be reached: " + Advice.on(e));
       return Optional.empty();
-    }
-  }
-
-  private static boolean answers(RespConnection connection) {
-    try {
-      return connection.call(List.of("PING")) instanceof RespReply.Text;
-    } catch (IOException dead) {
-      return false;
     }
   }
 
@@ -411,53 +364,24 @@ public final class ClusterClient {
       }
       return Optional.of(reply);
     } catch (IOException e) {
-      disconnect(replica);
-      errors.add(replica + " gave no answer: " + reason(e));
+      connections.close(replica);
+      tryLast(replica);
+      errors.add(replica + " gave no answer: " + Advice.on(e));
       return Optional.empty();
     }
   }
 
-  private void disconnect(Address replica) {
+  private void tryLast(Address replica) {
     if (order.remove(replica)) {
       order.add(replica);
     }
-    RespConnection connection = connections.remove(replica.id());
-    if (connection != null) {
-      connection.close();
-    }
-  }
-
-  private static String reason(IOException e) {
-    if (e instanceof UnknownHostException) {
-      return "its host does not resolve";
-    }
-    return e instanceof SocketTimeoutException
-        ? "timed out"
-        : Advice.onRefusal(e).orElse(String.valueOf(e.getMessage()));
   }
 
   private RespReply checked(RespReply reply) throws ConsoleCommand.Failed {
     if (reply instanceof RespReply.Failure failure) {
-      throw new ConsoleCommand.Failed(
-          unknownOutcome(failure).map(ClusterClient::describe).orElse(Advice.on(failure)),
-          failure.code());
+      throw new ConsoleCommand.Failed(Advice.on(failure), failure.code());
     }
     sawReplies = true;
     return reply;
-  }
-
-  private static Optional<FieldLine> unknownOutcome(RespReply.Failure error) {
-    return error.is(ErrorCode.UNKNOWN)
-        ? FieldLine.parse(error.detail(), "session", "number")
-        : Optional.empty();
-  }
-
-  private static String describe(FieldLine unknown) {
-    return String.format(
-        Locale.ROOT,
-        "the outcome is unknown: %s; 'outcome %s %s' settles it",
-        unknown.rest(),
-        unknown.field("session"),
-        unknown.field("number"));
   }
 }

@@ -2,6 +2,7 @@ package synod.tools.console.remote;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.util.Collection;
@@ -73,6 +74,19 @@ public final class Poll {
       return e.getCause() instanceof SSLException && saysItIsFull(replica)
           ? ReplicaStatus.withoutAnswer(ReplicaStatus.Presence.FULL, System.nanoTime())
           : toStatus(e);
+    }
+  }
+
+  /** Finds out why a replica did not answer. */
+  public static String reasonForSilence(Address replica) {
+    try (RespConnection connection = new RespConnection(replica, ADMISSION_MS)) {
+      return connection.call(List.of("PING")) instanceof RespReply.Failure failure
+          ? failure.message()
+          : "it did not answer in time, but answers now";
+    } catch (ConnectException e) {
+      return "down";
+    } catch (IOException e) {
+      return Advice.on(e);
     }
   }
 

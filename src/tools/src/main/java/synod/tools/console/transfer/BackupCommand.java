@@ -176,7 +176,7 @@ public final class BackupCommand {
     RespReply members = ask(replica, "MEMBERS");
     if (members instanceof RespReply.Nil) {
       throw new ConsoleCommand.Failed(
-          replica + " gave no answer: " + ClusterClient.reasonForSilence(replica));
+          replica + " gave no answer: " + Poll.reasonForSilence(replica));
     }
     return MemberFields.isOfLevelEight(new ReplicaFields(replica.id(), members.fields()));
   }

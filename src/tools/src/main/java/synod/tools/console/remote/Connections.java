@@ -1,0 +1,66 @@
+package synod.tools.console.remote;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Keeps a connection to each replica between commands, and replaces one that has died. */
+final class Connections {
+  /** Longer than a gateway keeps a command, so that the replica reports the outcome. */
+  private static final int COMMAND_TIMEOUT_MS = 15_000;
+
+  private static final int PING_TIMEOUT_MS = 1000;
+
+  private final Map<Integer, RespConnection> byReplica = new TreeMap<>();
+
+  static RespConnection open(Address replica, int database) throws IOException {
+    return new RespConnection(replica, COMMAND_TIMEOUT_MS).in(database);
+  }
+
+  /**
+   * Pings an old connection first, because it may be dead. If it is, the new one is pinged too: the
+   * system accepts connections for a process that is paused, or is ending.
+   */
+  RespConnection to(Address replica, int database, Runnable ifDead) throws IOException {
+    RespConnection old = byReplica.get(replica.id());
+    if (old != null && answers(old)) {
+      return old;
+    }
+    if (old != null) {
+      close(replica);
+      ifDead.run();
+    }
+    RespConnection connection = open(replica, database);
+    try {
+      if (old != null) {
+        connection.setTimeout(PING_TIMEOUT_MS);
+        connection.call(List.of("PING"));
+        connection.setTimeout(COMMAND_TIMEOUT_MS);
+      }
+    } catch (IOException e) {
+      connection.close();
+      throw e;
+    }
+    byReplica.put(replica.id(), connection);
+    return connection;
+  }
+
+  private static boolean answers(RespConnection connection) {
+    try {
+      return connection.call(List.of("PING")) instanceof RespReply.Text;
+    } catch (IOException dead) {
+      return false;
+    }
+  }
+
+  void close(Address replica) {
+    Optional.ofNullable(byReplica.remove(replica.id())).ifPresent(RespConnection::close);
+  }
+
+  void closeAll() {
+    byReplica.values().forEach(RespConnection::close);
+    byReplica.clear();
+  }
+}
