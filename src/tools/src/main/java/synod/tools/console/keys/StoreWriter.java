@@ -153,20 +153,4 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
   public void close() {
     connection.close();
   }
-
-  /**
-   * Stops a deletion that would go beyond the keys to which the user has agreed. More may have been
-   * created since they were counted.
-   */
-  public static void checkAgreed(long agreed, long deleted, long next)
-      throws ConsoleCommand.Failed {
-    if (deleted + next > agreed) {
-      throw new ConsoleCommand.Failed(
-          "deleted "
-              + KeyReader.counted(deleted)
-              + "; there are more than "
-              + agreed
-              + " now: run it again");
-    }
-  }
 }

@@ -3,7 +3,6 @@ package synod.tools.console.transfer;
 import java.util.List;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyReader;
-import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.Screen;
@@ -22,27 +21,18 @@ public record Leftovers(CommandSender store, Screen screen, Question question) {
   /** Counts the keys and asks first, unless the deletion is confirmed. */
   void delete(Source source, List<Integer> databases, boolean isConfirmed)
       throws ConsoleCommand.Failed {
-    long[] count = {0};
-    scan(source, databases, names -> count[0] += names.size());
-    if (count[0] == 0) {
+    FoundKeys found = pages -> scan(source, databases, pages);
+    long count = found.count();
+    if (count == 0) {
       return;
     }
-    String keys = KeyReader.counted(count[0]) + " that the source does not have";
+    String keys = KeyReader.counted(count) + " that the source does not have";
     if (!isConfirmed && !question.ask("delete " + keys)) {
       screen.print("kept " + keys);
       return;
     }
-    long agreed = isConfirmed ? Long.MAX_VALUE : count[0];
-    long[] deleted = {0};
-    scan(
-        source,
-        databases,
-        names -> {
-          StoreWriter.checkAgreed(agreed, deleted[0], names.size());
-          store.delete(names);
-          deleted[0] += names.size();
-        });
-    screen.print("deleted", deleted[0], "deleted: " + deleted[0]);
+    long deleted = found.delete(store, isConfirmed ? Long.MAX_VALUE : count);
+    screen.print("deleted", deleted, "deleted: " + deleted);
   }
 
   private void scan(Source source, List<Integer> databases, KeyReader.Sink<List<String>> found)

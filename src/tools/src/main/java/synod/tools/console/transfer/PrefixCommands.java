@@ -81,33 +81,21 @@ public final class PrefixCommands {
       throw new ConsoleCommand.Failed(
           "usage: delete KEY, or delete PREFIX " + ALL + "; an argument with blanks needs quotes");
     }
-    deleteAll(arguments.get(0), options.contains(Question.YES));
+    try (StoreWriter store = new StoreWriter(client)) {
+      deleteAll(store, arguments.get(0), options.contains(Question.YES));
+    }
   }
 
-  private void deleteAll(String prefix, boolean isConfirmed) throws ConsoleCommand.Failed {
-    long[] count = {0};
-    scan(prefix, names -> count[0] += names.size());
-    String what =
-        "delete "
-            + KeyReader.counted(count[0])
-            + (count[0] == 1 ? " that begins with " : " that begin with ")
-            + RawText.display(prefix);
-    if (count[0] == 0) {
+  private void deleteAll(StoreWriter store, String prefix, boolean isConfirmed)
+      throws ConsoleCommand.Failed {
+    FoundKeys found = pages -> new KeyReader(store).scan(prefix, pages);
+    long count = found.count();
+    String keys = KeyReader.counted(count) + (count == 1 ? " that begins" : " that begin");
+    if (count == 0) {
       screen.print("(none)");
-    } else if (isConfirmed || question.ask(what)) {
-      long agreed = isConfirmed ? Long.MAX_VALUE : count[0];
-      long[] deleted = {0};
-      try (StoreWriter store = new StoreWriter(client)) {
-        new KeyReader(store)
-            .scan(
-                prefix,
-                names -> {
-                  StoreWriter.checkAgreed(agreed, deleted[0], names.size());
-                  store.delete(names);
-                  deleted[0] += names.size();
-                });
-      }
-      screen.print("deleted", deleted[0], "deleted " + KeyReader.counted(deleted[0]));
+    } else if (isConfirmed || question.ask("delete " + keys + " with " + RawText.display(prefix))) {
+      long deleted = found.delete(store, isConfirmed ? Long.MAX_VALUE : count);
+      screen.print("deleted", deleted, "deleted " + KeyReader.counted(deleted));
     } else {
       screen.print("nothing was deleted");
     }
