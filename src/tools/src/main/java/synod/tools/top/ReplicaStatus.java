@@ -141,11 +141,11 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
     return field("role." + role).replaceFirst(" .*", "");
   }
 
-  boolean reaches(int peer) {
+  public boolean reaches(int peer) {
     return !part("peer." + peer, "reachable").equals("no");
   }
 
-  boolean isTokenBlockedTo(int peer) {
+  public boolean isTokenBlockedTo(int peer) {
     return part("peer." + peer, "token").equals("blocked");
   }
 

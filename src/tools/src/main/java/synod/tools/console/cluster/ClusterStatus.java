@@ -288,23 +288,19 @@ public final class ClusterStatus {
   private List<String> unreachedPeers() {
     List<String> lines = new ArrayList<>();
     for (ReplicaFields replica : up.values()) {
-      List<Integer> peers =
-          Objects.requireNonNull(statuses.get(replica.id())).peers().stream().sorted().toList();
+      ReplicaStatus status = Objects.requireNonNull(statuses.get(replica.id()));
+      List<Integer> peers = status.peers().stream().sorted().toList();
       List<String> unreached =
           peers.stream()
               .filter(peer -> !replica.has("diverged") && !fields(peer).has("diverged"))
+              .filter(peer -> !status.reaches(peer) && !replica.has("refused." + peer))
               .map(String::valueOf)
-              .filter(peer -> replica.text("peer." + peer).contains("reachable=no"))
-              .filter(peer -> replica.text("refused." + peer).isEmpty())
               .toList();
       if (!unreached.isEmpty()) {
         lines.add("  " + replica.id() + " does not reach " + String.join(" ", unreached));
       }
       List<String> blocked =
-          peers.stream()
-              .map(String::valueOf)
-              .filter(peer -> replica.text("peer." + peer).contains("token=blocked"))
-              .toList();
+          peers.stream().filter(status::isTokenBlockedTo).map(String::valueOf).toList();
       if (!blocked.isEmpty()) {
         lines.add(
             String.format(

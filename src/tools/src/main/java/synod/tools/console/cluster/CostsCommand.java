@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
@@ -48,7 +48,7 @@ final class CostsCommand {
           String.valueOf(TimeUnit.MICROSECONDS.toMillis(micros)),
           String.valueOf(calls),
           String.valueOf(failed),
-          replicas.stream().map(String::valueOf).collect(Collectors.joining(" ")));
+          ReplicaFields.joined(replicas));
     }
 
     /** A replica quotes a key that needs it. Those of version 0.1.0 do not. */

@@ -3,7 +3,6 @@ package synod.tools.console.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.MemberFields;
@@ -63,11 +62,11 @@ public final class MemberCommands {
         new TextTable(
             "id", "role", "reached", "host", "artery", "link", "client", "priority", "disk");
     for (String name : MemberFields.memberNames(answer)) {
-      Map<String, String> member = MemberFields.parts(answer.text(name));
+      ReplicaFields member = MemberFields.parts(answer.text(name));
       List<String> row = new ArrayList<>(List.of(name.substring(MemberFields.MEMBER.length())));
-      row.add(role(member) + (MemberFields.part(member, "leads").equals("yes") ? " *" : ""));
+      row.add(role(member) + (member.text("leads").equals("yes") ? " *" : ""));
       Stream.of("reached", "host", "artery", "link", "client", "priority", "disk")
-          .forEach(column -> row.add(MemberFields.part(member, column)));
+          .forEach(column -> row.add(member.text(column)));
       table.add(row);
     }
     screen.print(table);
@@ -86,8 +85,8 @@ public final class MemberCommands {
   }
 
   /** Programs keep the name that replicas of all versions send. */
-  private String role(Map<String, String> member) {
-    String role = MemberFields.part(member, "role");
+  private String role(ReplicaFields member) {
+    String role = member.text("role");
     return role.equals("learner") && !screen.isJson() ? "non-voting" : role;
   }
 
@@ -98,16 +97,16 @@ public final class MemberCommands {
         .forEach(
             (name, line) -> {
               if (name.startsWith(NEWCOMER)) {
-                Map<String, String> at = MemberFields.parts(line);
+                ReplicaFields at = MemberFields.parts(line);
                 screen.print(
                     String.format(
                         Locale.ROOT,
                         "a newcomer learns: 'member add %s %s %s %s %s' makes it a member",
                         name.substring(NEWCOMER.length()),
-                        MemberFields.part(at, "host"),
-                        MemberFields.part(at, "artery"),
-                        MemberFields.part(at, "link"),
-                        MemberFields.part(at, "client")));
+                        at.text("host"),
+                        at.text("artery"),
+                        at.text("link"),
+                        at.text("client")));
               }
             });
   }

@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.ReplicaFields;
@@ -227,7 +226,7 @@ public final class ExplainCommands {
 
     private record Entry(long micros, TreeSet<Integer> replicas, String repeats, String text) {
       private String line() {
-        String ids = replicas.stream().map(String::valueOf).collect(Collectors.joining(" "));
+        String ids = ReplicaFields.joined(replicas);
         String suffix = repeats.equals("1") ? "" : ", " + repeats + " times in a row";
         return String.format(Locale.ROOT, "%s  %-9s  %s%s", Screen.time(micros), ids, text, suffix);
       }

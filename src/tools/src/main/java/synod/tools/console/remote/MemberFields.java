@@ -18,21 +18,21 @@ public final class MemberFields {
     return memberNames(answer).stream()
         .map(
             name -> {
-              Map<String, String> member = parts(answer.text(name));
+              ReplicaFields member = parts(answer.text(name));
               return new Address(
-                  id(name), part(member, "host"), Integer.parseInt(part(member, "client")), access);
+                  id(name), member.text("host"), Integer.parseInt(member.text("client")), access);
             })
         .toList();
   }
 
   /** Where clients are told to find the member of this field, if that is another address. */
   public static Optional<Address> announced(ReplicaFields answer, String name, Access access) {
-    Map<String, String> member = parts(answer.text(name));
-    return Optional.ofNullable(member.get("announce_host"))
+    ReplicaFields member = parts(answer.text(name));
+    return Optional.ofNullable(member.fields().get("announce_host"))
         .map(
             host ->
                 new Address(
-                    id(name), host, Integer.parseInt(part(member, "announce_port")), access));
+                    id(name), host, Integer.parseInt(member.text("announce_port")), access));
   }
 
   private static int id(String name) {
@@ -41,14 +41,14 @@ public final class MemberFields {
 
   /** Whether the replica that gave this answer reaches a member. */
   static boolean reaches(ReplicaFields answer, int id) {
-    return part(parts(answer.text(MEMBER + id)), "reached").equals("yes");
+    return parts(answer.text(MEMBER + id)).text("reached").equals("yes");
   }
 
   /** Whether the replica that gave this answer knows a leader, and reaches it. */
   static boolean reachesLeader(ReplicaFields answer) {
     return memberNames(answer).stream()
         .map(name -> parts(answer.text(name)))
-        .anyMatch(one -> part(one, "leads").equals("yes") && part(one, "reached").equals("yes"));
+        .anyMatch(one -> one.text("leads").equals("yes") && one.text("reached").equals("yes"));
   }
 
   /** Whether the replica takes {@code EPOCH} in a change, and lets a client read a backup. */
@@ -61,7 +61,7 @@ public final class MemberFields {
   }
 
   /** Splits {@code host=a client=7001}. */
-  public static Map<String, String> parts(String line) {
+  public static ReplicaFields parts(String line) {
     Map<String, String> parts = new TreeMap<>();
     for (String part : line.split(" ", -1)) {
       int sign = part.indexOf('=');
@@ -69,10 +69,6 @@ public final class MemberFields {
         parts.put(part.substring(0, sign), part.substring(sign + 1));
       }
     }
-    return parts;
-  }
-
-  public static String part(Map<String, String> parts, String name) {
-    return parts.getOrDefault(name, "");
+    return new ReplicaFields(Address.NO_ID, parts);
   }
 }

@@ -52,7 +52,8 @@ public record ReplicaFields(int id, Map<String, String> fields) {
     return (ids.size() == 1 ? "replica " : "replicas ") + joined(ids);
   }
 
-  private static String joined(Collection<Integer> ids) {
+  /** Such as {@code 1 2}. */
+  public static String joined(Collection<Integer> ids) {
     return ids.stream().map(String::valueOf).collect(Collectors.joining(" "));
   }
 
