@@ -13,7 +13,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -31,15 +30,13 @@ import synod.storage.BackupRestore;
 import synod.store.SnapshotWriter;
 import synod.store.tables.Tables;
 import synod.tools.console.Commands;
+import synod.tools.console.ConsoleFixture;
 import synod.tools.console.remote.Address;
-import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.Launcher;
-import synod.tools.console.shell.Screen;
 
 /** {@code import} of the files that real servers write. */
 @Tag("full")
 final class MovingFilesTest extends MovingFixture {
-  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private ConsoleFixture last;
 
   @TempDir Path directory;
 
@@ -54,19 +51,13 @@ final class MovingFilesTest extends MovingFixture {
 
   /** Runs lines in one console, and returns whether all have succeeded. */
   private boolean console(String... lines) {
-    output.reset();
-    Screen screen = new Screen(new PrintStream(output, true, UTF_8), 0, Screen.Style.PLAIN);
-    Commands commands =
-        new Commands(
-            new ClusterClient(List.of(new Address(1, "127.0.0.1", server.port()))),
-            screen,
-            new Launcher(Path.of("run-cluster.sh"), screen),
-            directory);
+    last = new ConsoleFixture() {};
+    Commands commands = last.commands(new Address(1, "127.0.0.1", server.port()));
     return Arrays.stream(lines).allMatch(commands::run);
   }
 
   private void assertSays(String... parts) {
-    String text = output.toString(UTF_8);
+    String text = last.output() + "\n";
     Arrays.stream(parts).forEach(part -> assertTrue(text.contains(part), part + " in " + text));
   }
 
@@ -79,7 +70,7 @@ final class MovingFilesTest extends MovingFixture {
     }
     MovingTest.fill(redis);
 
-    assertTrue(console("import " + saved()), output::toString);
+    assertTrue(console("import " + saved()), last::output);
     assertEquals(allContents(redis), allContents(store));
 
     redis.hset("hash", "b", "changed");
@@ -87,13 +78,13 @@ final class MovingFilesTest extends MovingFixture {
     store.select(5);
     store.set("name", "only here");
     List<Map<String, String>> before = allContents(redis);
-    assertTrue(console("import " + saved() + " --delete --yes"), output::toString);
+    assertTrue(console("import " + saved() + " --delete --yes"), last::output);
     assertSays("copied: 1\n", "the same already: 12\n", "deleted: 7\n");
     assertEquals(before, allContents(store));
 
     store.select(7);
     store.set("only here", "1");
-    assertTrue(console("select 7", "import " + saved() + "/2 --delete --yes"), output::toString);
+    assertTrue(console("select 7", "import " + saved() + "/2 --delete --yes"), last::output);
     assertSays("database 2 into 7", "not read: 1 key in database 0", "deleted: 1\n");
     assertEquals(before.set(7, before.get(2)), Map.of());
     assertEquals(before, allContents(store));
@@ -113,7 +104,7 @@ final class MovingFilesTest extends MovingFixture {
     MovingTest.fillWithTimes(redis, "small", 6);
     MovingTest.fillWithTimes(redis, "large", 1500);
 
-    assertTrue(console("import " + saved()), output::toString);
+    assertTrue(console("import " + saved()), last::output);
 
     assertSays("no checksum", "libraries of functions: 1");
     assertEquals(contents(redis), contents(store));
@@ -138,7 +129,7 @@ final class MovingFilesTest extends MovingFixture {
     Files.writeString(file, past, ISO_8859_1);
     store.set("gone", "older");
 
-    assertTrue(console("import " + file + " --delete --yes"), output::toString);
+    assertTrue(console("import " + file + " --delete --yes"), last::output);
 
     assertSays("copied: 1\n", "expired, and left out: 2\n");
     assertEquals(Set.of("some"), store.keys("*"));
@@ -167,8 +158,8 @@ final class MovingFilesTest extends MovingFixture {
       assertFalse(console("import " + source));
 
       assertSays("copied: 2\n", "5 keys could not be copied", "(4097 bytes)", "k:late", "denied");
-      assertTrue(output.toString(UTF_8).matches("(?s).*clients.max-key +3 .*"), output::toString);
-      assertTrue(output.size() < 2000, "long names are cut");
+      assertTrue(last.output().matches("(?s).*clients.max-key +3 .*"), last::output);
+      assertTrue(last.output().getBytes(UTF_8).length < 2000, "long names are cut");
       assertEquals(2, store.dbSize());
       assertEquals("fits", store.get(name));
       assertEquals(many.length, store.scard("k:large"));
@@ -204,7 +195,7 @@ final class MovingFilesTest extends MovingFixture {
     // No name server is asked for a label of more than 63 bytes.
     assertRefuses(Path.of("dump-" + "1".repeat(64) + ":30"), "there is no file");
 
-    assertTrue(console("import " + aof.resolve("appendonly.aof.1.base.rdb")), output::toString);
+    assertTrue(console("import " + aof.resolve("appendonly.aof.1.base.rdb")), last::output);
     assertSays("without the later changes");
   }
 
@@ -271,13 +262,13 @@ final class MovingFilesTest extends MovingFixture {
       Files.copy(sent, file);
     }
 
-    assertTrue(console("import " + file), output::toString);
+    assertTrue(console("import " + file), last::output);
     assertEquals("value", store.getDel("name"));
 
     InputStream before = System.in;
     System.setIn(Files.newInputStream(file));
     try {
-      assertTrue(console("select 2", "import -/0"), output::toString);
+      assertTrue(console("select 2", "import -/0"), last::output);
     } finally {
       System.setIn(before);
     }
@@ -302,7 +293,7 @@ final class MovingFilesTest extends MovingFixture {
 
     for (String source : List.of(saved().toString(), "127.0.0.1:" + other.port())) {
       store.flushAll();
-      assertTrue(console("import " + source), output::toString);
+      assertTrue(console("import " + source), last::output);
       for (String key : List.of("small", "large")) {
         assertEquals(redis.eval(released, 1, key), store.eval(released, 1, key), source);
         assertEquals(1, store.xinfoConsumers2(key, "g").size());

@@ -1,9 +1,11 @@
 package synod.server;
 
+import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import redis.clients.jedis.Jedis;
 import synod.fixtures.RedisServer;
 import synod.server.call.ServerSettings;
+import synod.tools.console.ConsoleProcess;
 
 /** A store and a real server beside it, with a client of each. */
 abstract class MovingFixture extends ServerFixture {
@@ -20,6 +22,11 @@ abstract class MovingFixture extends ServerFixture {
     other = started;
     redis = new Jedis("127.0.0.1", other.port(), 60_000);
     store = new Jedis("127.0.0.1", server.port(), 60_000);
+  }
+
+  /** Runs a command of the console at the store. */
+  int exitCodeOf(String command, String... arguments) throws IOException {
+    return ConsoleProcess.run(server.port(), command, arguments);
   }
 
   @AfterEach

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import synod.fixtures.RedisServer;
-import synod.tools.console.ConsoleProcess;
 
 /** Streams move between a real Redis 7 and the store, with their groups and pending entries. */
 final class MovingStreamsTest extends MovingFixture {
@@ -57,7 +56,7 @@ final class MovingStreamsTest extends MovingFixture {
     assertEquals(List.of(), store.multi().exec(), "what has not changed is left alone");
 
     Path file = directory.resolve("exported");
-    assertEquals(0, console("export", file.toString()));
+    assertEquals(0, exitCodeOf("export", file.toString()));
     redis.flushAll();
     for (int i = 0; i < 2; i++) {
       MovingTest.send(Files.readAllBytes(file), other.port());
@@ -82,7 +81,7 @@ final class MovingStreamsTest extends MovingFixture {
 
   private int importFile() throws IOException {
     redis.save();
-    return console("import", redis.configGet("dir").get("dir") + "/dump.rdb");
+    return exitCodeOf("import", redis.configGet("dir").get("dir") + "/dump.rdb");
   }
 
   @Test
@@ -141,11 +140,7 @@ final class MovingStreamsTest extends MovingFixture {
   }
 
   private int importAll() throws IOException {
-    return console("import", "127.0.0.1:" + other.port());
-  }
-
-  private int console(String command, String argument) throws IOException {
-    return ConsoleProcess.run(server.port(), command, argument);
+    return exitCodeOf("import", "127.0.0.1:" + other.port());
   }
 
   /** Idle times are in hours. */

@@ -23,7 +23,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.params.SetParams;
 import synod.fixtures.RedisServer;
-import synod.tools.console.ConsoleProcess;
 
 /** Keys move from a Redis into the store with {@code import}, and back with {@code export}. */
 @Tag("full")
@@ -40,26 +39,26 @@ final class MovingTest extends MovingFixture {
     fill(redis);
     String address = "127.0.0.1:" + other.port();
 
-    assertEquals(ALL, console("import", address));
+    assertEquals(ALL, exitCodeOf("import", address));
     assertEquals(contents(redis), contents(store));
 
     long version = version(store, "text");
     redis.hset("hash", "b", "changed");
     redis.del("list");
     store.set("only here", "1");
-    assertEquals(ALL, console("import", address, "--delete", "--yes"));
+    assertEquals(ALL, exitCodeOf("import", address, "--delete", "--yes"));
     assertEquals(contents(redis), contents(store));
     assertEquals(version, version(store, "text"), "what has not changed is left alone");
 
     Path file = directory.resolve("exported");
     Map<String, String> before = contents(redis);
-    assertEquals(ALL, console("export", file.toString()));
+    assertEquals(ALL, exitCodeOf("export", file.toString()));
     redis.flushAll();
     send(Files.readAllBytes(file), other.port());
     assertEquals(before, contents(redis));
 
     redis.set("too long", "x".repeat(limits().maxValueBytes() + 1));
-    assertEquals(NOT_ALL, console("import", address));
+    assertEquals(NOT_ALL, exitCodeOf("import", address));
     assertEquals(before, contents(store));
   }
 
@@ -79,24 +78,24 @@ final class MovingTest extends MovingFixture {
       store.set("only here", "1");
       List<Map<String, String>> before = allContents(redis);
 
-      assertEquals(ALL, console("import", address, "--delete", "--yes"));
+      assertEquals(ALL, exitCodeOf("import", address, "--delete", "--yes"));
       assertEquals(before, allContents(store));
 
       store.aclSetUser("default", "-info");
       Path file = directory.resolve("exported");
-      assertEquals(ALL, console("export", file.toString()));
+      assertEquals(ALL, exitCodeOf("export", file.toString()));
       redis.flushAll();
       send(Files.readAllBytes(file), other.port());
       assertEquals(before, allContents(redis));
 
       store.flushAll();
-      assertEquals(ALL, console("import", address + "/2"));
+      assertEquals(ALL, exitCodeOf("import", address + "/2"));
       store.select(0);
       assertEquals("in 2", store.get("name"));
 
       redis.select(16);
       redis.set("beyond", "1");
-      assertEquals(NOT_ALL, console("import", address));
+      assertEquals(NOT_ALL, exitCodeOf("import", address));
       assertEquals(before, allContents(store));
     }
   }
@@ -121,15 +120,15 @@ final class MovingTest extends MovingFixture {
       String address = "127.0.0.1:" + other.port();
       List<Long> times = secondsOfFields(valkey);
 
-      assertEquals(ALL, console("import", address));
+      assertEquals(ALL, exitCodeOf("import", address));
       Object token = token(store, "small");
-      assertEquals(ALL, console("import", address));
+      assertEquals(ALL, exitCodeOf("import", address));
       assertEquals(token, token(store, "small"), "what has not changed is left alone");
       assertEquals(times, secondsOfFields(store));
       assertEquals(7L, store.fcall("f", List.of(), List.of()));
 
       Path file = directory.resolve("exported");
-      assertEquals(ALL, console("export", file.toString()));
+      assertEquals(ALL, exitCodeOf("export", file.toString()));
       valkey.flushAll();
       valkey.functionFlush();
       send(Files.readAllBytes(file), other.port());
@@ -166,10 +165,6 @@ final class MovingTest extends MovingFixture {
       ((List<?>) answer).forEach(second -> seconds.add((Long) second));
     }
     return seconds;
-  }
-
-  private int console(String command, String... arguments) throws IOException {
-    return ConsoleProcess.run(server.port(), command, arguments);
   }
 
   private static long version(Jedis store, String key) {
@@ -261,7 +256,7 @@ final class MovingTest extends MovingFixture {
     redis.set("string", value);
     redis.hset("hash", "field", value);
 
-    assertEquals(ALL, console("import", "127.0.0.1:" + other.port()));
+    assertEquals(ALL, exitCodeOf("import", "127.0.0.1:" + other.port()));
     assertTrue(value.equals(store.get("string")));
     assertTrue(value.equals(store.hget("hash", "field")));
   }

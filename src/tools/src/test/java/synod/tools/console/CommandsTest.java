@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.tools.console.FakeReplica.items;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -305,10 +306,10 @@ final class CommandsTest extends ConsoleFixture {
   @Test
   void addsUpWhatClientsCommandsAndKeysCost() throws IOException {
     try (FakeReplica one =
-            new FakeReplica(arguments -> lines("client 9000 3 0 id=7 a", "command 9000 3 1 eval"));
+            new FakeReplica(arguments -> items("client 9000 3 0 id=7 a", "command 9000 3 1 eval"));
         FakeReplica two =
             new FakeReplica(
-                arguments -> lines("client 12000 4 0 id=7 b", "command 12000 4 0 eval"))) {
+                arguments -> items("client 12000 4 0 id=7 b", "command 12000 4 0 eval"))) {
       assertTrue(commands(one.address(1), two.address(2)).run("costs"), this::output);
 
       assertEquals(
@@ -348,22 +349,14 @@ final class CommandsTest extends ConsoleFixture {
   }
 
   private static FakeReplica metrics(String text) throws IOException {
-    return new FakeReplica(arguments -> "$" + text.length() + "\r\n" + text + "\r\n");
-  }
-
-  private static String lines(String... lines) {
-    StringBuilder wire = new StringBuilder("*" + lines.length + "\r\n");
-    for (String line : lines) {
-      wire.append("$" + line.length() + "\r\n" + line + "\r\n");
-    }
-    return wire.toString();
+    return new FakeReplica(arguments -> FakeReplica.bulk(text));
   }
 
   /** An interrupted demo leaves nothing behind. */
   @Test
   void anInterruptedDemoRemovesItsKeys() throws IOException {
     String status =
-        lines("leader", "1", "ballot", "7.1", "quorums", "1 1", "role.proposer", "leading");
+        items("leader", "1", "ballot", "7.1", "quorums", "1 1", "role.proposer", "leading");
     String found = "*2\r\n$1\r\n0\r\n*1\r\n$6\r\ndemo:x\r\n";
     try (FakeReplica replica =
         new FakeReplica(
@@ -396,8 +389,7 @@ final class CommandsTest extends ConsoleFixture {
   }
 
   private static String wire(Event event) {
-    String line = EventLine.write(EventText.happened(event));
-    return "$" + line.length() + "\r\n" + line + "\r\n";
+    return FakeReplica.bulk(EventLine.write(EventText.happened(event)));
   }
 
   @Test

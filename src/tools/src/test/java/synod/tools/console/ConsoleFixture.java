@@ -17,11 +17,12 @@ public abstract class ConsoleFixture {
       new Screen(new PrintStream(output, true, StandardCharsets.UTF_8), 0, Screen.Style.PLAIN);
 
   public final Commands commands(Address... replicas) {
-    return new Commands(
-        new ClusterClient(List.of(replicas)),
-        screen,
-        new Launcher(Path.of("run-cluster.sh"), screen),
-        Path.of("target"));
+    return commands(screen, Path.of("target"), replicas);
+  }
+
+  public static Commands commands(Screen on, Path run, Address... replicas) {
+    Launcher launcher = new Launcher(Path.of("run-cluster.sh"), on);
+    return new Commands(new ClusterClient(List.of(replicas)), on, launcher, run);
   }
 
   public final String output() {

@@ -34,6 +34,22 @@ public final class FakeReplica implements Closeable {
             });
   }
 
+  /** A reply that is an array of strings. */
+  public static String items(String... texts) {
+    return items(List.of(texts));
+  }
+
+  public static String items(List<String> texts) {
+    return "*"
+        + texts.size()
+        + "\r\n"
+        + String.join("", texts.stream().map(FakeReplica::bulk).toList());
+  }
+
+  public static String bulk(String text) {
+    return "$" + text.length() + "\r\n" + text + "\r\n";
+  }
+
   /** An address at which no server listens. */
   public static Address closed(int id) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

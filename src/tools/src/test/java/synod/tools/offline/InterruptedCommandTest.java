@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,24 +19,14 @@ import synod.base.StoreException;
 import synod.fixtures.QuickSyncs;
 
 /** A command that was killed is typed again. The stopped cluster has the key k1. */
-class InterruptedCommandTest {
-  private OperatorDirectory site;
-  private HandReplicas replicas;
+class InterruptedCommandTest extends OperatorFixture {
   private String file;
 
   @BeforeEach
   void serveAndStop(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
-    site = new OperatorDirectory(root, false);
-    replicas = site.replicas();
-    site.startAll();
-    replicas.write();
+    begin(root, false);
     file = site.backUp();
     replicas.close();
-  }
-
-  @AfterEach
-  void stop() {
-    site.close();
   }
 
   private void killWhen(String line, String appears) {

@@ -72,13 +72,19 @@ public final class OperatorDirectory implements AutoCloseable {
   }
 
   public void configure(List<Integer> ids, String more) throws IOException, BadSettings {
+    settings = settings(root, ids, more);
+  }
+
+  /** Writes a configuration file into {@code root}, and reads it. */
+  public static Settings settings(Path root, List<Integer> ids, String more)
+      throws IOException, BadSettings {
     String line =
         "{ id = #, host = 127.0.0.1, artery-port = 255#, link-port = 256#, client-port = 700# }";
     String text =
         ids.stream()
             .map(id -> line.replace("#", id.toString()))
             .collect(Collectors.joining("\n", "replicas = [\n", "\n]\nstore.data = data\n"));
-    settings = Settings.load(Files.writeString(root.resolve("synod.conf"), text + more), Map.of());
+    return Settings.load(Files.writeString(root.resolve("synod.conf"), text + more), Map.of());
   }
 
   public Path root() {

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,31 +15,21 @@ import synod.backup.StoredSnapshot;
 import synod.backup.replay.WrittenHistory;
 import synod.fixtures.QuickSyncs;
 import synod.tools.offline.HandReplicas;
-import synod.tools.offline.OperatorDirectory;
+import synod.tools.offline.OperatorFixture;
 
 /** Replica 3 was stopped after the key k1 in slot 2. The others have gone on to k3 in slot 4. */
-class RecoverBesideBackupsTest {
+class RecoverBesideBackupsTest extends OperatorFixture {
   private static final String LOSS = "WRITES MAY BE LOST";
 
-  private OperatorDirectory site;
-  private HandReplicas replicas;
   private WrittenHistory backups;
 
   @BeforeEach
   void leaveOneBehind(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
-    site = new OperatorDirectory(root, true);
-    replicas = site.replicas();
-    site.startAll();
-    replicas.write();
+    begin(root, true);
     replicas.stop(3);
     replicas.write();
     replicas.write();
     backups = replicas.serving().orElseThrow().backups();
-  }
-
-  @AfterEach
-  void stop() {
-    site.close();
   }
 
   private void assertServes(String... keys) throws IOException {

@@ -42,6 +42,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.storage.DataDirectory;
 import synod.store.Transfers;
+import synod.tools.offline.OperatorDirectory;
 import synod.tools.offline.RunningReplicas;
 import synod.tools.offline.RunningReplicas.Presence;
 import synod.tools.offline.Surroundings;
@@ -390,15 +391,8 @@ class RecoverTest {
   // ---------------------------------------------------------------- helpers
 
   private String recover(String... arguments) throws IOException, BadSettings, WrongUse {
-    String replicas =
-        IntStream.of(configured)
-            .mapToObj(
-                id ->
-                    "{ id = #, host = 127.0.0.1, artery-port = 255#, link-port = 256#, client-port = 700# }"
-                        .replace("#", "" + id))
-            .collect(Collectors.joining("\n", "replicas = [\n", "\n]\nstore.data = data\n"));
     Settings settings =
-        Settings.load(Files.writeString(root.resolve("synod.conf"), replicas), Map.of());
+        OperatorDirectory.settings(root, IntStream.of(configured).boxed().toList(), "");
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(said, true, UTF_8);
     RunningReplicas none =

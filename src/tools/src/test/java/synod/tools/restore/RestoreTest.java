@@ -12,36 +12,26 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.QuickSyncs;
 import synod.tools.offline.HandReplicas;
 import synod.tools.offline.OperatorDirectory;
+import synod.tools.offline.OperatorFixture;
 
 /** A cluster serves the keys k1 and k2. Last night's backup has only k1. */
-class RestoreTest {
+class RestoreTest extends OperatorFixture {
   private static final String ONE_DISK = "member replace N";
   private static final String NOT_PRINTED = "no restore of this state has printed";
 
-  private OperatorDirectory site;
-  private HandReplicas replicas;
   private String nightly;
 
   @BeforeEach
   void serve(@TempDir(factory = QuickSyncs.class) Path root) throws Exception {
-    site = new OperatorDirectory(root, false);
-    replicas = site.replicas();
-    site.startAll();
-    replicas.write();
+    begin(root, false);
     nightly = site.backUp();
     replicas.write();
-  }
-
-  @AfterEach
-  void stop() {
-    site.close();
   }
 
   private OperatorDirectory.Result restore(String arguments) {

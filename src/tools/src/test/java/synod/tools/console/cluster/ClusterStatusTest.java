@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.tools.console.FakeReplica.items;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,13 +37,8 @@ final class ClusterStatusTest {
     for (int i = 0; i < more.length; i += 2) {
       fields.put(more[i], more[i + 1]);
     }
-    StringBuilder wire = new StringBuilder("*" + 2 * fields.size() + "\r\n");
-    fields.forEach(
-        (name, value) ->
-            Stream.of(name, value)
-                .forEach(
-                    argument -> wire.append("$" + argument.length() + "\r\n" + argument + "\r\n")));
-    return wire.toString();
+    return items(
+        fields.keySet().stream().flatMap(name -> Stream.of(name, fields.get(name))).toList());
   }
 
   /** One replica is cut off by command, and two are dead. */
@@ -266,47 +262,43 @@ final class ClusterStatusTest {
   }
 
   private static String status(int id, String leader, String ballot, int applied) {
-    List<String> fields =
-        List.of(
-            "id",
-            "" + id,
-            "leader",
-            leader,
-            "ballot",
-            ballot,
-            "promised",
-            ballot,
-            "chosen",
-            "" + applied,
-            "applied",
-            "" + applied,
-            "keys",
-            "4",
-            "quorums",
-            "4 2",
-            "unknown-field",
-            "x",
-            "clock",
-            id == 2 ? "it is 3600 s ahead" : "right",
-            "clock_rate",
-            id == 1 ? "it runs 8.0 % faster" : "right",
-            "role.proposer",
-            id == 2 ? "leading restarts=3" : "idle restarts=0",
-            "role.acceptor",
-            "voting restarts=0",
-            "role.learner",
-            "following restarts=0",
-            "role.elector",
-            "following restarts=0",
-            "peer.1",
-            "host=h door=1 reachable=yes member=up",
-            "peer.2",
-            "host=h door=2 reachable=yes member=up",
-            "peer.3",
-            "host=h door=3 reachable=no member=absent");
-    StringBuilder wire = new StringBuilder("*" + fields.size() + "\r\n");
-    fields.forEach(f -> wire.append("$" + f.length() + "\r\n" + f + "\r\n"));
-    return wire.toString();
+    return items(
+        "id",
+        "" + id,
+        "leader",
+        leader,
+        "ballot",
+        ballot,
+        "promised",
+        ballot,
+        "chosen",
+        "" + applied,
+        "applied",
+        "" + applied,
+        "keys",
+        "4",
+        "quorums",
+        "4 2",
+        "unknown-field",
+        "x",
+        "clock",
+        id == 2 ? "it is 3600 s ahead" : "right",
+        "clock_rate",
+        id == 1 ? "it runs 8.0 % faster" : "right",
+        "role.proposer",
+        id == 2 ? "leading restarts=3" : "idle restarts=0",
+        "role.acceptor",
+        "voting restarts=0",
+        "role.learner",
+        "following restarts=0",
+        "role.elector",
+        "following restarts=0",
+        "peer.1",
+        "host=h door=1 reachable=yes member=up",
+        "peer.2",
+        "host=h door=2 reachable=yes member=up",
+        "peer.3",
+        "host=h door=3 reachable=no member=absent");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.tools.console.FakeReplica.items;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,16 +32,8 @@ import synod.tools.console.shell.ConsoleCommand;
 final class MemberCommandsTest extends ConsoleFixture {
   private static final String REFUSED = "-ELSEWHERE replica 1 does not remove itself\r\n";
 
-  private static String lines(String... lines) {
-    StringBuilder wire = new StringBuilder("*" + lines.length + "\r\n");
-    for (String line : lines) {
-      wire.append("$" + line.length() + "\r\n" + line + "\r\n");
-    }
-    return wire.toString();
-  }
-
   private static String members(int epoch, Address... members) {
-    return lines(
+    return items(
         Stream.concat(
                 Stream.of(
                     "epoch", "" + epoch, "first_slot", "9", "applied", "90", "quorums", "2 1"),
@@ -90,7 +83,7 @@ final class MemberCommandsTest extends ConsoleFixture {
             arguments ->
                 arguments.get(1).equals("MEMBERS")
                     ? members(0)
-                    : arguments.contains("DRYRUN") ? lines("one may fail") : lines("x", "OK"))) {
+                    : arguments.contains("DRYRUN") ? items("one may fail") : items("x", "OK"))) {
       Commands commands = commands(replica.address(1));
 
       assertTrue(commands.run("member remove 3"), this::output);
@@ -107,7 +100,7 @@ final class MemberCommandsTest extends ConsoleFixture {
   @Test
   void asksAnotherReplicaThanTheOneThatLeaves() throws IOException {
     try (FakeReplica one = new FakeReplica(arguments -> REFUSED);
-        FakeReplica two = new FakeReplica(arguments -> lines("none may fail", "OK"))) {
+        FakeReplica two = new FakeReplica(arguments -> items("none may fail", "OK"))) {
       assertTrue(
           commands(one.address(1), FakeReplica.closed(9), two.address(2)).run("member remove 1"),
           this::output);
@@ -125,7 +118,7 @@ final class MemberCommandsTest extends ConsoleFixture {
                     && !arguments.contains("DRYRUN")
                     && asked.incrementAndGet() <= times
                 ? "-" + reason + "\r\n"
-                : lines());
+                : items());
   }
 
   @Test
@@ -171,7 +164,7 @@ final class MemberCommandsTest extends ConsoleFixture {
   void saysThatTheOutcomeIsUnknown() throws IOException {
     try (FakeReplica unsure = refusing(1, "UNKNOWN epoch=4 it may still come");
         FakeReplica dying =
-            new FakeReplica(arguments -> arguments.contains("FINISH") ? "" : lines())) {
+            new FakeReplica(arguments -> arguments.contains("FINISH") ? "" : items())) {
       assertFalse(commands(unsure.address(1)).run("member replace 2"));
       assertFalse(commands(dying.address(1), unsure.address(2)).run("upgrade finish"));
 
@@ -189,10 +182,10 @@ final class MemberCommandsTest extends ConsoleFixture {
         new FakeReplica(
             arguments -> {
               if (arguments.get(1).equals("MEMBERS")) {
-                return lines("epoch", "" + epoch.get(), "newest_level", "8");
+                return items("epoch", "" + epoch.get(), "newest_level", "8");
               }
               epoch.incrementAndGet();
-              return lines("one may fail");
+              return items("one may fail");
             })) {
       assertTrue(commands(replica.address(1)).run("member remove 3"), this::output);
 
@@ -228,7 +221,7 @@ final class MemberCommandsTest extends ConsoleFixture {
   @ValueSource(strings = {"upgrade finish", "get a"})
   void passesOverAMemberFromBeforeARecovery(String line) throws IOException {
     String after =
-        lines("epoch", "0", "applied", "" + (1L << 35), "member.1", "-", "member.2", "-");
+        items("epoch", "0", "applied", "" + (1L << 35), "member.1", "-", "member.2", "-");
     List<Address> old = new CopyOnWriteArrayList<>();
     try (FakeReplica one = new FakeReplica(arguments -> members(3, old.toArray(Address[]::new)));
         FakeReplica two =
@@ -245,13 +238,13 @@ final class MemberCommandsTest extends ConsoleFixture {
   @Test
   void duringAnUpgradeAnOldReplicaDecidesNothing() throws IOException {
     String leads = "reached=yes leads=yes";
-    String ofOld = lines("epoch", "0", "member.1", leads, "member.2", "-");
-    String ofNew = lines("epoch", "0", "member.1", leads, "member.2", "-", "newest_level", "8");
+    String ofOld = items("epoch", "0", "member.1", leads, "member.2", "-");
+    String ofNew = items("epoch", "0", "member.1", leads, "member.2", "-", "newest_level", "8");
     try (FakeReplica old =
             new FakeReplica(
-                arguments -> arguments.contains("MEMBERS") ? ofOld : lines("version", "7"));
+                arguments -> arguments.contains("MEMBERS") ? ofOld : items("version", "7"));
         FakeReplica next =
-            new FakeReplica(arguments -> arguments.contains("MEMBERS") ? ofNew : lines())) {
+            new FakeReplica(arguments -> arguments.contains("MEMBERS") ? ofNew : items())) {
       Commands commands = commands(old.address(1), next.address(2));
 
       assertFalse(commands.run("upgrade finish"));

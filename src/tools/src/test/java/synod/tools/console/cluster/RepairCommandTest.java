@@ -1,12 +1,11 @@
 package synod.tools.console.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.tools.console.FakeReplica.items;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.tools.console.ConsoleFixture;
@@ -15,12 +14,6 @@ import synod.tools.console.FakeReplica;
 final class RepairCommandTest extends ConsoleFixture {
   private final AtomicInteger questions = new AtomicInteger();
   private final AtomicInteger incarnation = new AtomicInteger();
-
-  private static String items(String... items) {
-    return Stream.of(items)
-        .map(item -> "+" + item + "\r\n")
-        .collect(Collectors.joining("", "*" + items.length + "\r\n", ""));
-  }
 
   /** The console looks for a leader before the replica ends, and after it has learned. */
   @ParameterizedTest

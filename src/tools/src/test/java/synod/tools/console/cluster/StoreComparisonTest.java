@@ -2,6 +2,7 @@ package synod.tools.console.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.tools.console.FakeReplica.items;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,12 +37,6 @@ final class StoreComparisonTest extends ConsoleFixture {
 
     private String batch(String slot) {
       return Integer.parseInt(slot) < differsFrom ? "put a=1" : "put a=2";
-    }
-
-    private static String items(List<String> texts) {
-      StringBuilder wire = new StringBuilder("*" + texts.size() + "\r\n");
-      texts.forEach(text -> wire.append("$" + text.length() + "\r\n" + text + "\r\n"));
-      return wire.toString();
     }
   }
 

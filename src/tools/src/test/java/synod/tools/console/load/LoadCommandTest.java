@@ -20,10 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.tools.console.Commands;
+import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.Address;
-import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 import synod.tools.load.LoadPlan;
@@ -37,8 +36,7 @@ final class LoadCommandTest {
   private Commands commands(Address... replicas) {
     Screen screen =
         new Screen(new PrintStream(output, true, StandardCharsets.UTF_8), 0, Screen.Style.PLAIN);
-    Launcher launcher = new Launcher(Path.of("run-cluster.sh"), screen);
-    return new Commands(new ClusterClient(List.of(replicas)), screen, launcher, run.resolve("new"));
+    return ConsoleFixture.commands(screen, run.resolve("new"), replicas);
   }
 
   private String output() {

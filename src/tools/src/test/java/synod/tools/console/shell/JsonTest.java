@@ -14,10 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.tools.console.Commands;
+import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.Address;
-import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.Launcher;
 
 final class JsonTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -25,11 +24,7 @@ final class JsonTest {
       new Screen(new PrintStream(output, true, StandardCharsets.UTF_8), 80, Screen.Style.COLOUR);
 
   private Commands commands(Address replica) {
-    return new Commands(
-        new ClusterClient(List.of(replica)),
-        screen,
-        new Launcher(Path.of("run-cluster.sh"), screen),
-        Path.of("target"));
+    return ConsoleFixture.commands(screen, Path.of("target"), replica);
   }
 
   /** Parses the output with Jackson, after checking that it is one line. */
