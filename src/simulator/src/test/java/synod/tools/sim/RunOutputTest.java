@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,11 +22,11 @@ class RunOutputTest {
   private final Path directory;
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  RunOutputTest(@TempDir Path directory) {
+  RunOutputTest(@TempDir Path directory) throws Exception {
     this.directory = directory;
   }
 
-  private RunOutput output(String file) {
+  private RunOutput output(String file) throws Exception {
     var options = SimulateOptions.parse(List.of("--seed", "7", "--svg", file));
     return new RunOutput(
         new Script(new WorldSettings(7), List.of(), 200),
@@ -36,7 +35,7 @@ class RunOutputTest {
   }
 
   @Test
-  void drawsTheRunIntoTheFile() throws IOException {
+  void drawsTheRunIntoTheFile() throws Exception {
     Path file = directory.resolve("a.svg");
     RunOutput output = output(file.toString());
 
