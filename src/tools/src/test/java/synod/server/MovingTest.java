@@ -62,6 +62,20 @@ final class MovingTest extends MovingFixture {
     assertEquals(before, contents(store));
   }
 
+  /** The source names other addresses than the given one, as it does behind a forwarded port. */
+  @Test
+  void readsAnotherSynodAtTheGivenAddress() throws Exception {
+    try (Server from = Server.open(ExampleSettings.of(limits()), loop, new MemoryReplica(loop));
+        Jedis source = new Jedis("127.0.0.1", from.port());
+        Jedis target = new Jedis("127.0.0.1", server.port())) {
+      source.set("colour", "blue");
+
+      assertEquals(ALL, exitCodeOf("import", "127.0.0.1:" + from.port()));
+
+      assertEquals("blue", target.get("colour"));
+    }
+  }
+
   @Test
   void movesAllDatabases(@TempDir Path directory) throws Exception {
     try (RedisServer other =

@@ -37,7 +37,7 @@ final class Source implements AutoCloseable {
       throws ConsoleCommand.Failed {
     this.report = report;
     try (ImportSource first = ImportSource.open(address, environment)) {
-      if (first.info("server").containsKey("synod_version")) {
+      if (first.isSynod()) {
         throw new ConsoleCommand.Failed("the source is a Synod, which has no replication stream");
       }
       this.named = first;

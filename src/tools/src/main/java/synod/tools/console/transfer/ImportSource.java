@@ -128,6 +128,10 @@ public final class ImportSource implements CommandSender, AutoCloseable {
     return fieldsOfInfo(callOne("INFO", section));
   }
 
+  public boolean isSynod() throws ConsoleCommand.Failed {
+    return info("server").containsKey("synod_version");
+  }
+
   public static Map<String, String> fieldsOfInfo(RespReply info) {
     Map<String, String> fields = new TreeMap<>();
     info.raw()

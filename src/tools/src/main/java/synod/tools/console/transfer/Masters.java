@@ -51,12 +51,12 @@ public record Masters(boolean isCluster, List<Master> all) {
     return parse(nodes.raw(), host, server.endpoint().isEncrypted());
   }
 
-  /** Each user may say {@code HELLO}. */
+  /** Each user may say {@code HELLO}. Synod names a cluster, but each replica has all keys. */
   private static boolean isNode(ImportSource server) throws ConsoleCommand.Failed {
     String enabled = server.info("cluster").get("cluster_enabled");
     return enabled == null
         ? "cluster".equals(server.callOne("HELLO", "2").fields().get("mode"))
-        : enabled.equals("1");
+        : enabled.equals("1") && !server.isSynod();
   }
 
   /**
