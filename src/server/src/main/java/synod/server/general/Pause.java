@@ -20,8 +20,8 @@ import synod.server.call.Holds;
 import synod.transport.EventLoopThread;
 
 /**
- * Holds back the requests of this server's clients for a time: {@code CLIENT PAUSE}. A later pause
- * replaces an earlier one.
+ * Holds back the requests of this server's clients for a time: {@code CLIENT PAUSE}. As in Redis, a
+ * later pause neither shortens nor loosens an earlier one.
  */
 public final class Pause implements Hold {
   private static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
@@ -107,8 +107,8 @@ public final class Pause implements Hold {
     if (ms > MAX_MS) {
       throw badTimeout();
     }
-    end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
-    isOfWrites = onlyWrites;
+    isOfWrites = onlyWrites && (isOfWrites || remainingNanos() <= 0);
+    end += Math.max(0, TimeUnit.MILLISECONDS.toNanos(ms) - remainingNanos());
     holds.add(this);
     var unused = loop.after(Duration.ofMillis(ms + 1), this::endIfOver);
   }

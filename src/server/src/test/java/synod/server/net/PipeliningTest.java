@@ -377,6 +377,17 @@ final class PipeliningTest extends ServerFixture {
   }
 
   @Test
+  void aShorterPauseDoesNotEndALongerOne() throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      client.call("CLIENT", "PAUSE", "600000", "WRITE").reply();
+      client.call("CLIENT", "PAUSE", "0", "WRITE").reply();
+
+      String status = client.call("SYNOD", "STATUS").reply();
+      assertTrue(status.contains("writes of its clients wait for another 5"), status);
+    }
+  }
+
+  @Test
   void requestsWaitWhileClientsArePaused() throws IOException {
     try (RawClient client = new RawClient(server);
         RawClient other = new RawClient(server)) {
