@@ -127,6 +127,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.COROUTINES;
   }
 
+  /** A script of {@code EVAL} that is in use does not give way to newer ones. */
+  public boolean keepsUsedScripts() {
+    return level >= Level.CACHES;
+  }
+
   /** A transaction can be the step of an import. */
   public boolean hasImports() {
     return level >= Level.IMPORTS;

@@ -111,6 +111,25 @@ class TransactionsTest {
     checkDigests();
   }
 
+  @Test
+  void aScriptOfEvalStaysAsLongAsItIsUsed() {
+    long most = Rules.NEWEST.prices().quotas().scripts();
+    state.call("eval return~0 0");
+    String call = "evalsha " + sha1("return 0") + " 0";
+
+    for (int i = 1; i <= 2 * most; i++) {
+      state.call("eval return~" + i + " 0");
+      assertEquals(new Reply.Int(0), state.call(call), "after " + i);
+    }
+    state.reopen();
+    for (int i = 1; i <= 2 * most; i++) {
+      state.call("eval return~-" + i + " 0");
+    }
+
+    assertEquals("[Int[value=0]]", known("return 0"));
+    checkDigests();
+  }
+
   private String known(String... scripts) {
     StringBuilder request = new StringBuilder("script exists");
     for (String script : scripts) {

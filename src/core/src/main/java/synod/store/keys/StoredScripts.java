@@ -30,13 +30,14 @@ import synod.store.tables.Tables;
  *
  * <pre>
  *   key     hash, 40 hexadecimal digits
- *   value   0 if the script was loaded for ever, else the version of the EVAL that brought it
- *           (8 bytes), then its text
+ *   value   0 if the script was loaded for ever, else the version of the EVAL that brought it,
+ *           negated if the script was used since (8 bytes), then its text
  * </pre>
  *
  * <p>Some applications write their arguments into the text of their scripts, so that no script
  * comes twice. Therefore only the newest scripts of {@code EVAL} stay, as in Redis since version
- * 7.4.
+ * 7.4. An old script that was used gets a second chance, and counts as new again. So a call writes
+ * the record only once for each such chance.
  */
 public final class StoredScripts implements Database.Scripts {
   private static final long FOR_EVER = 0;
@@ -95,7 +96,12 @@ public final class StoredScripts implements Database.Scripts {
   }
 
   private Optional<Bytes> load(Bytes hash) {
-    Optional<Bytes> text = table.get(hash).map(StoredScripts::text);
+    Optional<Bytes> record = table.get(hash);
+    Optional<Bytes> text = record.map(StoredScripts::text);
+    long since = record.map(StoredScripts::since).orElse(FOR_EVER);
+    if (since > 0 && !keys.isReadOnly() && keys.rules().keepsUsedScripts()) {
+      table.put(hash, record(-since, text.orElseThrow()));
+    }
     long bytes = (long) keys.prices().heap().record() + hash.size() + LoggedTable.sizeOf(text);
     if (text.isPresent() && bytes <= room) {
       found.put(hash, text.get());
@@ -110,6 +116,14 @@ public final class StoredScripts implements Database.Scripts {
     room = 0;
   }
 
+  private static Bytes record(long since, Bytes text) {
+    return new ByteWriter(Long.BYTES + text.size()).putLong(since).raw(text).done();
+  }
+
+  private static long since(Bytes record) {
+    return ByteReader.longAt(record, 0);
+  }
+
   private static Bytes text(Bytes record) {
     ByteReader from = ByteReader.of(record);
     from.readLong();
@@ -120,7 +134,7 @@ public final class StoredScripts implements Database.Scripts {
   public void add(Bytes hash, Bytes text, boolean forEver) {
     beforeChange();
     long since = forEver ? FOR_EVER : keys.nextVersion();
-    Bytes record = new ByteWriter(Long.BYTES + text.size()).putLong(since).raw(text).done();
+    Bytes record = record(since, text);
     if (forEver) {
       forget();
     } else {
@@ -140,12 +154,23 @@ public final class StoredScripts implements Database.Scripts {
     while (!all.isEmpty()
         && (all.size() >= most || temporaryBytes + size > keys.limits().maxScripts())) {
       Map.Entry<Age, Integer> oldest = all.pollFirstEntry();
-      temporaryBytes -= oldest.getValue();
-      table.delete(oldest.getKey().hash());
+      Bytes hash = oldest.getKey().hash();
+      if (keys.rules().keepsUsedScripts() && renewIfUsed(hash, added.since())) {
+        all.put(new Age(added.since(), hash), oldest.getValue());
+      } else {
+        temporaryBytes -= oldest.getValue();
+        table.delete(hash);
+      }
     }
     all.put(added, size);
     temporaryBytes += size;
     temporary = all;
+  }
+
+  private boolean renewIfUsed(Bytes hash, long now) {
+    Optional<Bytes> used = table.get(hash).filter(record -> since(record) < 0);
+    used.ifPresent(record -> table.put(hash, record(now, text(record))));
+    return used.isPresent();
   }
 
   private NavigableMap<Age, Integer> read() {
@@ -154,7 +179,7 @@ public final class StoredScripts implements Database.Scripts {
     table.scan(
         Bytes.EMPTY,
         (hash, record) -> {
-          long since = ByteReader.of(record).readLong();
+          long since = Math.abs(since(record));
           if (since != FOR_EVER) {
             all.put(new Age(since, hash), record.size());
             temporaryBytes += record.size();
