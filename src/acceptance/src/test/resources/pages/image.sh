@@ -37,7 +37,8 @@ await eval 'hands_over 2 1 || hands_over 1 2'
 typed {{kubernetes.md#upgrade-and-settings: backup}} {{kubernetes.md#upgrade-and-settings: finish}}
 typed {{kubernetes.md#backup-and-restore: backup .. cat}}
 kubectl exec synod-1 -- synod exec 'put greeting mistake'
-with="1 2 3 4 5=$pods" typed {{kubernetes.md#backup-and-restore: HOLD=true .. for n}}
+typed {{kubernetes.md#backup-and-restore: HOLD=true .. for n}}
+says 'synod-2 is done'
 for probe in startup liveness; do await bash -c ': </dev/tcp/10.0.0.1/7001'; done
 await bash -c ': </dev/tcp/10.0.0.2/7001'
 typed {{kubernetes.md#backup-and-restore: HOLD- .. delete}}

@@ -139,6 +139,7 @@ kubectl() {
       done
       ;;
     'create secret generic synod '*) cat >$volumes/password ;;
+    'get statefulset synod -o jsonpath={.spec.replicas}') wc -w <<<"$pods" ;;
     'get secret synod '*) base64 $volumes/password ;;
     "wait pods -l $selector "*)
       [ ${#pod[@]} != 0 ] || start_pods
