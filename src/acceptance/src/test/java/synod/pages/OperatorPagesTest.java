@@ -31,6 +31,7 @@ class OperatorPagesTest {
           Map.entry("kubectl set image ", "needs Kubernetes and a registry"),
           Map.entry("kubectl get pods ", "needs Kubernetes"),
           Map.entry("kubectl exec synod-1 -- synod exec 'member ", "needs pods that come and go"),
+          Map.entry("kubectl exec synod-1 -- synod exec \"member ", "needs pods that come and go"),
           Map.entry("sh docs/scripts/restart-pods.sh", "needs the evictions of Kubernetes"));
 
   private final OperatorPages pages = new OperatorPages();
