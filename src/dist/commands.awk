@@ -1,4 +1,4 @@
-# Prints the launcher's table of commands for another reader. CommandTable.java has its format.
+# Prints the launcher's table of commands for another reader. HelpTable.java has its format.
 #   -v as=words   for completion, a line for each command: NAME:WORD,WORD, a tab, and its first
 #                 sentence. A word is a flag, N for the id of a replica, or FILE
 #   -v as=man     the part of a manual page, with the headings COMMANDS and ENVIRONMENT
