@@ -1,6 +1,5 @@
 package synod.tools.sim;
 
-
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
