@@ -53,6 +53,9 @@ final class SameAsRedisTest extends ServerFixture {
       for (RawClient each : List.of(real, ours)) {
         each.call("FLUSHALL").reply();
         each.call("SCRIPT", "FLUSH").reply();
+        // On a busy machine any command can be slow.
+        assertEquals("+OK", each.call("CONFIG", "SET", "slowlog-log-slower-than", "-1").reply());
+        each.call("SLOWLOG", "RESET").reply();
       }
       List<String> expected = new ArrayList<>();
       List<String> said = new ArrayList<>();
