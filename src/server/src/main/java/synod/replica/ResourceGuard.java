@@ -3,11 +3,13 @@ package synod.replica;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import synod.commands.Arguments;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Usage;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandCodec;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
@@ -18,8 +20,8 @@ import synod.store.log.Outcome.NotDone;
  * <p>Each replica checks its own disk, and refuses only the commands of its own clients. The limit
  * of memory is decided where a command is applied ({@link synod.store.keys.AgreedLimit}). The state
  * here may lack a delete that precedes the command. So this guard refuses for memory only where the
- * replica needs more than the log counts. For a numbered command, the log has the last word: see
- * {@link SessionRequest.Refuse}.
+ * replica needs more than the log counts, or in a flood of large writes. For a numbered command,
+ * the log has the last word: see {@link SessionRequest.Refuse}.
  */
 final class ResourceGuard {
   /** Space for the log. The next snapshot needs as much again as the state. */
@@ -32,10 +34,15 @@ final class ResourceGuard {
   private static final long LAST_RESERVE = LOG_RESERVE / 2;
 
   private static final long MEBIBYTE = 1 << 20;
+  private static final int SMALL_WRITE = 4096;
 
   /** While space is short, the files of others are listed anew once in so many checks. */
   private static final int CHECKS_PER_SEARCH = 100;
 
+  /** Bytes of large writes that may enter the log of a full store. 64 checks renew them. */
+  private static final long BURST = 8 * MEBIBYTE;
+
+  private final AtomicLong credit = new AtomicLong(BURST);
   private final Memory memory;
   private final ReplicaParts.Disk disk;
   private volatile long lastFree = Long.MAX_VALUE;
@@ -78,6 +85,7 @@ final class ResourceGuard {
    */
   void check() {
     isShort = refusal().isPresent();
+    credit.updateAndGet(left -> Math.min(BURST, left + BURST / 64));
     if (!checking) {
       checking = true;
       disk.run(
@@ -86,7 +94,8 @@ final class ResourceGuard {
             long reclaimable = disk.reclaimable();
             boolean isFull = free < neededSpace(reclaimable);
             // Before others see that it is short: they name the place.
-            findPlace(isFull);
+            place = isFull && searchedFor % CHECKS_PER_SEARCH == 0 ? disk.place() : place;
+            searchedFor = isFull ? searchedFor + 1 : 0;
             lastFree = free;
             lastReclaimable = reclaimable;
             if (isFull) {
@@ -97,19 +106,8 @@ final class ResourceGuard {
     }
   }
 
-  private void findPlace(boolean isFull) {
-    if (isFull && searchedFor % CHECKS_PER_SEARCH == 0) {
-      place = disk.place();
-    }
-    searchedFor = isFull ? searchedFor + 1 : 0;
-  }
-
   long used() {
     return memory.used();
-  }
-
-  private long fixed() {
-    return memory.fixed();
   }
 
   long limit() {
@@ -153,31 +151,27 @@ final class ResourceGuard {
 
   /** Whether the disk suffices, and the state exceeds its limit by at most an eighth. */
   boolean hasReserve() {
-    return fixed() - limit() <= limit() / 8 && shortOfDisk().isEmpty();
+    return memory.fixed() - limit() <= limit() / 8 && shortOfDisk().isEmpty();
   }
 
   /**
    * A store is overfull only above its reserve, so scripts alone cannot make it refuse consumers.
    */
   Command.Room roomWhileShort() {
-    return Command.Room.of(fixed(), limit())
+    return Command.Room.of(memory.fixed(), limit())
         .tighter(hasReserve() ? Command.Room.RESERVE : Command.Room.FULL);
   }
 
   /** The resource that is too short for commands that add data; empty if both suffice. */
   String full() {
-    return fixed() > limit() ? "memory" : shortOfDisk().isPresent() ? "disk" : "";
+    return memory.fixed() > limit() ? "memory" : shortOfDisk().isPresent() ? "disk" : "";
   }
 
   /** Why this replica refuses commands that add data, for its log; empty if it does not. */
   Optional<String> shortage() {
-    return fixed() > limit()
-        ? Optional.of(
-            String.format(
-                Locale.ROOT,
-                "its keys take %d MiB of memory, and %d are allowed (store.max-memory)",
-                used() / MEBIBYTE,
-                limit() / MEBIBYTE))
+    String ofMemory = "its keys take %d MiB of memory, and %d are allowed (store.max-memory)";
+    return memory.fixed() > limit()
+        ? Optional.of(String.format(Locale.ROOT, ofMemory, used() / MEBIBYTE, limit() / MEBIBYTE))
         : shortOfDiskAt().map(why -> "its disk is almost full: " + why);
   }
 
@@ -186,11 +180,14 @@ final class ResourceGuard {
     if (lastFree < LAST_RESERVE) {
       return Optional.of(NotDone.of(Cause.DISK_FULL));
     }
-    return refusal().filter(why -> grows(command));
+    int size = memory.fixed() > limit() && grows(command) ? CommandCodec.size(command) : 0;
+    return size > SMALL_WRITE && credit.getAndUpdate(left -> left > 0 ? left - size : left) <= 0
+        ? Optional.of(NotDone.of(Cause.NO_MEMORY))
+        : refusal().filter(why -> grows(command));
   }
 
   private Optional<NotDone> refusal() {
-    return fixed() > limit() && !memory.isFullInLog()
+    return memory.fixed() > limit() && !memory.isFullInLog()
         ? Optional.of(NotDone.of(Cause.NO_MEMORY))
         : refusalOfDisk();
   }

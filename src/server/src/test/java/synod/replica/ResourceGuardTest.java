@@ -115,6 +115,29 @@ class ResourceGuardTest {
   }
 
   @Test
+  void keepsAFloodOfLargeWritesOutOfTheLogOfAFullStore() {
+    String value = "x".repeat(5 << 20);
+    Command large = Command.Call.of("set", "k", value);
+    used = 101;
+    isFullInLog = true;
+
+    assertEquals(Optional.empty(), refusal(large));
+    assertEquals(Optional.empty(), refusal(large));
+    assertEquals(Optional.of(Cause.NO_MEMORY), refusal(large));
+    assertEquals(Optional.of(Cause.NO_MEMORY), refusal(inSession(large)));
+    assertEquals(Optional.empty(), refusal(PUT));
+    assertEquals(Optional.empty(), refusal(Command.Call.of("srem", "k", value)));
+
+    used = 100;
+    assertEquals(Optional.empty(), refusal(large));
+    used = 101;
+    for (int i = 0; i < 16; i++) {
+      guard.check();
+    }
+    assertEquals(Optional.empty(), refusal(large));
+  }
+
+  @Test
   void aDeleteMakesRoomForScriptsBeforeTheNextCheck() {
     used = 101;
     guard.check();
