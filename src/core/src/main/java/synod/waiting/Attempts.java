@@ -34,7 +34,10 @@ final class Attempts {
   private final RemovedElements removed;
 
   /** Keys that may have something for a client. */
-  private final Set<DatabaseKey> offered = new LinkedHashSet<>();
+  private final Set<Offer> offered = new LinkedHashSet<>();
+
+  /** {@code only}: empty for all sources of the key. */
+  private record Offer(DatabaseKey key, Optional<Wait.Source> only) {}
 
   Attempts(WaitingHost host, WaitingLines lines, OpenWaits open, RemovedElements removed) {
     this.host = host;
@@ -47,20 +50,26 @@ final class Attempts {
 
   /** The key may have something. The step must {@link #serve} before it ends. */
   void offer(DatabaseKey key) {
-    offered.add(key);
+    offered.add(new Offer(key, Optional.empty()));
   }
 
+  /** A stream may have thousands of other groups, for which this client changes nothing. */
   void offerKeysOf(Waiter waiter) {
-    waiter.sources().forEach(source -> offered.add(waiter.keyOf(source)));
+    for (Wait.Source source : waiter.sources()) {
+      offered.add(new Offer(waiter.keyOf(source), Optional.of(source)));
+    }
   }
 
   /** Begins an attempt for each element of the offered keys that a client waits for. */
   void serve() {
     while (!offered.isEmpty()) {
-      Iterator<DatabaseKey> first = offered.iterator();
-      DatabaseKey key = first.next();
+      Iterator<Offer> first = offered.iterator();
+      Offer offer = first.next();
+      DatabaseKey key = offer.key();
       first.remove();
-      lines.next(key, source -> supply(key.database(), source)).forEach(this::attempt);
+      lines
+          .next(key, offer.only(), source -> supply(key.database(), source))
+          .forEach(this::attempt);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -138,24 +139,31 @@ final class WaitingLines {
 
   // ---------------------------------------------------------------- elements
 
-  /** Returns as many clients as the key has elements for. Their attempts have begun. */
-  List<Waiter> next(DatabaseKey key, ToLongFunction<Source> supply) {
+  /**
+   * Returns as many clients as the key has elements for. Their attempts have begun.
+   *
+   * @param only empty for all sources of the key
+   */
+  List<Waiter> next(DatabaseKey key, Optional<Source> only, ToLongFunction<Source> supply) {
     List<Waiter> next = new ArrayList<>();
-    linesOf(key)
-        .forEach(
-            (source, line) -> {
-              long elements = line.idle.isEmpty() ? 0 : supply.applyAsLong(source);
-              while (!line.idle.isEmpty() && mayTake(key, source, line, elements - line.promised)) {
-                Waiter first = line.idle.pollFirst();
-                Presence presence = first.client().presence();
-                if (presence == Presence.SILENT && !first.request().onlyReads()) {
-                  silent.add(first);
-                } else if (!presence.hasLeft()) {
-                  beginAttempt(first);
-                  next.add(first);
-                }
-              }
-            });
+    Map<Source, Line> ofKey = linesOf(key);
+    for (Source source : only.map(Collections::singleton).orElse(ofKey.keySet())) {
+      Line line = ofKey.get(source);
+      if (line == null || line.idle.isEmpty()) {
+        continue;
+      }
+      long elements = supply.applyAsLong(source);
+      while (!line.idle.isEmpty() && mayTake(key, source, line, elements - line.promised)) {
+        Waiter first = line.idle.pollFirst();
+        Presence presence = first.client().presence();
+        if (presence == Presence.SILENT && !first.request().onlyReads()) {
+          silent.add(first);
+        } else if (!presence.hasLeft()) {
+          beginAttempt(first);
+          next.add(first);
+        }
+      }
+    }
     return next;
   }
 

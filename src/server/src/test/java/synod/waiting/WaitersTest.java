@@ -36,6 +36,7 @@ final class WaitersTest {
   private final ArrayDeque<Reply> refusals = new ArrayDeque<>();
   private final List<WaitingHost.Loss> losses = new ArrayList<>();
   private final Waiters role = new Waiters(new Host());
+  private int looksAtState;
 
   @Test
   void aSilentWorkerIsPassedOverAndKeepsItsPlace() {
@@ -128,6 +129,21 @@ final class WaitersTest {
     assertTrue(role.isUnused());
   }
 
+  @Test
+  void aWorkerCostsTheSameHoweverManyGroupsWaitForItsStream() {
+    List<Worker> workers = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      replica.write(Command.Call.of("xgroup", "create", "s", "g" + i, "$", "mkstream"), done -> {});
+      workers.add(waiting("xreadgroup", "group", "g" + i, "c", "block", "0", "streams", "s", ">"));
+    }
+
+    replica.write(Command.Call.of("xadd", "s", "1-1", "f", "v"), outcome -> role.skipped());
+    finishSteps();
+
+    workers.forEach(worker -> assertTrue(worker.reply.orElseThrow().toString().contains("1-1")));
+    assertTrue(looksAtState < 20 * workers.size(), looksAtState + " looks at the state");
+  }
+
   private Worker waiting(String... request) {
     List<Bytes> arguments = Command.Call.of(request).arguments();
     Worker worker = new Worker();
@@ -198,6 +214,7 @@ final class WaitersTest {
 
     @Override
     public StoreReader state() {
+      looksAtState++;
       return replica.state();
     }
 
