@@ -44,13 +44,18 @@ final class Gathering {
   /** Whether so many bytes of commands should get a slot now. If not, it may set an alarm. */
   boolean isOver(int bytes, Window window, Outbox out) {
     int largest = window.largestOpen();
-    if (Batch.isLarge(largest)) {
+    if (Batch.isLarge(largest) || (largest > sizes.batchBytes() && isCongested(window))) {
       return false;
     }
     if (window.openSlots() == 0 || bytes >= sizes.batchBytes()) {
       return true;
     }
     return delay.isDistant() ? hasPaused(out) : bytes >= largest;
+  }
+
+  /** Further slots would wait in the links until they are repeated, and delay the heartbeats. */
+  private boolean isCongested(Window window) {
+    return !delay.isDistant() && Batch.isLarge(window.openBytes());
   }
 
   private boolean hasPaused(Outbox out) {

@@ -66,6 +66,15 @@ final class Window {
     return largest;
   }
 
+  /** Bytes of commands in all open slots. */
+  long openBytes() {
+    long sum = 0;
+    for (Open slot : open.values()) {
+      sum += slot.batch().commands().size();
+    }
+    return sum;
+  }
+
   Open propose(Batch batch, long now) {
     Open slot = new Open(next, batch, now);
     open.put(next, slot);

@@ -144,6 +144,17 @@ class DistantQuorumTest {
   }
 
   @Test
+  void withANearQuorumNoSlotFollowsThoseThatAreLargeTogether() {
+    String command = "x".repeat(1_500_000);
+    lead(1);
+
+    assertEquals(List.of("accept 1500000"), submit(command));
+    assertEquals(List.of("accept 1500000"), submit(command));
+    assertEquals(List.of(), submit(command));
+    assertEquals(List.of("accept 1500000"), tell(Probe.slotChosen(OURS, slot)));
+  }
+
+  @Test
   void confirmationsShowThatTheQuorumHasMovedAway() {
     lead(0);
     long end = elapsed + 2 * NetworkDelay.PERIOD_MS + 100;
