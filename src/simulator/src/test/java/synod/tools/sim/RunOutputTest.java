@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.backup.replay.Options;
 import synod.tools.sim.output.Recording;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.script.WorldSettings;
@@ -61,7 +62,7 @@ class RunOutputTest {
   void refusesToDrawManySeeds() {
     var refused =
         assertThrows(
-            IllegalArgumentException.class,
+            Options.WrongUse.class,
             () -> SimulateOptions.parse(List.of("--seeds", "9", "--svg", "a.svg")));
 
     assertTrue(String.valueOf(refused.getMessage()).contains("show one run"));
