@@ -34,13 +34,15 @@ final class ResourceGuard {
   private static final long LAST_RESERVE = LOG_RESERVE / 2;
 
   private static final long MEBIBYTE = 1 << 20;
-  private static final int SMALL_WRITE = 4096;
 
   /** While space is short, the files of others are listed anew once in so many checks. */
   private static final int CHECKS_PER_SEARCH = 100;
 
-  /** Bytes of large writes that may enter the log of a full store. 64 checks renew them. */
+  /** So many bytes of large writes may enter the log of a full store at once. */
   private static final long BURST = 8 * MEBIBYTE;
+
+  private static final int CHECKS_PER_BURST = 64;
+  private static final int SMALL_WRITE = 4096;
 
   private final AtomicLong credit = new AtomicLong(BURST);
   private final Memory memory;
@@ -85,7 +87,7 @@ final class ResourceGuard {
    */
   void check() {
     isShort = refusal().isPresent();
-    credit.updateAndGet(left -> Math.min(BURST, left + BURST / 64));
+    credit.updateAndGet(left -> Math.min(BURST, left + BURST / CHECKS_PER_BURST));
     if (!checking) {
       checking = true;
       disk.run(
@@ -94,8 +96,7 @@ final class ResourceGuard {
             long reclaimable = disk.reclaimable();
             boolean isFull = free < neededSpace(reclaimable);
             // Before others see that it is short: they name the place.
-            place = isFull && searchedFor % CHECKS_PER_SEARCH == 0 ? disk.place() : place;
-            searchedFor = isFull ? searchedFor + 1 : 0;
+            findPlace(isFull);
             lastFree = free;
             lastReclaimable = reclaimable;
             if (isFull) {
@@ -106,8 +107,19 @@ final class ResourceGuard {
     }
   }
 
+  private void findPlace(boolean isFull) {
+    if (isFull && searchedFor % CHECKS_PER_SEARCH == 0) {
+      place = disk.place();
+    }
+    searchedFor = isFull ? searchedFor + 1 : 0;
+  }
+
   long used() {
     return memory.used();
+  }
+
+  private long fixed() {
+    return memory.fixed();
   }
 
   long limit() {
@@ -151,27 +163,31 @@ final class ResourceGuard {
 
   /** Whether the disk suffices, and the state exceeds its limit by at most an eighth. */
   boolean hasReserve() {
-    return memory.fixed() - limit() <= limit() / 8 && shortOfDisk().isEmpty();
+    return fixed() - limit() <= limit() / 8 && shortOfDisk().isEmpty();
   }
 
   /**
    * A store is overfull only above its reserve, so scripts alone cannot make it refuse consumers.
    */
   Command.Room roomWhileShort() {
-    return Command.Room.of(memory.fixed(), limit())
+    return Command.Room.of(fixed(), limit())
         .tighter(hasReserve() ? Command.Room.RESERVE : Command.Room.FULL);
   }
 
   /** The resource that is too short for commands that add data; empty if both suffice. */
   String full() {
-    return memory.fixed() > limit() ? "memory" : shortOfDisk().isPresent() ? "disk" : "";
+    return fixed() > limit() ? "memory" : shortOfDisk().isPresent() ? "disk" : "";
   }
 
   /** Why this replica refuses commands that add data, for its log; empty if it does not. */
   Optional<String> shortage() {
-    String ofMemory = "its keys take %d MiB of memory, and %d are allowed (store.max-memory)";
-    return memory.fixed() > limit()
-        ? Optional.of(String.format(Locale.ROOT, ofMemory, used() / MEBIBYTE, limit() / MEBIBYTE))
+    return fixed() > limit()
+        ? Optional.of(
+            String.format(
+                Locale.ROOT,
+                "its keys take %d MiB of memory, and %d are allowed (store.max-memory)",
+                used() / MEBIBYTE,
+                limit() / MEBIBYTE))
         : shortOfDiskAt().map(why -> "its disk is almost full: " + why);
   }
 
@@ -180,14 +196,19 @@ final class ResourceGuard {
     if (lastFree < LAST_RESERVE) {
       return Optional.of(NotDone.of(Cause.DISK_FULL));
     }
-    int size = memory.fixed() > limit() && grows(command) ? CommandCodec.size(command) : 0;
-    return size > SMALL_WRITE && credit.getAndUpdate(left -> left > 0 ? left - size : left) <= 0
-        ? Optional.of(NotDone.of(Cause.NO_MEMORY))
-        : refusal().filter(why -> grows(command));
+    if (fixed() > limit() && grows(command) && !takeCredit(CommandCodec.size(command))) {
+      return Optional.of(NotDone.of(Cause.NO_MEMORY));
+    }
+    return refusal().filter(why -> grows(command));
+  }
+
+  /** Most writes to a full store are refused in the end, and must not congest the links. */
+  private boolean takeCredit(int bytes) {
+    return bytes <= SMALL_WRITE || credit.getAndUpdate(left -> left > 0 ? left - bytes : left) > 0;
   }
 
   private Optional<NotDone> refusal() {
-    return memory.fixed() > limit() && !memory.isFullInLog()
+    return fixed() > limit() && !memory.isFullInLog()
         ? Optional.of(NotDone.of(Cause.NO_MEMORY))
         : refusalOfDisk();
   }
