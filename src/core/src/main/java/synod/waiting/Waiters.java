@@ -207,6 +207,11 @@ public final class Waiters {
         client -> client.id() == clientId, isError ? OpenWaits.UNBLOCKED : Reply.NO_ARRAY);
   }
 
+  /** Ends the wait of a client with this error. An attempt on its way may end it otherwise. */
+  public void refuse(long clientId, Reply error) {
+    open.stopAll(client -> client.id() == clientId, error);
+  }
+
   /** Ends all waits, and each that begins from now on. */
   public void stop() {
     open.stopForGood();

@@ -70,7 +70,9 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             new PipelineLimits(replica),
             accounts);
     this.followers =
-        List.of(sentinel.announceLeaders(events), CutOffHold.follow(replica, connections, holds));
+        List.of(
+            sentinel.announceLeaders(events),
+            new CutOffHold(replica, connections, holds, Call::reject).follow());
   }
 
   ConnectionHandler.Shared shared() {

@@ -163,7 +163,7 @@ final class ServerParts implements AutoCloseable {
   void start(Replica replica) {
     replica.measureWith(costs);
     followers.addAll(List.of(replica.followStore(events), sentinel.announceLeaders(events)));
-    followers.add(CutOffHold.follow(replica, connections, holds));
+    followers.add(new CutOffHold(replica, connections, holds, blocked::refuse).follow());
     access.users().skipped();
     startupHold.tryAgain();
   }

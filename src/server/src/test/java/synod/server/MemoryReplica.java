@@ -80,6 +80,7 @@ public final class MemoryReplica implements Replica {
   private final List<Consumer<Fact.Happened>> listeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<Entry>> tracers = new CopyOnWriteArrayList<>();
   private final List<ReplicaId> cut = new CopyOnWriteArrayList<>();
+  private volatile boolean hearsOthers = true;
   private volatile Contact contact = Contact.IN_TOUCH;
   private final List<Runnable> cutFollowers = new CopyOnWriteArrayList<>();
   private final List<Runnable> leaderFollowers = new CopyOnWriteArrayList<>();
@@ -402,6 +403,10 @@ public final class MemoryReplica implements Replica {
     leaderFollowers.forEach(Runnable::run);
   }
 
+  public void hearNobody() {
+    hearsOthers = false;
+  }
+
   public void setContact(Contact next) {
     inTurn(
         () -> {
@@ -454,7 +459,7 @@ public final class MemoryReplica implements Replica {
         machine.summary().keys(),
         -2,
         List.of(
-            new Status.Peer(new ReplicaId(1), "127.0.0.1", 7001, true, "up"),
+            new Status.Peer(new ReplicaId(1), "127.0.0.1", 7001, hearsOthers, "up"),
             new Status.Peer(new ReplicaId(2), "127.0.0.1", 7002, false, "unreachable")),
         3,
         12345,

@@ -63,6 +63,15 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     run(() -> call.answer(Reply.of(role.unblock(clientId, isError))));
   }
 
+  /** A pop that is on its way to the log gets its own outcome, and not this error. */
+  public void refuse(Call call, Reply error) {
+    if (call.client().isWaiting()) {
+      run(() -> role.refuse(call.client().id(), error));
+    } else {
+      call.reject(error);
+    }
+  }
+
   /** The number of keys for which clients wait. */
   public long awaitedKeys() {
     return role.awaitedKeys();

@@ -1,8 +1,10 @@
 package synod.server.discovery;
 
+import java.util.function.BiConsumer;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.diagnostics.Contact;
 import synod.diagnostics.Subscription;
@@ -23,7 +25,8 @@ import synod.server.call.Holds;
  *
  * <p>Redisson is the exception. It waits three seconds for a reply even if the connection has
  * closed. So its requests wait during a doubt, and get an error before the connection closes if
- * they are not done.
+ * they are not done. That includes a blocking command, which Redisson would send again on a new
+ * connection ten times a second. It forgets that command if the master changes at such a moment.
  */
 public final class CutOffHold implements Hold {
   /** Redisson tries again after this code, and redis-py takes it for a broken connection. */
@@ -33,18 +36,21 @@ public final class CutOffHold implements Hold {
   private final Diagnostics replica;
   private final Connections connections;
   private final Holds holds;
+  private final BiConsumer<Call, Reply> refuse;
 
-  private CutOffHold(Diagnostics replica, Connections connections, Holds holds) {
+  /** {@code refuse} answers a call with an error, also one that waits for a key. */
+  public CutOffHold(
+      Diagnostics replica, Connections connections, Holds holds, BiConsumer<Call, Reply> refuse) {
     this.replica = replica;
     this.connections = connections;
     this.holds = holds;
+    this.refuse = refuse;
   }
 
   /** Is among the holds during each doubt and cut, until the subscription is closed. */
-  public static Subscription follow(Diagnostics replica, Connections connections, Holds holds) {
-    CutOffHold hold = new CutOffHold(replica, connections, holds);
-    hold.update();
-    return replica.followCuts(hold::update);
+  public Subscription follow() {
+    update();
+    return replica.followCuts(this::update);
   }
 
   private void update() {
@@ -64,7 +70,7 @@ public final class CutOffHold implements Hold {
         each.unanswered()
             .filter(CutOffHold::belongsElsewhere)
             .findFirst()
-            .ifPresent(CutOffHold::sendAway);
+            .ifPresent(this::sendAway);
       }
       // After the cut, their commands would overwrite what they have written elsewhere since.
       replica.giveUpPending();
@@ -83,11 +89,11 @@ public final class CutOffHold implements Hold {
     return call.connection().isOpen() && !getsError(call);
   }
 
-  private static void sendAway(Call call) {
+  private void sendAway(Call call) {
     if (getsError(call)) {
       call.afterAnswer(() -> call.connection().endInput().run());
       call.client().transaction().fail();
-      call.reject(NOT_DONE);
+      refuse.accept(call, NOT_DONE);
     } else {
       call.connection().close();
     }
@@ -96,7 +102,7 @@ public final class CutOffHold implements Hold {
   /** An earlier copy of {@code SYNOD DO} may be done. */
   private static boolean getsError(Call call) {
     return call.client().missesClosing()
-        && call.kind() != Kind.EXCLUSIVE
+        && usageOf(call).kind() != Kind.EXCLUSIVE
         && call.written().isEmpty()
         && !call.is(0, "synod")
         && call.connection().unanswered().count() == 1;
@@ -108,7 +114,10 @@ public final class CutOffHold implements Hold {
   }
 
   private static boolean isOfOperator(Call call) {
-    var usage = call.spec().orElseThrow().resolve(call.arguments()).usage();
-    return usage.isIn(Category.ADMIN) || usage.isIn(Category.OPERATOR);
+    return usageOf(call).isIn(Category.ADMIN) || usageOf(call).isIn(Category.OPERATOR);
+  }
+
+  private static Usage usageOf(Call call) {
+    return call.spec().orElseThrow().resolve(call.arguments()).usage();
   }
 }

@@ -18,7 +18,8 @@ import synod.replica.api.Diagnostics;
  * client whose master is gone can go on at once.
  *
  * <p>A replica that is not {@linkplain Contact#IN_TOUCH in touch} calls itself down, and not the
- * others. Redisson would forget those, and never ask them again.
+ * others. Redisson would forget those, and never ask them again. So one that hears nobody, as after
+ * a long slot, calls nobody down.
  *
  * @param nodes in the order of the ring
  * @param hasLeader whether the master leads
@@ -56,9 +57,12 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
   static Topology of(Diagnostics replica) {
     Status status = replica.status();
     Optional<ReplicaId> leader = status.leader();
+    boolean hearsNobody =
+        status.ring().stream()
+            .allMatch(peer -> peer.id().equals(status.self()) || !peer.reachable());
     Predicate<ReplicaId> isUp =
         replica.contact() == Contact.IN_TOUCH
-            ? id -> status.reaches(id) || leader.equals(Optional.of(id))
+            ? id -> hearsNobody || status.reaches(id) || leader.equals(Optional.of(id))
             : id -> !id.equals(replica.self());
     List<Node> nodes =
         replica.members().members().stream()

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -91,6 +92,16 @@ final class CutOffTest extends WaitingFixture {
     assertTrue(ask("CLUSTER", "INFO").startsWith("cluster_state:fail"));
   }
 
+  @Test
+  void aReplicaThatHearsNobodyCallsNobodyDownAlsoBeforeItIsInDoubt() throws IOException {
+    assertTrue(ask("CLUSTER", "NODES").contains("fail"), "replica 3 is down");
+
+    replica.hearNobody();
+
+    assertFalse(ask("CLUSTER", "NODES").contains("fail"));
+    assertFalse(ask("SENTINEL", "SENTINELS", "synod").contains("s_down"));
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"IN_TOUCH", "CUT_OFF"})
   void aClientThatGreetsAsRedissonWaitsOutADoubtAndIsToldWhatIsNotDone(Contact then)
@@ -104,6 +115,41 @@ final class CutOffTest extends WaitingFixture {
 
       assertTrue(client.reply().startsWith(then == Contact.IN_TOUCH ? ":1" : "-LOADING "));
       assertTrue(then == Contact.IN_TOUCH || client.isClosedByServer());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BRPOP jobs 0", "BLMOVE jobs b LEFT LEFT 0", "XREAD BLOCK 0 STREAMS s $"})
+  void suchAClientGetsAnErrorForAWaitThatBeginsBeforeOrDuringTheCut(String request)
+      throws Exception {
+    try (RawClient before = connect();
+        RawClient during = connect()) {
+      before.call("PING").reply();
+      during.call("PING").reply();
+      await(before, request.split(" ", -1));
+
+      replica.setContact(Contact.CUT_OFF);
+      during.call(request.split(" ", -1));
+
+      for (RawClient worker : List.of(before, during)) {
+        assertTrue(worker.reply().startsWith("-LOADING "));
+        assertTrue(worker.isClosedByServer());
+      }
+    }
+  }
+
+  @Test
+  void suchAClientIsNotToldThatNothingWasDoneWhileItsPopIsOnItsWay() throws Exception {
+    ask("RPUSH", "jobs", "first");
+    try (RawClient worker = connect()) {
+      worker.call("PING").reply();
+      replica.hold();
+      worker.call("BRPOP", "jobs", "0");
+      replica.awaitHeld(1);
+
+      replica.setContact(Contact.CUT_OFF);
+
+      assertTrue(ask("CLIENT", "LIST").contains(" flags=b "), "it waits for the outcome");
     }
   }
 
