@@ -2,6 +2,7 @@ package synod.server;
 
 import java.util.List;
 import java.util.Optional;
+import synod.acl.User;
 import synod.base.Level;
 import synod.commands.Reply;
 import synod.diagnostics.Subscription;
@@ -36,6 +37,9 @@ import synod.transport.Turns;
  * port, so a stranger takes nothing from the clients there.
  */
 final class SentinelPort implements Dispatcher, AutoCloseable {
+  /** A client without a user would be closed when its time to log in is over. */
+  private static final Optional<User> GUEST = Optional.of(User.create(User.DEFAULT));
+
   private final ConnectionHandler.Shared shared;
   private final List<Subscription> followers;
 
@@ -81,6 +85,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
 
   @Override
   public void execute(Call call) {
+    call.client().setUser(GUEST);
+    call.spec().ifPresent(spec -> call.client().setLastCommand(spec.fullName(call.arguments())));
     call.run(
         () ->
             refusal(call)

@@ -96,12 +96,21 @@ public final class SentinelCommands {
       call.after(Duration.ofMillis(50), () -> address(call));
       return;
     }
+    if (replica.contact() == Contact.CUT_OFF && mayBePredis(call)) {
+      call.connection().close();
+      return;
+    }
     Topology topology = Topology.of(replica);
     Node master = topology.master();
     call.answer(
         isUsable(topology)
             ? Reply.texts(List.of(master.host(), String.valueOf(master.port())))
             : Reply.NO_ARRAY);
+  }
+
+  /** Predis takes nil for an unknown name, and asks the next sentinel only if this one closes. */
+  private boolean mayBePredis(Call call) {
+    return portOffset != 0 && call.protocol() == 2 && !call.client().missesClosing();
   }
 
   private boolean isUsable(Topology topology) {

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.diagnostics.Contact;
 import synod.paxos.ReplicaId;
 import synod.server.ExampleSettings;
 import synod.server.RawClient;
@@ -68,6 +70,36 @@ final class SentinelPortTest extends ServerFixture {
       })
   void answersWithoutAPassword(String request, String reply) throws IOException {
     assertEquals(reply, askSentinel(request));
+  }
+
+  @Test
+  void keepsTheClientsThatHaveSentARequestAlthoughTheyNeverLogIn() throws IOException {
+    try (RawClient mute = atSentinel();
+        RawClient asking = atSentinel();
+        RawClient subscriber = atSentinel()) {
+      asking.call("SENTINEL", "MASTERS").reply();
+      subscriber.call("SUBSCRIBE", "+switch-master").reply();
+
+      sweepAfter(Duration.ofHours(1));
+
+      assertTrue(mute.isClosedByServer());
+      assertEquals("+PONG", asking.call("PING").reply());
+      assertEquals("[pong, ]", subscriber.call("PING").reply());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CLIENT SETNAME predis, true", "HELLO 3, false", "PING, false"})
+  void aCutOffReplicaClosesTheConnectionOfAClientThatMayTakeNilAsFinal(
+      String greeting, boolean closes) throws IOException {
+    try (RawClient client = atSentinel()) {
+      client.call(greeting.split(" ", -1)).reply();
+      replica.setContact(Contact.CUT_OFF);
+
+      client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "synod");
+
+      assertTrue(closes ? client.isClosedByServer() : client.reply().startsWith("nil"));
+    }
   }
 
   @Test
