@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.redisson.Redisson;
+import org.redisson.api.RBlockingDeque;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
@@ -418,9 +419,15 @@ final class FollowTheLeaderIT {
         client.getSet(set).add(member);
       }
 
+      /** As the page advises: Redisson can forget a wait, and then only its timeout ends it. */
       @Override
       public String take(String queue) {
-        return client.<String>getBlockingDeque(queue).takeLastAsync().toCompletableFuture().join();
+        RBlockingDeque<String> jobs = client.getBlockingDeque(queue);
+        String job = null;
+        while (job == null) {
+          job = jobs.pollLastAsync(2, TimeUnit.SECONDS).toCompletableFuture().join();
+        }
+        return job;
       }
     };
   }
