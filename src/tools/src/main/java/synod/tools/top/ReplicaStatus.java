@@ -145,6 +145,10 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
     return !part("peer." + peer, "reachable").equals("no");
   }
 
+  String hostOf(int peer) {
+    return part("peer." + peer, "host");
+  }
+
   public boolean isTokenBlockedTo(int peer) {
     return part("peer." + peer, "token").equals("blocked");
   }

@@ -201,6 +201,12 @@ public final class Verdict {
       return "the store does not serve: it has no leader, and needs votes that this console cannot"
           + " see";
     }
+    if (service() == Service.NO_QUORUM
+        && voters.mostTogether() == 0
+        && !voters.with(Standing.WAITS).isEmpty()) {
+      return "the store does not serve: the replicas that run vote only when they have heard more"
+          + " of the others";
+    }
     return switch (service()) {
       case WHOLE, DEGRADED -> "the store serves, and " + survival();
       case ELECTING -> "the store does not serve: an election runs; 'explain leader' tells more";
@@ -253,13 +259,27 @@ public final class Verdict {
         voters.with(Standing.WAITS, Standing.EXCLUDED),
         id -> id + " (" + voters.status(id).roleState("acceptor") + ")",
         lines);
-    voters.with(Standing.DOWN).forEach(id -> remedies.add("start " + id));
-    voters.with(Standing.SILENT).forEach(id -> remedies.add("resume " + id));
+    Map<Integer, String> hosts = hosts();
+    if (Set.copyOf(hosts.values()).size() > 1) {
+      // The console's 'start' would begin an empty replica here, beside the data of a service.
+      for (int id : voters.with(Standing.DOWN)) {
+        lines.add("  start replica " + id + " on " + hosts.get(id) + ", in the same way as before");
+      }
+    } else {
+      voters.with(Standing.DOWN).forEach(id -> remedies.add("start " + id));
+      voters.with(Standing.SILENT).forEach(id -> remedies.add("resume " + id));
+    }
     if (!remedies.isEmpty()) {
       lines.add("  type in the console: " + String.join(", ", remedies));
     }
     lastResort().ifPresent(lines::add);
     return lines;
+  }
+
+  private Map<Integer, String> hosts() {
+    Map<Integer, String> hosts = new TreeMap<>();
+    up().forEach(one -> one.peers().forEach(id -> hosts.putIfAbsent(id, one.hostOf(id))));
+    return hosts;
   }
 
   private static void list(

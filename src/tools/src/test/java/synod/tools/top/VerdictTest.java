@@ -105,6 +105,38 @@ class VerdictTest {
   }
 
   @Test
+  void aReplicaOfAnotherMachineIsNotStartedInTheConsole() {
+    reports(
+        1,
+        "peer.1",
+        "host=a reachable=yes",
+        "peer.2",
+        "host=b reachable=no",
+        "peer.3",
+        "host=c reachable=no");
+    are(Presence.DOWN, 2, 3);
+
+    assertTrue(said().contains("start replica 3 on c, in the same way as before"), said());
+    assertFalse(said().contains("console"), said());
+  }
+
+  @Test
+  void aNewClusterSaysThatItWaitsForItsLastReplica() {
+    for (int id : List.of(1, 2)) {
+      reports(id, "role.acceptor", "fresh restarts=0", "leader", "", "peer.3", "reachable=no");
+    }
+    are(Presence.DOWN, 3);
+
+    assertEquals(
+        """
+        the store does not serve: the replicas that run vote only when they have heard more of the others
+          down: 3
+          without a vote: 1 (fresh) 2 (fresh)
+          type in the console: start 3""",
+        said());
+  }
+
+  @Test
   void anElectionThatNeedsAHiddenVoteIsAnOutage() {
     reports(1, "role.proposer", "preparing restarts=0", "leader", "", "peer.2", "reachable=no");
     are(Presence.DOWN, 2);
