@@ -140,6 +140,7 @@ show_help() {
 }
 
 main() {
+  [ "$# ${2:-}" != '2 --help' ] || set -- help "$1"
   script=$(target_of "$0")
   called=$0
   [ "$(command -v "${0##*/}")" != "$0" ] || called=${0##*/}

@@ -345,6 +345,26 @@ class LauncherIT {
   }
 
   @Test
+  void aReplicaWithADataDirectoryElsewhereIsNotSaidToBeStopped()
+      throws IOException, InterruptedException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket link = new ServerSocket(0, 1, loopback);
+        ServerSocket clients = new ServerSocket(0, 1, loopback)) {
+      Path file = copy.resolve("conf/synod.conf");
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replaceAll("link-port = [0-9]+", "link-port = " + link.getLocalPort())
+              .replaceAll("client-port = [0-9]+", "client-port = " + clients.getLocalPort()));
+      for (String command : List.of("stop", "stop 1", "restart 1")) {
+        String said = launch(1, List.of(command.split(" ", -1)));
+        assertTrue(said.contains("Send it SIGTERM") && !said.contains("nothing runs"), said);
+      }
+    }
+    assertEquals("nothing runs\n", launch(0, List.of("stop")));
+  }
+
+  @Test
   void aReplicaOfAServiceIsNotSaidToBeStopped() throws IOException, InterruptedException {
     Path lock =
         Files.createFile(Files.createDirectories(copy.resolve("run/data/1")).resolve("lock"));

@@ -69,6 +69,10 @@ public final class Main {
     List<String> arguments = new ArrayList<>(List.of(commandLine));
     url = ConsoleTarget.takeUrl(arguments, installation.variable(ConsoleTarget.VARIABLE));
     String command = arguments.isEmpty() ? "" : arguments.remove(0);
+    if (arguments.equals(List.of("--help"))) {
+      help(command);
+      return 0;
+    }
     String first =
         arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).findFirst().orElse("");
     switch (command) {
@@ -247,10 +251,23 @@ public final class Main {
   }
 
   private void stop(String id) throws Refused, IOException {
-    if (id.isEmpty()) {
-      Replicas.stopAll(installation);
-    } else {
+    if (!id.isEmpty()) {
       replicas().stop(id);
+      return;
+    }
+    if (processes.all().isEmpty()) {
+      for (Settings.Member member : membersIfValid()) {
+        replicas().refuseStranger(member);
+      }
+    }
+    Replicas.stopAll(installation);
+  }
+
+  private List<Settings.Member> membersIfValid() {
+    try {
+      return installation.settings().replicas();
+    } catch (Refused invalid) {
+      return List.of();
     }
   }
 

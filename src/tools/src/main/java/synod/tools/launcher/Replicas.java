@@ -243,8 +243,30 @@ final class Replicas {
     member(id);
     FileChannel lock = installation.lock();
     try (lock) {
-      end(find(id).stream().toList());
+      Optional<ProcessHandle> process = find(id);
+      if (process.isEmpty()) {
+        refuseStranger(member(id));
+      }
+      end(process.stream().toList());
       Files.deleteIfExists(processes.pidFile(id));
+    }
+  }
+
+  /** The replica may run in the foreground with {@code SYNOD_DATA}, or from another directory. */
+  void refuseStranger(Member member) throws Refused, IOException {
+    Listen at = member.listen();
+    if (Ports.isTaken(at.host(), at.linkPort())
+        && Ports.isTaken(at.clientHost(), at.clientPort())) {
+      DataInUse.refuse(installation.run(), member.id().toString());
+      throw new Refused(
+          Refused.FAILED,
+          String.format(
+              Locale.ROOT,
+              "the ports of replica %s belong to %s, which 'start' has not started in %s. Send it"
+                  + " SIGTERM, or set the SYNOD_RUN with which it was started",
+              member.id(),
+              PortOwner.find(at.clientPort()),
+              installation.run()));
     }
   }
 

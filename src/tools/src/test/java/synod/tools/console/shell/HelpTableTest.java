@@ -72,6 +72,15 @@ final class HelpTableTest {
   }
 
   @Test
+  void theFlagHelpAfterACommandRunsNothing() throws IOException {
+    Tools.need("sh", "dash");
+    Process script = new ProcessBuilder("sh", "run-cluster.sh", "restart", "--help").start();
+
+    assertEquals(
+        HelpTable.help("restart"), new String(script.getInputStream().readAllBytes(), UTF_8));
+  }
+
+  @Test
   void theScriptGivesTheSameHelpWithoutJava() throws IOException {
     Tools.need("sh", "dash");
     for (String name : List.of("", "start", "demo", "restore", "environment", "rest", "s.*/")) {
