@@ -72,7 +72,7 @@ scp /tmp/backup host2:/tmp
 interrupt 10.0.0.{1,2}
 for n in 1 2; do ssh host$n rm -r /var/lib/synod; done
 restore=({{backup.md#restore-on-several-machines}})
-with='FILE=/tmp/backup,N=1,--cluster-id ID=' typed "${restore[@]}"
-at=10.0.0.2 with=FILE=/tmp/backup,N=2,ID=$(cluster_id) typed "${restore[@]}"
+with=FILE=/tmp/backup,N=1 typed "${restore[0]}"
+at=10.0.0.2 with=FILE=/tmp/backup,N=2,ID=$(cluster_id) typed "${restore[1]}"
 start 1 2
 same hello "$(greeting 10.0.0.2)"

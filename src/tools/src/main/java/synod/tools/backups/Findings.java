@@ -113,10 +113,27 @@ final class Findings {
         UserText.quoteForShell(history.path().toString())
             + " --until-slot "
             + (match.point().slot() - 1);
-    out.println("  " + program + " restore " + moment);
+    Optional<String> keys = keysToPutBack(match);
+    out.println(
+        keys.isEmpty()
+            ? "  to put keys back while the store serves, search with --key, --prefix or --database"
+            : "  to put the keys back while the store serves, load this file with 'redis-cli --pipe':");
+    keys.ifPresent(which -> out.println("    " + program + " export lost.resp " + moment + which));
+    out.println("  to take the whole store back, and lose all later writes:");
+    out.println("    " + program + " restore " + moment);
+  }
+
+  /** The arguments that select them. An export overwrites each key, so it must not take more. */
+  private Optional<String> keysToPutBack(Match match) {
     if (!query.keys().isAll()) {
-      out.println("  " + program + " export lost.resp " + moment + query.keys().arguments());
+      return Optional.of(query.keys().arguments());
     }
+    Cause cause = match.cause().orElseThrow();
+    return switch (cause.call().split(" ", 2)[0]) {
+      case "FLUSHALL" -> Optional.of("");
+      case "FLUSHDB" -> Optional.of(" --database " + cause.database());
+      default -> Optional.empty();
+    };
   }
 
   private static String describe(Cause cause) {

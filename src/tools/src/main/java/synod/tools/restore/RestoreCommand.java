@@ -15,6 +15,7 @@ import synod.backup.replay.PastState;
 import synod.backup.replay.RestoreTarget;
 import synod.backup.replay.Times;
 import synod.base.StoreException;
+import synod.base.UserText;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.BackupRestore;
@@ -173,7 +174,8 @@ public final class RestoreCommand {
     around.known(arguments.above()).warningFor(clusterId).ifPresent(around.errors()::println);
     StateSummary state = source.restoration().state();
     Optional<PastState> past = source.past().map(PastRestore::state);
-    boolean hasAll = owners.size() == settings.replicas().size();
+    boolean isFirstOfSeveral =
+        owners.size() < settings.replicas().size() && arguments.clusterId().isEmpty();
     around
         .out()
         .printf(
@@ -186,19 +188,24 @@ public final class RestoreCommand {
             String.join(", ", arguments.replicas().stream().map(ReplicaId::toString).toList()),
             BackupRestore.nextSlot(clusterId),
             clusterId,
-            hasAll ? "" : forOthers(past, clusterId));
+            isFirstOfSeveral ? forOthers(past, clusterId) : "");
     past.ifPresent(moment -> around.out().println(moment.describe(times)));
-    if (!hasAll && arguments.clusterId().isEmpty()) {
+    if (isFirstOfSeveral) {
       around.out().println("This is a new cluster. " + RunningReplicas.FOR_ONE_DISK);
     }
   }
 
-  private static String forOthers(Optional<PastState> past, long clusterId) {
+  private String forOthers(Optional<PastState> past, long clusterId) {
     return past.isEmpty()
         ? ": restore the other replicas with " + RestoreOptions.CLUSTER_ID + " and this number"
         : String.format(
             Locale.ROOT,
-            ": restore each other replica N with%n  %s restore %s N %s %016x",
+            ": restore each other replica N with%n  %s%s restore %s N %s %016x",
+            settings
+                .store()
+                .own()
+                .map(data -> Settings.DATA + "=" + UserText.quoteForShell(data.toString()) + " ")
+                .orElse(""),
             System.getProperty("synod.called", "synod"),
             past.get().arguments(),
             RestoreOptions.CLUSTER_ID,

@@ -164,13 +164,30 @@ final class BackupsTest {
           FLUSHALL
           deleted 2 keys, such as job
           it shares the slot with 3 other writes (1 before it), which the slot before lacks too
-          synod restore HISTORY --until-slot 1
-          synod export lost.resp HISTORY --until-slot 1 --prefix job
+          to put the keys back while the store serves, load this file with 'redis-cli --pipe':
+            synod export lost.resp HISTORY --until-slot 1 --prefix job
+          to take the whole store back, and lose all later writes:
+            synod restore HISTORY --until-slot 1
 
         1 found in the log
           from 2026-01-02T12:00:01.000Z to 2026-01-02T12:00:02.000Z
         """,
         output);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "flushall, flushall, export lost.resp HISTORY --until-slot 1",
+    "flushdb async, flushdb, export lost.resp HISTORY --until-slot 1 --database 0",
+    "del job, del, --prefix or --database"
+  })
+  void aSearchForACommandExportsNoKeysThatItHasLeftAlone(String mistake, String name, String advice)
+      throws IOException {
+    history.slot(mistake);
+
+    assertEquals(0, backups("--command", name));
+
+    assertTrue(output.contains(advice + "\n"), output);
   }
 
   @ParameterizedTest

@@ -128,7 +128,8 @@ class RestoreTest extends OperatorFixture {
     String id = site.type("restore backups 1 --until-slot 2").is(0).clusterId().orElseThrow();
 
     site.type("restore backups 2 --cluster-id " + id).is(3, NOT_PRINTED, "--until-slot");
-    site.type("restore backups 2 --until-slot 2 --cluster-id " + id).is(0);
+    String said = site.type("restore backups 2 --until-slot 2 --cluster-id " + id).is(0).said();
+    assertFalse(said.contains("each other replica"), said);
     site.configure(List.of(3), "");
     site.type("restore backups 3 --until-slot 2 --cluster-id " + id).is(3, NOT_PRINTED);
   }
