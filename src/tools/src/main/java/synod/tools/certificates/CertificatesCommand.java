@@ -95,9 +95,9 @@ public final class CertificatesCommand {
         "certificates for each replica and for clients are in "
             + UserText.show(directory.toString()));
     lines.add("1. Copy ca.pem, replica-N.pem and replica-N.key to the machine of replica N, and");
-    lines.add("   client.pem and client.key to machines with consoles.");
+    lines.add("   client.pem and client.key to machines with consoles if tls.clients = mutual.");
     lines.add(
-        "2. Set in the configuration of all: tls.certificates = "
+        "2. Name their directory in the configuration of all, such as: tls.certificates = "
             + Settings.quote(directory.toString()));
     lines.add("3. Keep authority.p12 on none of them: with it, anybody can make a replica.");
     return String.join("\n", lines);

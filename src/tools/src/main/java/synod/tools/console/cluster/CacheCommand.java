@@ -51,7 +51,7 @@ public final class CacheCommand {
     if (verb.equals("add")) {
       screen.print("ok: " + keys + " are a cache, and may be evicted");
     } else if (isChange) {
-      screen.print("ok: " + keys + " are no cache of their own any more");
+      screen.print("ok: the cache is removed, and " + keys + " stay");
     } else {
       throw new ConsoleCommand.Failed(
           keys + " are no cache of their own: 'cache' lists the caches");
@@ -92,8 +92,8 @@ public final class CacheCommand {
     screen.print(table);
   }
 
-  private static List<String> row(RespReply cache) {
-    String more = cache.field("counting").number() == 1 ? "+" : "";
+  private List<String> row(RespReply cache) {
+    String more = cache.field("counting").number() == 1 && !screen.isJson() ? "+" : "";
     return List.of(
         cache.field("database").display(),
         cache.field("prefix").raw().isEmpty() ? "-" : cache.field("prefix").display(),
@@ -105,7 +105,10 @@ public final class CacheCommand {
         cache.field("evicted").display());
   }
 
-  private static String size(long bytes) {
+  private String size(long bytes) {
+    if (screen.isJson()) {
+      return Long.toString(bytes);
+    }
     return bytes < MEBIBYTE
         ? bytes + " B"
         : String.format(Locale.ROOT, "%.1f MiB", bytes / MEBIBYTE);

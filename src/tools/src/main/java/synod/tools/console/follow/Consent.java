@@ -74,7 +74,7 @@ final class Consent {
         "the store has "
             + describe(keys)
             + ", which --follow would make equal to the source. Add --delete, or follow one"
-            + " database into an empty one: exec 'select 1' 'import HOST:PORT/0 --follow'");
+            + " database into an empty one: exec 'select EMPTY' 'import HOST:PORT/0 --follow'");
   }
 
   /** The databases in which the user has given up keys. */

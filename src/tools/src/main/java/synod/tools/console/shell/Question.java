@@ -10,7 +10,7 @@ public interface Question {
   Question NOBODY =
       question -> {
         throw new ConsoleCommand.Failed(
-            "this needs a yes: " + question + "? '" + YES + "' after it says so in a script");
+            "this needs a yes, since it would " + question + ". Add " + YES + " to confirm");
       };
 
   /** Returns whether the user agrees. */

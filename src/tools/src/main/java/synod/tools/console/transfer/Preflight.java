@@ -114,10 +114,10 @@ public final class Preflight {
             + source.name()
             + " evicts keys when it is full (maxmemory-policy "
             + policy
-            + "). Synod evicts only from caches: name them with 'cache add DATABASE', or say"
-            + " 'config set maxmemory-policy "
+            + "). Synod evicts only from caches, and without one a full store answers OOM. If"
+            + " 'cache' lists none, type 'cache add DATABASE' or 'config set maxmemory-policy "
             + policy
-            + "'. Otherwise a full store refuses writes with OOM");
+            + "'");
   }
 
   // ---------------------------------------------------------------- rights

@@ -36,6 +36,12 @@ final class CacheCommandTest extends ConsoleFixture {
               "database prefix policy size memory keys evicted",
               "1 page: allkeys-lfu 2.0 MiB 1000 B+ 7+ 3"),
           outputLines().stream().map(line -> line.strip().replaceAll(" +", " ")).toList());
+
+      assertTrue(commands(replica.address(1)).run("cache --json"));
+
+      assertTrue(
+          output().replace(" ", "").contains("\"size\":2097152,\"memory\":1000,\"keys\":7"),
+          this::output);
     }
   }
 

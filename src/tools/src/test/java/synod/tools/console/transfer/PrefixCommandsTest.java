@@ -70,8 +70,8 @@ final class PrefixCommandsTest extends ConsoleFixture {
       assertEquals(List.of("delete 3 keys that begin with a*:"), questions);
       assertEquals(
           List.of(
-              "error: this needs a yes: delete 3 keys that begin with a*:? '--yes' after it says"
-                  + " so in a script",
+              "error: this needs a yes, since it would delete 3 keys that begin with a*:. Add --yes"
+                  + " to confirm",
               "error: usage: delete KEY, or delete PREFIX --all; an argument with blanks needs quotes",
               "nothing was deleted",
               "deleted 3 keys"),
