@@ -16,7 +16,7 @@ record StateMemory(KvStateMachine machine, Capacities capacities) implements Res
 
   @Override
   public long fixed() {
-    return machine.fixedMemory() + waste(machine.regionWaste() - machine.caches().wasteBytes());
+    return machine.fixedMemory() + waste(machine.regionWaste());
   }
 
   @Override

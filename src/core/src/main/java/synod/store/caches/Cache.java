@@ -24,7 +24,6 @@ public final class Cache {
   private long keys;
   private long bytes;
   private long indexBytes;
-  private long wasteBytes;
 
   /** The index may lack the keys from this name on. Empty if it is complete. */
   Optional<Bytes> unseen = Optional.empty();
@@ -86,10 +85,6 @@ public final class Cache {
     return indexBytes;
   }
 
-  long wasteBytes() {
-    return wasteBytes;
-  }
-
   boolean isTooLarge() {
     return maxBytes > 0 && bytes > maxBytes;
   }
@@ -99,7 +94,6 @@ public final class Cache {
     long ofIndex = CacheEntry.footprint(name);
     keys += sign;
     indexBytes += sign * ofIndex;
-    wasteBytes += sign * entry.waste();
     bytes += sign * (ofIndex + entry.bytes());
   }
 
@@ -109,7 +103,6 @@ public final class Cache {
     keys = 0;
     bytes = 0;
     indexBytes = 0;
-    wasteBytes = 0;
     unseen = Optional.of(prefix);
     unseenBytes = 0;
   }
@@ -122,7 +115,6 @@ public final class Cache {
     copy.keys = keys;
     copy.bytes = bytes;
     copy.indexBytes = indexBytes;
-    copy.wasteBytes = wasteBytes;
     copy.unseen = unseen;
     copy.unseenBytes = unseenBytes;
     return copy;
@@ -131,7 +123,7 @@ public final class Cache {
   void encode(ByteSink to) {
     to.varint(database).bytes(prefix).putByte(isNamed ? 1 : 0).putByte(policy.code());
     to.varint(id).varint(maxBytes).varint(evicted).varint(keys).varint(bytes).varint(indexBytes);
-    to.varint(wasteBytes).varint(unseenBytes).putByte(unseen.isPresent() ? 1 : 0);
+    to.varint(unseenBytes).putByte(unseen.isPresent() ? 1 : 0);
     unseen.ifPresent(to::bytes);
   }
 
@@ -148,7 +140,6 @@ public final class Cache {
     cache.keys = from.readVarint();
     cache.bytes = from.readVarint();
     cache.indexBytes = from.readVarint();
-    cache.wasteBytes = from.readVarint();
     cache.unseenBytes = from.readVarint();
     cache.unseen = from.readByte() == 1 ? Optional.of(from.readBytes()) : Optional.empty();
     return cache;

@@ -2,7 +2,6 @@ package synod.store.caches;
 
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.heap.HeapPlan;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.Footprint;
@@ -40,9 +39,6 @@ public record CacheEntry(int counter, long time, long recordBytes, long elementB
   /** The value of an entry counts as so long. Its numbers make it a little longer or shorter. */
   private static final int VALUE_BYTES = 10;
 
-  /** A smaller record shares its array with others. */
-  private static final long LARGE_RECORD = 8192;
-
   /**
    * The id of a cache, and 32 bits of the hash of a name. Names that share it share their reads.
    */
@@ -79,11 +75,6 @@ public record CacheEntry(int counter, long time, long recordBytes, long elementB
 
   long bytes() {
     return recordBytes + elementBytes;
-  }
-
-  /** What the record takes in addition in a heap of regions. */
-  long waste() {
-    return recordBytes < LARGE_RECORD ? 0 : HeapPlan.wasteInRegions(recordBytes);
   }
 
   public long idleMs(long now) {

@@ -50,6 +50,9 @@ public final class Caches {
   /** The growth beyond the limit of memory that eviction has not yet made up for. */
   long debt;
 
+  /** {@link SlotKeys#waste} in the last slot. */
+  long wasteBytes;
+
   /** Until this time of the log, keys are evicted down to a state of {@link #lowerLimit} bytes. */
   long lowerUntil;
 
@@ -86,15 +89,6 @@ public final class Caches {
   /** The memory of all keys that may be evicted. */
   public long bytes() {
     return all.stream().mapToLong(Cache::bytes).sum();
-  }
-
-  /** What their large strings take in addition in a heap of regions. Eviction allows for it. */
-  public long wasteBytes() {
-    long bytes = 0;
-    for (int i = 0; i < all.size(); i++) {
-      bytes += all.get(i).wasteBytes();
-    }
-    return bytes;
   }
 
   /** The memory that the state gives back when other data needs it. */
@@ -158,6 +152,7 @@ public final class Caches {
     copy.staleBytes = staleBytes;
     copy.garbageBytes = garbageBytes;
     copy.debt = debt;
+    copy.wasteBytes = wasteBytes;
     copy.lowerUntil = lowerUntil;
     copy.lowerLimit = lowerLimit;
     copy.spareBytes = spareBytes;
@@ -198,7 +193,7 @@ public final class Caches {
 
   private void encode(ByteSink to) {
     to.putByte(policy.code()).varint(lastId).varint(staleBytes).varint(garbageBytes);
-    to.varint(debt).varint(lowerUntil).varint(lowerLimit);
+    to.varint(debt).varint(wasteBytes).varint(lowerUntil).varint(lowerLimit);
     to.varint(spareBytes).putByte(hasBacklog ? 1 : 0);
     to.list(all, Cache::encode);
   }
@@ -211,6 +206,7 @@ public final class Caches {
     caches.staleBytes = from.readVarint();
     caches.garbageBytes = from.readVarint();
     caches.debt = from.readVarint();
+    caches.wasteBytes = from.readVarint();
     caches.lowerUntil = from.readVarint();
     caches.lowerLimit = from.readVarint();
     caches.spareBytes = from.readVarint();

@@ -31,12 +31,21 @@ final class Eviction {
     this.index = index;
     this.keys = keys;
     this.victims = victims;
-    this.lastUsed = keys.used();
+    // What the last slot has added to the waste is growth that no eviction has followed yet.
+    long waste = keys.waste();
+    long added = caches.isEmpty() ? 0 : waste - caches.wasteBytes;
+    caches.wasteBytes = waste;
+    this.lastUsed = used() - added;
+    quota.add(0, Math.max(0, added));
+  }
+
+  private long used() {
+    return keys.used() + caches.wasteBytes;
   }
 
   /** A command has run. It has paid for copies of what it wrote, so it may evict as much. */
   void afterCommand() {
-    quota.add(KEYS_PER_COMMAND, Math.max(0, keys.used() - lastUsed));
+    quota.add(KEYS_PER_COMMAND, Math.max(0, used() - lastUsed));
   }
 
   /** Evicts as far as it is needed and the quota lasts. */
@@ -58,8 +67,7 @@ final class Eviction {
 
   /** Memory that later slots free anyway must not cost another key. */
   private boolean isOverLimit() {
-    long waste = keys.hasRegions() ? caches.wasteBytes() : 0;
-    return keys.used() + waste - caches.garbageBytes - caches.staleBytes > limit();
+    return used() - caches.garbageBytes - caches.staleBytes > limit();
   }
 
   private long limit() {
@@ -90,7 +98,7 @@ final class Eviction {
         tooLarge = middle;
       }
     }
-    caches.lowerLimit = Math.min(fits, limit());
+    caches.lowerLimit = Math.min(fits + caches.wasteBytes, limit());
     caches.lowerUntil = keys.now() + LOWER_MS;
     account();
     return true;
@@ -130,7 +138,7 @@ final class Eviction {
    * must not add more than is evicted.
    */
   private void account() {
-    long used = keys.used();
+    long used = used();
     caches.debt = Math.max(0, Math.min(caches.debt + used - lastUsed, used - limit()));
     lastUsed = used;
     caches.spareBytes = caches.garbageBytes + caches.staleBytes;
@@ -147,7 +155,7 @@ final class Eviction {
     // The keys that may be evicted can all be among those that are not counted yet.
     long credit = keys.limit() / DEBT_PART - caches.debt;
     if (mayFindMore && credit > 0) {
-      caches.spareBytes = Math.max(caches.spareBytes, used - keys.limit() + credit);
+      caches.spareBytes = Math.max(caches.spareBytes, keys.used() - keys.limit() + credit);
     }
   }
 

@@ -27,8 +27,11 @@ public interface SlotKeys {
   /** The bytes that it may take. */
   long limit();
 
-  /** Whether the heaps of the members are so large that they may consist of regions. */
-  boolean hasRegions();
+  /**
+   * What the large values of the state before the slot take in addition, in a cache or not. It is 0
+   * unless the heaps of the members are so large that they may consist of regions.
+   */
+  long waste();
 
   /** The bytes of the heap that this slot may take while it runs. */
   long room();

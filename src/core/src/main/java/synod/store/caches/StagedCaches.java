@@ -186,7 +186,7 @@ public final class StagedCaches {
   public void makeRoom() {
     for (DatabaseKey key : reads) {
       Cache cache = caches.of(key.database(), key.name());
-      if (cache != null && cache.policy().countsReads()) {
+      if (cache != null && cache.policy().countsReads() && !entered.contains(key)) {
         entries.read(cache, key.name());
       }
     }

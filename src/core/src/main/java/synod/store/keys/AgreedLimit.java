@@ -38,6 +38,7 @@ public final class AgreedLimit {
   private final Rules rules;
   private final SlotBudget budget;
   private final long usedBefore;
+  private final long wasteBefore;
   private StoredCapacities capacities = StoredCapacities.NONE;
   private boolean hasChanged;
   private long spare;
@@ -53,6 +54,7 @@ public final class AgreedLimit {
     this.rules = rules;
     this.budget = undo.budget();
     this.usedBefore = tables.footprint();
+    this.wasteBefore = tables.regionWaste();
   }
 
   /** The capacities in the state before the slot. */
@@ -83,6 +85,11 @@ public final class AgreedLimit {
   /** The bytes that the state takes after the commands so far. */
   long used() {
     return usedBefore + budget.growth() - flushed;
+  }
+
+  /** See {@link synod.store.caches.SlotKeys#waste}. */
+  long waste() {
+    return agreed().heap() > rules.prices().heap().smallHeap() ? wasteBefore : 0;
   }
 
   /** The present command deletes all keys. The undo log keeps them until it ends. */

@@ -13,6 +13,7 @@ import synod.commands.Lifetime;
 import synod.commands.RefusalCode;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
+import synod.store.caches.Cache;
 import synod.store.caches.Caches;
 import synod.store.caches.SlotKeys;
 import synod.store.caches.StagedCaches;
@@ -62,14 +63,13 @@ final class CachedKeys implements SlotKeys {
     return caches;
   }
 
-  /** A call has run. If it has changed keys, the caches hear of these anyway. */
+  /** A call has run. The caches hear anyway of the keys that it has changed. */
   void called(Usage usage, Arguments arguments) {
     int changes = keys.events().changes().size();
-    if (changes == changesAtCall
-        && !usage.has(Trait.LEAVES_IDLE)
-        && !usage.has(Trait.RUNS_SCRIPT)) {
-      for (Bytes name : usage.keys().of(arguments)) {
-        caches.read(keys.databases().selected(), name);
+    if (!usage.has(Trait.LEAVES_IDLE) && !usage.has(Trait.RUNS_SCRIPT)) {
+      List<Bytes> names = usage.keys().of(arguments);
+      if (changes == changesAtCall || names.size() > 1) {
+        names.forEach(name -> caches.read(keys.databases().selected(), name));
       }
     }
     changesAtCall = changes;
@@ -129,6 +129,10 @@ final class CachedKeys implements SlotKeys {
     if (limit == RefusalCode.FULL_SLOT) {
       return hasEvicted; // the slot holds the keys that it evicted
     }
+    if (limit == RefusalCode.MUCH_GROWTH) {
+      // What the keys that are not counted yet can give is only an estimate.
+      return caches.caches().all().stream().anyMatch(Cache::isCounting);
+    }
     return limit == RefusalCode.SMALL_HEAP && caches.freeHeap();
   }
 
@@ -161,8 +165,8 @@ final class CachedKeys implements SlotKeys {
   }
 
   @Override
-  public boolean hasRegions() {
-    return keys.limit().capacities().agreed().heap() > keys.prices().heap().smallHeap();
+  public long waste() {
+    return keys.limit().waste();
   }
 
   @Override

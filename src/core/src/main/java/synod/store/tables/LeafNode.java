@@ -25,6 +25,9 @@ final class LeafNode implements BPlusTree.Node {
   /** A larger leaf is split, unless it has only one record. */
   static final int MAX_BYTES = 4096;
 
+  /** A smaller record wastes next to nothing of a region. */
+  private static final int LARGE_RECORD = 2 * MAX_BYTES;
+
   /** A page shrinks when it could hold its content, or a full leaf, and this many bytes more. */
   private static final int SLACK = 128;
 
@@ -222,9 +225,17 @@ final class LeafNode implements BPlusTree.Node {
     return LEAF_OVERHEAD + separator + page.length + entries.length * Long.BYTES;
   }
 
-  /** What its page takes beyond its size in a heap of regions. */
+  /**
+   * What its large records take in addition in a heap of regions. Eviction depends on it, so it
+   * follows from their lengths alone, and not from that of the page.
+   */
   long regionWaste() {
-    return page.length <= 2 * MAX_BYTES ? 0 : HeapPlan.wasteInRegions(page.length);
+    long sum = 0;
+    for (int record = 0; bytes() > LARGE_RECORD && record < count; record++) {
+      int bytes = start(record + 1) - start(record);
+      sum += bytes > LARGE_RECORD ? HeapPlan.wasteInRegions(bytes) : 0;
+    }
+    return sum;
   }
 
   @Override
@@ -333,18 +344,26 @@ final class LeafNode implements BPlusTree.Node {
     System.arraycopy(value, 0, page, valueAt(record), value.length);
   }
 
-  /** See {@link Tables#patch}. A page that grows gets an eighth more, until its next change. */
+  /**
+   * See {@link Tables#patch}. A page that grows gets up to an eighth more, until its next change.
+   */
   void patch(int record, int offset, ByteBuffer part) {
     int at = valueAt(record);
     int end = start(record + 1);
     int by = at + offset + part.remaining() - end;
     if (by > 0) {
       int needed = bytes() + by;
-      move(record + 1, by, needed <= page.length ? page : new byte[needed + needed / 8]);
+      move(record + 1, by, needed <= page.length ? page : new byte[needed + spareFor(needed)]);
       Arrays.fill(page, end, end + by, (byte) 0);
       INT.set(page, start(record) + Integer.BYTES, end + by - at);
     }
     part.get(page, at + offset, part.remaining());
+  }
+
+  /** A large page grows only into what its region would waste, which is counted already. */
+  private static int spareFor(int bytes) {
+    boolean isLarge = bytes > HeapPlan.REGION / 8;
+    return (int) Math.min(bytes / 8, isLarge ? HeapPlan.wasteInRegions(bytes) : bytes);
   }
 
   void insert(int record, byte[] key, byte[] value) {

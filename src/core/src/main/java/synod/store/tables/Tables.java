@@ -321,7 +321,7 @@ public final class Tables {
 
   /**
    * What large records take in addition in a heap of {@linkplain synod.heap.HeapPlan#REGION
-   * regions}.
+   * regions}. It is the same for equal states.
    */
   public long regionWaste() {
     return sizes.regionWaste;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Imports;
+import synod.heap.HeapPlan;
 import synod.store.SnapshotAudit;
 import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
@@ -155,9 +156,41 @@ class EvictionTest {
     state.addCache(1, "", 0);
 
     IntStream.range(0, 6).forEach(i -> state.write(1, "setrange page:" + i + " 4200000 x"));
+    state.finishBacklog();
 
     assertEquals("3", state.read(1, "dbsize"));
-    assertEquals(state.machine().regionWaste(), state.machine().caches().wasteBytes(), 10_000.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, hset large:# field, 24", "1, rpush large:#, 24", "0, set large:#, 7"})
+  void theCacheGivesWayToTheRegionsOfAnyLargeValue(int database, String request, int count) {
+    long limit = 64 * LIMIT;
+    state.limitTo(limit, 4096 * LIMIT);
+    state.addCache(1, "", 0);
+    state.writeAll(1, "setrange page:# 3000 x", 22_000);
+    String value = " " + "x".repeat(4_200_000);
+
+    for (int i = 0; i < count; i++) {
+      String reply = state.write(database, request.replace("#", "" + i) + value);
+
+      assertTrue(reply.matches("OK|1"), reply);
+      long taken = state.footprint() + state.machine().regionWaste();
+      assertTrue(taken < limit + 3 * HeapPlan.REGION, () -> taken + " bytes");
+    }
+    state.finishBacklog();
+    assertTrue(state.footprint() + state.machine().regionWaste() <= limit);
+  }
+
+  /** The first names are no sample of the others. */
+  @Test
+  void aLargeWriteWaitsUntilTheCacheHasCountedWhatItCanGive() {
+    state.limitTo(8 * LIMIT);
+    state.addCache(1, "", 0);
+    state.writeAll(1, "set count:# 1", 10_000);
+    state.writeAll(1, "setrange page:# 100000 x", 70);
+    state.addCache(1, "inner:", 0);
+
+    assertEquals("3000001", state.write(0, "setrange job 3000000 x"));
   }
 
   @Test
@@ -533,6 +566,17 @@ class EvictionTest {
 
     assertEquals("6", state.read(0, "object freq read"));
     assertEquals("5", state.read(0, "object freq seen"));
+  }
+
+  @Test
+  void theSourcesOfACommandThatStoresItsResultCountAsRead() {
+    state.addCache(0, "", 0);
+    state.write(0, "sadd source 1");
+
+    state.write(0, "sunionstore result source");
+
+    assertEquals("6", state.read(0, "object freq source"));
+    assertEquals("5", state.read(0, "object freq result"));
   }
 
   @Test

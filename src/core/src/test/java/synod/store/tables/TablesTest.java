@@ -246,7 +246,10 @@ class TablesTest {
     put(bytes("k500 takes two regions"), Bytes.of(new byte[9 << 20]));
     put(bytes("k700 takes half a region"), Bytes.of(new byte[3 << 20]));
     assertEquals(8 << 20, tables.regionWaste(), 10_000);
-    assertEquals(tables.regionWaste(), tables.copy().regionWaste(), 10_000);
+    assertEquals(tables.regionWaste(), tables.copy().regionWaste());
+
+    put(bytes("k700 takes half a region"), Bytes.of(new byte[(3 << 20) - 1000]));
+    assertEquals(tables.copy().regionWaste(), tables.regionWaste(), "whatever its page was before");
 
     remove(bytes("k500 takes two regions"));
     put(bytes("k700 takes half a region"), Bytes.EMPTY);
