@@ -69,6 +69,7 @@ final class PendingCommands implements InterimState.Observer {
   private long givenUpBelow = OPENING;
   private long bytes;
   private long largeBytes;
+  private long unsentBytes;
 
   /** The number of the large command that was sent last. */
   private long lastLarge;
@@ -124,6 +125,7 @@ final class PendingCommands implements InterimState.Observer {
   void add(Command command, int size, long deadline, Consumer<Outcome> then, Riders reads) {
     unsent.add(new Pending(command, size, deadline, reads.before(then), reads));
     bytes += size;
+    unsentBytes += size;
     largeBytes += Batch.isLarge(size) ? size : 0;
   }
 
@@ -133,6 +135,7 @@ final class PendingCommands implements InterimState.Observer {
     long first = unsent.isEmpty() ? deadline : unsent.element().deadline();
     unsent.addFirst(new Pending(command, size, first, then));
     bytes += size;
+    unsentBytes += size;
   }
 
   /** Whether the state may hold large answers that no command has acknowledged yet. */
@@ -147,9 +150,13 @@ final class PendingCommands implements InterimState.Observer {
     return ((!unsent.isEmpty() && !isOpening) || hasRepeats()) && !isHeld();
   }
 
-  /** Whether a large command is on its way. The queues of the leader have no room for more. */
+  /**
+   * Whether a large command is on its way, or several that are large together. With more, one
+   * gateway would fill the queue of the leader, and the commands of the others would be refused.
+   */
   boolean isHeld() {
-    return sendAgainFrom > lastLarge && transferMs() > 0;
+    return (sendAgainFrom > lastLarge && transferMs() > 0)
+        || (Batch.isLarge(bytes - unsentBytes) && !hasRepeats());
   }
 
   /** How much longer than usual the next answer may take. */
@@ -204,6 +211,11 @@ final class PendingCommands implements InterimState.Observer {
     return nextNumber == OPENING ? opening : unsent.element();
   }
 
+  private Pending removeUnsent() {
+    unsentBytes -= unsent.element().size();
+    return unsent.remove();
+  }
+
   private CommandCodec.Measured takeNext() {
     Pending command = next();
     boolean isRepeat = hasRepeats();
@@ -214,7 +226,7 @@ final class PendingCommands implements InterimState.Observer {
       if (number == OPENING) {
         bytes += command.size();
       } else {
-        unsent.remove();
+        removeUnsent();
       }
     }
     sendAgainFrom = number + 1;
@@ -296,7 +308,7 @@ final class PendingCommands implements InterimState.Observer {
   void giveUp(long now, boolean isLeaderKnown) {
     giveUpSent(now, NO_ANSWER);
     while (!unsent.isEmpty() && unsent.element().deadline() <= now) {
-      conclude(unsent.remove(), NotDone.of(isLeaderKnown ? Cause.BEHIND : Cause.NO_LEADER));
+      conclude(removeUnsent(), NotDone.of(isLeaderKnown ? Cause.BEHIND : Cause.NO_LEADER));
     }
   }
 
@@ -304,7 +316,7 @@ final class PendingCommands implements InterimState.Observer {
   void stop() {
     giveUpSent(NEVER, STOPPING);
     while (!unsent.isEmpty()) {
-      conclude(unsent.remove(), Gateway.STOPPED);
+      conclude(removeUnsent(), Gateway.STOPPED);
     }
   }
 

@@ -115,26 +115,53 @@ class GatewayLimitsTest extends GatewayFixture {
     assertTrue(machine.memory() < 100_000, "memory " + machine.memory());
   }
 
-  @Test
-  void aLargeCommandGoesAloneAndTakesNoRoomFromTheOthers() {
+  private Gateway withPendingBytes(int bytes) {
     Gateway roomy =
         new Gateway(
             new Gateway.Settings(
-                SESSION, 200, 10_000, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
+                SESSION, 200, bytes, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
             members,
             Capacities.UNLIMITED);
     roomy.start(0, out);
     roomy.receive(new Envelope<>(SELF, SELF, new Message.Leader(LEADER)), out);
+    return roomy;
+  }
+
+  private void applyOldestSubmit(Gateway sender) {
+    Message.Submit submit = (Message.Submit) sent.remove(0).message();
+    long slot = machine.applied() + 1;
+    var results = machine.apply(slot, new Batch(StateMachineFixture.NOW, submit.commands()));
+    sender.receive(new Envelope<>(SELF, SELF, new Message.Applied(slot, results)), out);
+  }
+
+  @Test
+  void manyCommandsOfMiddlingSizeLeaveRoomInTheQueueOfTheLeader() {
+    Gateway roomy = withPendingBytes(32 << 20);
+    for (int i = 0; i < 20; i++) {
+      roomy.write(command("x".repeat(1_000_000)), outcomes::add);
+    }
+
+    int mostOnTheirWay = 0;
+    roomy.flush(out);
+    for (out.release(); !sent.isEmpty(); out.release()) {
+      mostOnTheirWay = Math.max(mostOnTheirWay, sent.size());
+      applyOldestSubmit(roomy);
+    }
+
+    assertEquals(3, mostOnTheirWay);
+    assertEquals(20, outcomes.stream().filter(Outcome.Done.class::isInstance).count());
+  }
+
+  @Test
+  void aLargeCommandGoesAloneAndTakesNoRoomFromTheOthers() {
+    Gateway roomy = withPendingBytes(10_000);
     roomy.write(command("x".repeat(3 << 20)), outcomes::add);
     roomy.write(command("small"), outcomes::add);
 
     roomy.flush(out);
     for (out.release(); !sent.isEmpty(); out.release()) {
       assertEquals(1, sent.size());
-      Message.Submit submit = (Message.Submit) sent.remove(0).message();
-      long slot = machine.applied() + 1;
-      var results = machine.apply(slot, new Batch(StateMachineFixture.NOW, submit.commands()));
-      roomy.receive(new Envelope<>(SELF, SELF, new Message.Applied(slot, results)), out);
+      applyOldestSubmit(roomy);
     }
 
     assertEquals(2, outcomes.stream().filter(Outcome.Done.class::isInstance).count());
