@@ -21,7 +21,7 @@ enum RedisName {
   COMMANDLOG_SLOW_EXECUTION_MAX_LEN(LiveSettings.SLOWLOG_LENGTH),
   LOGLEVEL(LiveSettings.LOG_LEVEL);
 
-  private static final Pattern SIZE = Pattern.compile("([0-9]{1,18})(b|[kmg]b?)?");
+  private static final Pattern SIZE = Pattern.compile("([0-9]{1,18}(?:[.][0-9]+)?)(b|[kmg]b?)?");
 
   /** In Redis {@code mb} is a power of two, and {@code m} a power of ten. */
   private static final Map<String, String> UNITS =
@@ -79,7 +79,7 @@ enum RedisName {
     if (!size.matches()) {
       return value;
     }
-    return Long.parseLong(size.group(1)) == 0
+    return Double.parseDouble(size.group(1)) == 0
         ? LiveSettings.Memory.MOST.toString()
         : size.group(1) + " " + UNITS.get(size.group(2) == null ? "b" : size.group(2));
   }

@@ -41,7 +41,7 @@ class CacheCommandsTest extends ServerFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"2mb, 2097152", "2m, 2000000", "2MiB, 2097152", "5000, 5000"})
+  @CsvSource({"2mb, 2097152", "2m, 2000000", "2MiB, 2097152", "1.5mb, 1572864", "5000, 5000"})
   void listsACacheUntilItIsRemoved(String size, long bytes) throws IOException {
     assertEquals(":1", say("SYNOD CACHE ADD 3 PREFIX page:"));
     assertEquals(":0", say("SYNOD CACHE ADD 3 SIZE " + size + " PREFIX page:"));
