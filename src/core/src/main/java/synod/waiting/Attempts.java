@@ -13,6 +13,7 @@ import synod.commands.table.Wait;
 import synod.commands.table.WaitingCommands;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.store.log.ReplyCodec;
 import synod.waiting.WaitingClient.Denied;
 import synod.waiting.WaitingClient.Granted;
 import synod.waiting.WaitingClient.Permission;
@@ -32,6 +33,7 @@ final class Attempts {
   private final WaitingLines lines;
   private final OpenWaits open;
   private final RemovedElements removed;
+  private final AttemptWindow window = new AttemptWindow();
 
   /** Keys that may have something for a client. */
   private final Set<Offer> offered = new LinkedHashSet<>();
@@ -96,15 +98,29 @@ final class Attempts {
   }
 
   private void attempt(Waiter waiter) {
-    WaitingClient client = waiter.client();
     if (waiter.request().onlyReads()) {
       // One entry may wake thousands of readers, and their copies must not wait in memory.
       List<Bytes> take = take(waiter, Long.MAX_VALUE);
       endAttempt(waiter, new Reply.Deferred(() -> readLocally(waiter, take)));
-      return;
+    } else {
+      window.add(waiter);
+      sendWhatFits();
     }
-    Permission permission = client.permission();
-    if (permission instanceof Granted granted) {
+  }
+
+  private void sendWhatFits() {
+    for (Optional<Waiter> next = window.next(); next.isPresent(); next = window.next()) {
+      send(next.get());
+    }
+  }
+
+  private void send(Waiter waiter) {
+    Permission permission = waiter.client().permission();
+    if (waiter.end.isPresent()) {
+      waitOn(waiter);
+      offerKeysOf(waiter);
+    } else if (permission instanceof Granted granted) {
+      window.sent();
       Command take =
           new Command.Call(
               take(waiter, waiter.until()), granted.limits().in(waiter.request().database()));
@@ -121,6 +137,7 @@ final class Attempts {
 
   private void tried(Waiter waiter, Outcome outcome) {
     Reply reply = host.replyOf(outcome);
+    window.answered(ReplyCodec.size(reply));
     if (WaitingCommands.isNothing(reply)
         || hasMetOtherType(waiter, reply)
         || hasMetFullSlot(reply)) {
@@ -135,6 +152,7 @@ final class Attempts {
     }
     // An element that was meant for this client, and stayed there, belongs to the next one.
     offerKeysOf(waiter);
+    sendWhatFits();
     serve();
   }
 

@@ -27,7 +27,8 @@ import synod.store.log.Outcome;
  * <ol>
  *   <li>Each wait gets one reply.
  *   <li>After each step, an attempt is on its way for each element that a present client waits for,
- *       unless the element is left to another replica for a moment.
+ *       unless the element is left to another replica for a moment, or the {@link AttemptWindow} is
+ *       full.
  *   <li>A removed element is written to its client or put back, and never both.
  *   <li>The local state may be old. So a wait ends with "nothing" or with an error of its command
  *       only after a linearizable read or an attempt has confirmed the state.

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -142,6 +144,43 @@ final class WaitersTest {
 
     workers.forEach(worker -> assertTrue(worker.reply.orElseThrow().toString().contains("1-1")));
     assertTrue(looksAtState < 20 * workers.size(), looksAtState + " looks at the state");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20000, false", "10, true"})
+  void onlyTheAttemptsForSmallJobsOutgrowTheFirstWindow(int bytes, boolean outgrows) {
+    String job = "j".repeat(bytes);
+    List<Worker> workers = workersWithAttempts(4 * AttemptWindow.FIRST_SIZE, job);
+
+    int most = 0;
+    while (!steps.isEmpty()) {
+      most = Math.max(most, steps.size());
+      steps.remove().run();
+    }
+
+    assertEquals(outgrows, most > AttemptWindow.FIRST_SIZE, most + " attempts at once");
+    workers.forEach(worker -> assertEquals(job(job), worker.reply));
+  }
+
+  @Test
+  void aWaitThatEndsBeforeItsAttemptIsSentLeavesTheJob() {
+    List<Worker> workers = workersWithAttempts(AttemptWindow.FIRST_SIZE + 1, "a");
+
+    role.stop();
+    finishSteps();
+
+    assertEquals(Optional.of(OpenWaits.STOPPED), workers.get(workers.size() - 1).reply);
+    assertEquals(Reply.texts(List.of("a")), queue());
+  }
+
+  /** All wait, and then one command brings a job for each. */
+  private List<Worker> workersWithAttempts(int count, String job) {
+    List<Worker> workers =
+        Stream.generate(() -> waiting("brpop", "jobs", "0")).limit(count).toList();
+    List<String> push = new ArrayList<>(List.of("lpush", "jobs"));
+    push.addAll(Collections.nCopies(count, job));
+    replica.write(Command.Call.of(push.toArray(String[]::new)), outcome -> role.skipped());
+    return workers;
   }
 
   private Worker waiting(String... request) {

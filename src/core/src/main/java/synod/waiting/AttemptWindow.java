@@ -1,0 +1,43 @@
+package synod.waiting;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * Bounds the attempts that are on their way to the log. The others wait here, in their order.
+ *
+ * <p>A slot gives out only a few large elements. If all attempts were sent at once, the last ones
+ * would pass their deadline, and the store does not keep a large answer for a client that has given
+ * up. The size of an element is unknown in advance, so the window grows while replies are small.
+ */
+final class AttemptWindow {
+  static final int FIRST_SIZE = 128;
+  private static final int SMALL_REPLY = 16 << 10;
+
+  private final Deque<Waiter> queued = new ArrayDeque<>();
+  private int size = FIRST_SIZE;
+  private int onTheirWay;
+
+  void add(Waiter waiter) {
+    queued.add(waiter);
+  }
+
+  /** Removes the oldest attempt, if there is room to send it. */
+  Optional<Waiter> next() {
+    return onTheirWay < size ? Optional.ofNullable(queued.poll()) : Optional.empty();
+  }
+
+  void sent() {
+    onTheirWay++;
+  }
+
+  void answered(long replyBytes) {
+    onTheirWay--;
+    if (replyBytes > SMALL_REPLY || onTheirWay == 0) {
+      size = FIRST_SIZE;
+    } else if (!queued.isEmpty()) {
+      size++;
+    }
+  }
+}
