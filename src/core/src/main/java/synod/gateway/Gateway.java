@@ -402,6 +402,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   public void tick(long time, Outbox out) {
     now = time;
     members.tick(now, leader, out);
+    boolean wasHeld = commands.isHeld();
     giveUp(isMember(out));
     if (!isMember(out)) {
       guessLeader(view.epoch(), out);
@@ -420,6 +421,8 @@ public final class Gateway implements Role<Message.ToGateway> {
       }
       retries = Math.min(retries + 1, MAX_DOUBLINGS);
       sendAgain(out);
+    } else if (wasHeld && !commands.isHeld()) {
+      flush(out);
     }
     sendOwnCommands(out);
   }

@@ -153,6 +153,30 @@ class GatewayLimitsTest extends GatewayFixture {
   }
 
   @Test
+  void aCommandThatWasHeldGoesWhenThoseBeforeItAreGivenUp() {
+    Gateway roomy = withPendingBytes(32 << 20);
+    roomy.write(command("x".repeat(1_500_000)), outcomes::add);
+    roomy.write(command("x".repeat(1_500_000)), outcomes::add);
+    roomy.flush(out);
+    out.release();
+    applyOldestSubmit(roomy);
+    // A leader that says it is busy keeps the gateway from sending everything again.
+    for (long now = 0; now < GIVE_UP; now += RETRY / 2) {
+      roomy.tick(now, out);
+      roomy.receive(new Envelope<>(SELF, SELF, new Message.Busy(LEADER)), out);
+    }
+    roomy.write(command("held"), outcomes::add);
+    roomy.flush(out);
+    out.release();
+    assertEquals(List.of("1 submit [1]", "1 submit [2]"), sent());
+
+    roomy.tick(GIVE_UP, out);
+    out.release();
+
+    assertEquals(List.of("1 submit [3]"), sent());
+  }
+
+  @Test
   void aLargeCommandGoesAloneAndTakesNoRoomFromTheOthers() {
     Gateway roomy = withPendingBytes(10_000);
     roomy.write(command("x".repeat(3 << 20)), outcomes::add);
