@@ -3,6 +3,9 @@ package synod.waiting;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import synod.commands.Reply;
+import synod.store.log.Outcome;
+import synod.store.log.ReplyCodec;
 
 /**
  * Bounds the attempts that are on their way to the log. The others wait here, in their order.
@@ -20,21 +23,29 @@ final class AttemptWindow {
   private int onTheirWay;
 
   void add(Waiter waiter) {
+    waiter.isQueued = true;
     queued.add(waiter);
   }
 
   /** Removes the oldest attempt, if there is room to send it. */
   Optional<Waiter> next() {
-    return onTheirWay < size ? Optional.ofNullable(queued.poll()) : Optional.empty();
+    if (onTheirWay >= size || queued.isEmpty()) {
+      return Optional.empty();
+    }
+    Waiter oldest = queued.remove();
+    oldest.isQueued = false;
+    return Optional.of(oldest);
   }
 
   void sent() {
     onTheirWay++;
   }
 
-  void answered(long replyBytes) {
+  /** A timeout or a refusal has a small reply too, but shows that the window is too wide. */
+  void answered(Outcome outcome, Reply reply) {
     onTheirWay--;
-    if (replyBytes > SMALL_REPLY || onTheirWay == 0) {
+    boolean isSmall = outcome instanceof Outcome.Done && ReplyCodec.size(reply) <= SMALL_REPLY;
+    if (!isSmall || onTheirWay == 0) {
       size = FIRST_SIZE;
     } else if (!queued.isEmpty()) {
       size++;

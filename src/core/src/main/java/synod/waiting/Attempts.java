@@ -13,7 +13,6 @@ import synod.commands.table.Wait;
 import synod.commands.table.WaitingCommands;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
-import synod.store.log.ReplyCodec;
 import synod.waiting.WaitingClient.Denied;
 import synod.waiting.WaitingClient.Granted;
 import synod.waiting.WaitingClient.Permission;
@@ -114,9 +113,12 @@ final class Attempts {
     }
   }
 
+  /** The attempt may have waited in the window, so its client or its element may be gone. */
   private void send(Waiter waiter) {
     Permission permission = waiter.client().permission();
     if (waiter.end.isPresent()) {
+      offerKeysOf(waiter);
+    } else if (waiter.client().presence() != Presence.PRESENT || findsNothing(waiter)) {
       waitOn(waiter);
       offerKeysOf(waiter);
     } else if (permission instanceof Granted granted) {
@@ -137,7 +139,7 @@ final class Attempts {
 
   private void tried(Waiter waiter, Outcome outcome) {
     Reply reply = host.replyOf(outcome);
-    window.answered(ReplyCodec.size(reply));
+    window.answered(outcome, reply);
     if (WaitingCommands.isNothing(reply)
         || hasMetOtherType(waiter, reply)
         || hasMetFullSlot(reply)) {
@@ -175,8 +177,11 @@ final class Attempts {
 
   /** A key got another type while the attempt was on its way. That ends no wait, as in Redis. */
   private boolean hasMetOtherType(Waiter waiter, Reply reply) {
-    return reply.equals(WRONG_TYPE)
-        && waiter.isConfirmed
+    return reply.equals(WRONG_TYPE) && findsNothing(waiter);
+  }
+
+  private boolean findsNothing(Waiter waiter) {
+    return waiter.isConfirmed
         && waiter.sources().stream()
             .allMatch(source -> supply(waiter.request().database(), source) == 0);
   }

@@ -69,9 +69,16 @@ final class OpenWaits {
     }
   }
 
-  /** Ends a wait, after the attempt that is on its way. */
+  /**
+   * Ends a wait, after the attempt that is on its way. A queued attempt ends at once, and its
+   * element is offered to the next client when its turn comes.
+   */
   void stop(Waiter waiter, Reply reply) {
     waiter.end = Optional.of(reply);
+    if (waiter.isQueued) {
+      waiter.isQueued = false;
+      lines.endAttempt(waiter, false);
+    }
     if (!waiter.isTrying) {
       end(waiter, reply);
     }

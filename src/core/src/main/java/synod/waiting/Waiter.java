@@ -33,8 +33,11 @@ final class Waiter {
   /** The replica has seen all that the store had when the request arrived. */
   boolean isConfirmed;
 
-  /** The client's command is on its way through the log. */
+  /** An attempt has begun for the client, and has no outcome yet. */
   boolean isTrying;
+
+  /** That attempt waits in the {@link AttemptWindow}. Nothing has been sent. */
+  boolean isQueued;
 
   /** The wait is over, with this reply unless the last attempt brings something. */
   Optional<Reply> end = Optional.empty();

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -35,7 +36,7 @@ final class WaitersTest {
 
   private final MemoryReplica replica = new MemoryReplica();
   private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
-  private final ArrayDeque<Reply> refusals = new ArrayDeque<>();
+  private final ArrayDeque<Outcome> refusals = new ArrayDeque<>();
   private final List<WaitingHost.Loss> losses = new ArrayList<>();
   private final Waiters role = new Waiters(new Host());
   private int looksAtState;
@@ -88,7 +89,7 @@ final class WaitersTest {
   @Test
   void aWorkerWhosePopMeetsAFullSlotGetsTheJobInTheNext() {
     Worker worker = waiting("brpop", "jobs", "0");
-    refusals.add(new Reply.Failure(LimitExceeded.ofSlot().getMessage()));
+    refuseNextWrite(LimitExceeded.ofSlot());
 
     push("a");
     finishSteps();
@@ -106,7 +107,7 @@ final class WaitersTest {
     Worker worker = waiting("brpop", "jobs", "0");
     push("a");
     worker.presence = Presence.GONE;
-    refusals.add(new Reply.Failure(limit.getMessage()));
+    refuseNextWrite(limit);
     finishSteps();
     assertEquals(Reply.texts(List.of()), queue());
 
@@ -167,10 +168,62 @@ final class WaitersTest {
     List<Worker> workers = workersWithAttempts(AttemptWindow.FIRST_SIZE + 1, "a");
 
     role.stop();
-    finishSteps();
 
     assertEquals(Optional.of(OpenWaits.STOPPED), workers.get(workers.size() - 1).reply);
+    finishSteps();
     assertEquals(Reply.texts(List.of("a")), queue());
+  }
+
+  @Test
+  void aQueuedAttemptEndsAtItsTimeoutAndLeavesTheJobToTheNextWorker() {
+    Worker hasty = waiting("brpop", "other", "0.5");
+    Worker patient = waiting("brpop", "other", "0");
+    workersWithAttempts(AttemptWindow.FIRST_SIZE, "a");
+    write("lpush", "other", "b");
+
+    role.tick(600);
+
+    assertEquals(Optional.of(Reply.NO_ARRAY), hasty.reply);
+    finishSteps();
+    assertEquals(Optional.of(Reply.texts(List.of("other", "b"))), patient.reply);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SILENT", "LEAVING", "GONE"})
+  void aQueuedAttemptTakesNothingForAWorkerThatIsNoLongerThere(Presence presence) {
+    Worker absent = waiting("blmove", "other", "of-absent", "left", "left", "0");
+    Worker next = waiting("blmove", "other", "of-next", "left", "left", "0");
+    workersWithAttempts(AttemptWindow.FIRST_SIZE, "a");
+    write("lpush", "other", "b");
+
+    absent.presence = presence;
+    finishSteps();
+
+    assertEquals(Optional.empty(), absent.reply);
+    assertEquals(Optional.of(Reply.text("b")), next.reply);
+  }
+
+  @Test
+  void queuedAttemptsForJobsThatAreGoneDoNotOvertakeTheLongestWait() {
+    List<Worker> workers = workersWithAttempts(3 * AttemptWindow.FIRST_SIZE, "a");
+    write("del", "jobs");
+    takeSteps(AttemptWindow.FIRST_SIZE);
+
+    push("b");
+    finishSteps();
+
+    assertEquals(job("b"), workers.get(0).reply);
+  }
+
+  @Test
+  void attemptsThatAreRefusedDoNotWidenTheWindow() {
+    Outcome busy = Outcome.NotDone.of(Outcome.Cause.NO_QUORUM);
+    refusals.addAll(Collections.nCopies(AttemptWindow.FIRST_SIZE, busy));
+    workersWithAttempts(4 * AttemptWindow.FIRST_SIZE, "a");
+
+    takeSteps(AttemptWindow.FIRST_SIZE);
+
+    assertEquals(AttemptWindow.FIRST_SIZE, steps.size());
   }
 
   /** All wait, and then one command brings a job for each. */
@@ -179,7 +232,7 @@ final class WaitersTest {
         Stream.generate(() -> waiting("brpop", "jobs", "0")).limit(count).toList();
     List<String> push = new ArrayList<>(List.of("lpush", "jobs"));
     push.addAll(Collections.nCopies(count, job));
-    replica.write(Command.Call.of(push.toArray(String[]::new)), outcome -> role.skipped());
+    write(push.toArray(String[]::new));
     return workers;
   }
 
@@ -197,7 +250,21 @@ final class WaitersTest {
 
   /** The attempts for this job are on their way afterwards. */
   private void push(String job) {
-    replica.write(Command.Call.of("lpush", "jobs", job), outcome -> role.skipped());
+    write("lpush", "jobs", job);
+  }
+
+  private void write(String... command) {
+    replica.write(Command.Call.of(command), outcome -> role.skipped());
+  }
+
+  private void refuseNextWrite(LimitExceeded limit) {
+    refusals.add(new Outcome.Done(new Answer.Replied(new Reply.Failure(limit.getMessage()))));
+  }
+
+  private void takeSteps(int count) {
+    for (int step = 0; step < count; step++) {
+      steps.remove().run();
+    }
   }
 
   private void finishSteps() {
@@ -262,7 +329,7 @@ final class WaitersTest {
       if (refusals.isEmpty()) {
         steps.add(() -> replica.write(command, then));
       } else {
-        Outcome refused = new Outcome.Done(new Answer.Replied(refusals.remove()));
+        Outcome refused = refusals.remove();
         steps.add(() -> then.accept(refused));
       }
     }
@@ -279,7 +346,9 @@ final class WaitersTest {
 
     @Override
     public Reply replyOf(Outcome outcome) {
-      return ((Answer.Replied) ((Outcome.Done) outcome).answer()).reply();
+      return outcome instanceof Outcome.NotDone refusal
+          ? new Reply.Failure(refusal.error())
+          : ((Answer.Replied) ((Outcome.Done) outcome).answer()).reply();
     }
 
     @Override
