@@ -50,6 +50,8 @@
     <redisson.version>4.8.0</redisson.version>
     <!-- Error Prone and google-java-format: the last ones that run on a JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
+    <formatter.version>1.28.0</formatter.version>
+    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <errorprone.options/>
 
     <!-- Tests by their JUnit tags. "mvn verify" runs those without a tag. -->
@@ -187,7 +189,7 @@
               <include>src/*/java/**/*.java</include>
               <include>src/migrate/*.java</include>
             </includes>
-            <googleJavaFormat><version>1.28.0</version></googleJavaFormat>
+            <googleJavaFormat><version>${formatter.version}</version></googleJavaFormat>
             <removeUnusedImports/>
           </java>
         </configuration>
@@ -200,7 +202,6 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile</arg>
             <arg>-Xdoclint:reference</arg>
-            <arg>-Werror</arg>
             <!-- Otherwise each start generates classes for each shape of a concatenation. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
@@ -322,11 +323,24 @@
 
   <profiles>
     <profile>
+      <!-- The formatter for JDK 17 does not run on JDK 25; this one formats alike. Newer compilers
+           warn of ExtendedOpenOption, the only way to O_DIRECT, and no flag turns that off. -->
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <formatter.version>1.30.0</formatter.version>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+    <profile>
       <!-- Only the jars, as run-cluster.sh builds them. The checks take five times as long as
            compiling. The directory is another one, so that the next full build runs them. -->
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
         <spotless.check.skip>true</spotless.check.skip>
         <quick.directory>target/quick</quick.directory>
       </properties>

@@ -167,9 +167,8 @@ class CommandCodecTest {
 
   /**
    * Damaged bytes cause a {@link MalformedException} at most: no other exception, and no large
-   * allocation.
+   * allocation. A thread of its own has a short stack, which each of the many exceptions records.
    */
-  /** A thread of its own has a short stack, which each of the many exceptions records. */
   @Test
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void damagedBytesCauseNoOtherException() {
