@@ -22,6 +22,11 @@ final class AttemptWindow {
   private int size = FIRST_SIZE;
   private int onTheirWay;
 
+  /** Whether a new attempt can be sent at once. */
+  boolean hasRoom() {
+    return onTheirWay < size && queued.isEmpty();
+  }
+
   void add(Waiter waiter) {
     waiter.isQueued = true;
     queued.add(waiter);

@@ -101,27 +101,34 @@ final class Attempts {
       // One entry may wake thousands of readers, and their copies must not wait in memory.
       List<Bytes> take = take(waiter, Long.MAX_VALUE);
       endAttempt(waiter, new Reply.Deferred(() -> readLocally(waiter, take)));
+    } else if (window.hasRoom()) {
+      send(waiter);
     } else {
       window.add(waiter);
-      sendWhatFits();
     }
   }
 
   private void sendWhatFits() {
     for (Optional<Waiter> next = window.next(); next.isPresent(); next = window.next()) {
-      send(next.get());
+      sendIfStillWanted(next.get());
     }
   }
 
-  /** The attempt may have waited in the window, so its client or its element may be gone. */
-  private void send(Waiter waiter) {
-    Permission permission = waiter.client().permission();
+  /** While an attempt was queued, its wait may have ended, and its client or element have gone. */
+  private void sendIfStillWanted(Waiter waiter) {
     if (waiter.end.isPresent()) {
       offerKeysOf(waiter);
     } else if (waiter.client().presence() != Presence.PRESENT || findsNothing(waiter)) {
       waitOn(waiter);
       offerKeysOf(waiter);
-    } else if (permission instanceof Granted granted) {
+    } else {
+      send(waiter);
+    }
+  }
+
+  private void send(Waiter waiter) {
+    Permission permission = waiter.client().permission();
+    if (permission instanceof Granted granted) {
       window.sent();
       Command take =
           new Command.Call(
