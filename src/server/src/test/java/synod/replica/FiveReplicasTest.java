@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import synod.base.Bytes;
 import synod.commands.Reply;
+import synod.diagnostics.Contact;
 import synod.diagnostics.Fact;
 import synod.diagnostics.RoleName;
 import synod.paxos.ReplicaId;
@@ -248,7 +249,7 @@ class FiveReplicasTest {
       List<Integer> others =
           IntStream.rangeClosed(1, 5).filter(id -> id != leader).boxed().toList();
       cluster.put(leader, "a", "1");
-      cluster.replica(leader).followCuts(cluster.replica(leader)::giveUpPending);
+      giveUpWhenCutOff(cluster.replica(leader));
 
       for (int other : others) {
         cluster.replica(leader).cut(new ReplicaId(other));
@@ -272,5 +273,15 @@ class FiveReplicasTest {
       assertEquals(
           new Reply.Bulk(Bytes.utf8("2")), TestCluster.stale(cluster.replica(leader), "a"));
     }
+  }
+
+  /** As the server does. The follower also runs a tick after the cut has healed. */
+  private static void giveUpWhenCutOff(Replica replica) {
+    replica.followCuts(
+        () -> {
+          if (replica.contact() == Contact.CUT_OFF) {
+            replica.giveUpPending();
+          }
+        });
   }
 }
