@@ -26,6 +26,7 @@ import synod.process.Threads;
 final class ClientOfOtherMembersIT {
   private static final Duration LEASE = Duration.ofSeconds(10);
   private static final List<Integer> GIVEN = List.of(1, 2, 3);
+  private static final List<Integer> NEWCOMERS = List.of(4, 5);
   private static final long ENOUGH = 50;
 
   private final Processes processes = new Processes();
@@ -46,12 +47,14 @@ final class ClientOfOtherMembersIT {
 
         Path all = processes.configure("all", Processes.ALL, "");
         List<String> add = new ArrayList<>(List.of("ADD"));
-        for (int newcomer : List.of(4, 5)) {
+        for (int newcomer : NEWCOMERS) {
           processes.join(newcomer, all);
           add.add("" + newcomer);
           add.addAll(processes.address(newcomer));
         }
         awaitChange(1, add);
+        // A newcomer can be added before it takes clients.
+        NEWCOMERS.forEach(processes::awaitVoting);
         awaitChange(4, List.of("REMOVE", "1", "2", "3"));
         GIVEN.forEach(id -> processes.process(id).kill());
         awaitWrites();
