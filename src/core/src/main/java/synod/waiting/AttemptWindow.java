@@ -46,13 +46,17 @@ final class AttemptWindow {
     onTheirWay++;
   }
 
-  /** A timeout or a refusal has a small reply too, but shows that the window is too wide. */
-  void answered(Outcome outcome, Reply reply) {
+  /**
+   * A timeout or a refusal has a small reply too, but shows that the window is too wide.
+   *
+   * @param isInVain the attempt got no element, so its reply tells nothing about their size
+   */
+  void answered(Outcome outcome, Reply reply, boolean isInVain) {
     onTheirWay--;
     boolean isSmall = outcome instanceof Outcome.Done && ReplyCodec.size(reply) <= SMALL_REPLY;
     if (!isSmall || onTheirWay == 0) {
       size = FIRST_SIZE;
-    } else if (!queued.isEmpty()) {
+    } else if (!isInVain && !queued.isEmpty()) {
       size++;
     }
   }

@@ -105,6 +105,9 @@ final class Attempts {
       send(waiter);
     } else {
       window.add(waiter);
+      if (!waiter.isConfirmed) {
+        open.planTimeout(waiter, host.state().time());
+      }
     }
   }
 
@@ -118,7 +121,7 @@ final class Attempts {
   private void sendIfStillWanted(Waiter waiter) {
     if (waiter.end.isPresent()) {
       offerKeysOf(waiter);
-    } else if (waiter.client().presence() != Presence.PRESENT || findsNothing(waiter)) {
+    } else if (!waiter.isPresent() || findsNothing(waiter)) {
       waitOn(waiter);
       offerKeysOf(waiter);
     } else {
@@ -146,10 +149,10 @@ final class Attempts {
 
   private void tried(Waiter waiter, Outcome outcome) {
     Reply reply = host.replyOf(outcome);
-    window.answered(outcome, reply);
-    if (WaitingCommands.isNothing(reply)
-        || hasMetOtherType(waiter, reply)
-        || hasMetFullSlot(reply)) {
+    boolean isInVain =
+        WaitingCommands.isNothing(reply) || hasMetOtherType(waiter, reply) || hasMetFullSlot(reply);
+    window.answered(outcome, reply, isInVain);
+    if (isInVain) {
       waitOn(waiter);
     } else if (!waiter.request().removes()) {
       endAttempt(waiter, reply);

@@ -52,8 +52,16 @@ final class OpenWaits {
 
   /** A recent state had nothing for the client. {@code logTime}: of the local state. */
   void beginTimeout(Waiter waiter, long logTime) {
-    waiter.isConfirmed = true;
-    if (waiter.timeout.isEmpty() && waiter.until() < Long.MAX_VALUE) {
+    if (!waiter.isConfirmed) {
+      waiter.isConfirmed = true;
+      planTimeout(waiter, logTime);
+    }
+  }
+
+  /** Ends the wait at its present deadline, in place of one that was planned before. */
+  void planTimeout(Waiter waiter, long logTime) {
+    waiter.timeout.ifPresent(timers::cancel);
+    if (waiter.until() < Long.MAX_VALUE) {
       // A part of the present ms has passed, and a timeout must not come early.
       long left = waiter.until() - logTime + 1;
       waiter.timeout = Optional.of(timers.after(left, () -> stop(waiter, Reply.NO_ARRAY)));

@@ -61,6 +61,11 @@ final class Waiter {
     return client;
   }
 
+  /** Whether an element may be taken for the client. */
+  boolean isPresent() {
+    return client.presence() == WaitingClient.Presence.PRESENT;
+  }
+
   Wait request() {
     return wait;
   }

@@ -31,7 +31,8 @@ import synod.store.log.Outcome;
  *       full.
  *   <li>A removed element is written to its client or put back, and never both.
  *   <li>The local state may be old. So a wait ends with "nothing" or with an error of its command
- *       only after a linearizable read or an attempt has confirmed the state.
+ *       only after a linearizable read or an attempt has confirmed the state. An attempt that is
+ *       still queued at its deadline needs neither: the store would give it nothing.
  * </ol>
  */
 public final class Waiters {
@@ -136,8 +137,8 @@ public final class Waiters {
     }
     if (attempts.readLocally(waiter, waiter.command()) instanceof Reply.Failure error) {
       open.stop(waiter, error);
-    } else if (host.state()
-        .inspect(waiter.request().database(), waiter.request()::isOfNewConsumer)) {
+    } else if (waiter.isPresent()
+        && host.state().inspect(waiter.request().database(), waiter.request()::isOfNewConsumer)) {
       attempts.tryNow(waiter);
     } else {
       open.beginTimeout(waiter, host.state().time());

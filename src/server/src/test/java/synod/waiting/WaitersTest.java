@@ -226,6 +226,57 @@ final class WaitersTest {
     assertEquals(AttemptWindow.FIRST_SIZE, steps.size());
   }
 
+  @Test
+  void attemptsThatFindNothingDoNotWidenTheWindow() {
+    Outcome nothing = new Outcome.Done(new Answer.Replied(Reply.NO_ARRAY));
+    refusals.addAll(Collections.nCopies(AttemptWindow.FIRST_SIZE, nothing));
+    workersWithAttempts(4 * AttemptWindow.FIRST_SIZE, "a");
+
+    takeSteps(AttemptWindow.FIRST_SIZE);
+
+    assertEquals(AttemptWindow.FIRST_SIZE, steps.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.001, 1000", "1.5, 1500"})
+  void aPopThatIsQueuedWhenItArrivesHasItsTimeoutOrASecond(String timeout, long ms) {
+    workersWithAttempts(AttemptWindow.FIRST_SIZE, "a");
+    write("lpush", "other", "b");
+    Worker worker = arriving("brpop", "other", timeout);
+
+    role.tick(ms);
+    assertEquals(Optional.empty(), worker.reply);
+    role.tick(ms + 1);
+    assertEquals(Optional.of(Reply.NO_ARRAY), worker.reply);
+  }
+
+  @Test
+  void aQueuedPopThatFindsItsJobGoneHasOnlyItsOwnTimeout() {
+    workersWithAttempts(AttemptWindow.FIRST_SIZE, "a");
+    write("lpush", "other", "b");
+    Worker worker = arriving("brpop", "other", "0.5");
+    write("del", "other");
+    finishSteps();
+
+    role.tick(501);
+
+    assertEquals(Optional.of(Reply.NO_ARRAY), worker.reply);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SILENT", "LEAVING", "GONE"})
+  void aNewConsumerThatIsNoLongerThereTakesNoEntry(Presence presence) {
+    write("xgroup", "create", "s", "g", "$", "mkstream");
+    Worker absent = arriving("xreadgroup", "group", "g", "a", "block", "0", "streams", "s", ">");
+    absent.presence = presence;
+    write("xadd", "s", "1-1", "f", "v");
+    finishSteps();
+
+    Worker next = waiting("xreadgroup", "group", "g", "b", "block", "0", "streams", "s", ">");
+
+    assertTrue(next.reply.toString().contains("1-1"), next.reply.toString());
+  }
+
   /** All wait, and then one command brings a job for each. */
   private List<Worker> workersWithAttempts(int count, String job) {
     List<Worker> workers =
@@ -237,6 +288,12 @@ final class WaitersTest {
   }
 
   private Worker waiting(String... request) {
+    Worker worker = arriving(request);
+    finishSteps();
+    return worker;
+  }
+
+  private Worker arriving(String... request) {
     List<Bytes> arguments = Command.Call.of(request).arguments();
     Worker worker = new Worker();
     role.begin(
@@ -244,7 +301,6 @@ final class WaitersTest {
         RedisCommands.find(new Arguments(arguments))
             .flatMap(command -> Wait.of(command.usage(), arguments, 0))
             .orElseThrow());
-    finishSteps();
     return worker;
   }
 
