@@ -160,8 +160,11 @@ class TcpNetworkTest extends NetworkFixture {
   @Test
   void reportsAPeerWhoseProcessHasEnded() throws InterruptedException {
     Recorder recorder = new Recorder();
-    open(1, "c", recorder);
-    TcpNetwork two = open(2, "c", new Recorder());
+    Recorder ofTwo = new Recorder();
+    TcpNetwork one = open(1, "c", recorder);
+    TcpNetwork two = open(2, "c", ofTwo);
+    // Only a link that has had a sign of life reports. The answer arrives after that sign.
+    sendUntilReceived(one, envelope(1, 2, "there?"), ofTwo);
     sendUntilReceived(two, envelope(2, 1, "here"), recorder);
 
     two.close();
