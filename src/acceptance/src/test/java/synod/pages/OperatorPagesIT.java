@@ -27,7 +27,7 @@ import synod.fixtures.Tools;
 @Tag("full")
 class OperatorPagesIT {
   /** The version in the names of the files that the pages install. */
-  private static final String VERSION = "0.3.0";
+  private static final String VERSION = "0.4.0";
 
   private static final int PATIENCE_MINUTES = 15;
   private static final int CANNOT_MAKE_AN_IMAGE = 3;

@@ -25,6 +25,7 @@ package synod.base;
  *       Redis 7.4 and Valkey 9.</td></tr>
  *   <tr><td>9</td><td>The rules of version 0.3. Only an unbroken run advances the time. An
  *       expiry keeps its time of day. A refusal is a code with fields. There are caches.</td></tr>
+ *   <tr><td>10</td><td>The rules of version 0.4.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -124,7 +125,7 @@ public final class Level {
   public static final int CROWDED_SLOTS = 9;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
-  public static final int NEWEST = 9;
+  public static final int NEWEST = 10;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */
   public static final int OLDEST_SPOKEN = MEMBERS;
