@@ -74,7 +74,7 @@ final class FollowTheLeaderIT {
   /** This one is never troubled. */
   private static final int WITNESS = 2;
 
-  /** Twice what the manual says of the slowest library, since other tests run meanwhile. */
+  /** Nearly twice what the manual says of the slowest library, since other tests run meanwhile. */
   private static final Duration LONGEST_STALL = Duration.ofSeconds(12);
 
   private final Processes processes = new Processes();
@@ -357,7 +357,7 @@ final class FollowTheLeaderIT {
   private Store lettuceCluster() {
     RedisClusterClient client =
         RedisClusterClient.create(
-            addresses().stream().map(at -> RedisURI.create(at.getHost(), at.getPort())).toList());
+            addresses().stream().map(FollowTheLeaderIT::lettuceAddress).toList());
     client.setOptions(
         ClusterClientOptions.builder()
             .topologyRefreshOptions(
@@ -367,6 +367,13 @@ final class FollowTheLeaderIT {
             .build());
     open.add(client);
     return lettuce(client.connect().sync());
+  }
+
+  /** A refresh of the topology waits for a dead node as long as this timeout, 60 s by default. */
+  private static RedisURI lettuceAddress(HostAndPort at) {
+    return RedisURI.Builder.redis(at.getHost(), at.getPort())
+        .withTimeout(Duration.ofSeconds(3))
+        .build();
   }
 
   private static Store lettuce(RedisClusterCommands<String, String> commands) {
