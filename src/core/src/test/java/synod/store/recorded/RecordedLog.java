@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.zip.GZIPOutputStream;
 import synod.base.Bytes;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
+import synod.paxos.Run;
 import synod.store.tables.Hash64;
 import synod.store.tables.StateSummary;
 
@@ -68,11 +70,13 @@ public record RecordedLog(String name, List<Slot> slots) {
   }
 
   private static Slot readSlot(DataInputStream from) throws IOException {
+    int level = from.readByte();
     Batch batch =
         new Batch(
-            from.readByte(),
+            level,
             from.readLong(),
             from.readLong(),
+            Run.decode(level, ByteBuffer.wrap(from.readNBytes(Run.size(level)))),
             Bytes.of(from.readNBytes(from.readInt())));
     List<Result> results = new ArrayList<>();
     for (int left = from.readInt(); left > 0; left--) {
@@ -103,6 +107,7 @@ public record RecordedLog(String name, List<Slot> slots) {
     to.writeByte(slot.batch.level());
     to.writeLong(slot.batch.time());
     to.writeLong(slot.batch.timeOfDay());
+    to.write(slot.batch.run().encode(slot.batch.level()).array());
     to.writeInt(slot.batch.commands().size());
     to.write(slot.batch.commands().array());
     to.writeInt(slot.results.size());

@@ -28,11 +28,12 @@ import synod.store.recorded.RecordedLog.Slot;
 
 /**
  * A released level does what it did when it was released. Version 0.1.0 has computed the results of
- * levels 5 and 7, and version 0.2.0 those of level 8 and of all logs of rare arguments. If this
- * test fails, the code is wrong: keep the old behaviour below the newest level.
+ * levels 5 and 7, version 0.2.0 those of level 8 and of the logs of rare arguments up to that
+ * level, and version 0.3.0 those of level 9. If this test fails, the code is wrong: keep the old
+ * behaviour below the newest level.
  */
 class RecordedLogsTest {
-  static final int NEWEST_RELEASED = 8;
+  static final int NEWEST_RELEASED = 9;
 
   static List<Integer> levels() {
     return IntStream.rangeClosed(Level.OLDEST_SPOKEN, NEWEST_RELEASED)

@@ -10,14 +10,18 @@ import java.util.stream.IntStream;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.memory.MemoryState;
+import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Epoch;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
+import synod.paxos.Run;
 import synod.store.KvStateMachine;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
+import synod.store.caches.CacheEntry;
+import synod.store.caches.Caches;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
@@ -33,6 +37,8 @@ final class GrowingLog {
   /** The time of day at the time 0 of the log. */
   private static final long BEGINNING = 1_800_000_000_000L;
 
+  private static final ReplicaId LEADER = new ReplicaId(1);
+
   private final Tables tables;
   private final KvStateMachine machine;
   private final List<Slot> slots = new ArrayList<>();
@@ -42,6 +48,7 @@ final class GrowingLog {
 
   private int level;
   private long time = 1000;
+  private Run run = new Run(new Ballot(1, LEADER), true);
   private boolean knowsTimeOfDay = true;
   private boolean acknowledges = true;
   private List<Answer> answers = List.of();
@@ -68,6 +75,7 @@ final class GrowingLog {
     GrowingLog copy = new GrowingLog(level, same);
     copy.gateways.putAll(gateways);
     copy.time = time;
+    copy.run = run;
     copy.knowsTimeOfDay = knowsTimeOfDay;
     copy.acknowledges = acknowledges;
     return copy;
@@ -88,6 +96,12 @@ final class GrowingLog {
 
   long versionOf(int database, Bytes key) {
     return machine.versions(database, List.of(key)).get(0);
+  }
+
+  /** The place of a key in the index of its cache, if it belongs to one. */
+  Optional<Long> placeOf(int database, Bytes key) {
+    return Optional.ofNullable(Caches.read(tables).of(database, key))
+        .map(cache -> CacheEntry.placeOf(cache, key));
   }
 
   // ---------------------------------------------------------------- the leader
@@ -111,8 +125,36 @@ final class GrowingLog {
     level = next;
   }
 
+  /** The next slot opens the run of a higher ballot. */
+  void elect() {
+    run = new Run(new Ballot(run.stamper().round() + 1, LEADER), true);
+  }
+
+  /** Appends a batch of another ballot, whose clock is so many ms ahead. It breaks the run. */
+  void appendStray(long aheadMs, List<Numbered> commands) {
+    Run other = new Run(new Ballot(run.stamper().round(), new ReplicaId(2)), false);
+    apply(batch(time + aheadMs, other, encode(commands)));
+  }
+
+  /** Appends the no-op with which a leader fills a gap. It breaks the run. */
+  void appendGap() {
+    apply(new Batch(level, 0, 0, Run.NONE, Bytes.EMPTY));
+  }
+
   List<CommandResult> append(Bytes commands) {
-    Batch batch = new Batch(level, time, knowsTimeOfDay ? BEGINNING + time : 0, commands);
+    Batch batch = batch(time, run, commands);
+    if (level >= Level.RUNS) {
+      run = new Run(run.stamper(), false);
+    }
+    return apply(batch);
+  }
+
+  private Batch batch(long at, Run of, Bytes commands) {
+    long timeOfDay = knowsTimeOfDay ? BEGINNING + at : 0;
+    return new Batch(level, at, timeOfDay, level < Level.RUNS ? Run.NONE : of, commands);
+  }
+
+  private List<CommandResult> apply(Batch batch) {
     List<CommandResult> results = machine.apply(machine.applied() + 1, batch);
     slots.add(Slot.of(batch, results, machine.summary()));
     return results;

@@ -23,8 +23,10 @@ import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Numbered;
+import synod.store.log.Command.OfCaches;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
+import synod.store.log.EvictionPolicy;
 
 /** Runs the lines of a script on a log. {@code recorder/README.txt} explains them. */
 final class LogScript {
@@ -54,6 +56,13 @@ final class LogScript {
       case "level" -> log.enter(Math.min(highestLevel, Integer.parseInt(rest)));
       case "random" -> new RandomSlots(log, templates, random).append(Integer.parseInt(rest));
       case "pass" -> log.pass(Long.parseLong(rest));
+      case "elect" -> log.elect();
+      case "gap" -> log.appendGap();
+      case "stray" ->
+          log.appendStray(Long.parseLong(words[0]), numbered(commands(1, after(1, rest))));
+      case "day" -> log.knowTimeOfDay(rest.equals("known"));
+      case "database" -> limits = limits.in(Integer.parseInt(rest));
+      case "cache" -> send(calls(rest).stream().map(this::ofCaches).toList());
       case "idle" -> log.send(List.of());
       case "acknowledge" -> log.acknowledge(rest.equals("on"));
       case "room" -> limits = withRoom(Command.Room.valueOf(rest));
@@ -68,8 +77,8 @@ final class LogScript {
       case "least" -> least(words[0], after(1, rest));
       case "multi" -> send(List.of(new Command.Transaction(List.of(), calls(rest), limits)));
       case "measure" -> send(List.of(Requests.measured(calls(rest), limits)));
-      case "slot" -> slot(Integer.parseInt(words[0]), after(1, rest));
-      default -> slot(1, line);
+      case "slot" -> send(commands(Integer.parseInt(words[0]), after(1, rest)));
+      default -> send(commands(1, line));
     }
   }
 
@@ -95,19 +104,42 @@ final class LogScript {
         .toList();
   }
 
-  private void slot(int times, String template) {
+  private List<Command> commands(int times, String template) {
     List<Command> commands = new ArrayList<>();
     for (int i = 1; i <= times; i++) {
       for (List<Bytes> call : calls(template.replace("<j>", "" + i))) {
         commands.add(Requests.call(call, limits, log.level()));
       }
     }
-    send(commands);
+    return commands;
+  }
+
+  private List<Numbered> numbered(List<Command> commands) {
+    return commands.stream().map(command -> log.number(1, command)).toList();
   }
 
   private void send(List<Command> commands) {
-    log.send(commands.stream().map(command -> log.number(1, command)).toList());
+    log.send(numbered(commands));
     last = Requests.lastString(log.answers(), last);
+  }
+
+  private Command ofCaches(List<Bytes> words) {
+    int database = limits.database();
+    Bytes first = words.get(1);
+    return switch (words.get(0).utf8()) {
+      case "add" -> new OfCaches.Add(database, first, Long.parseLong(words.get(2).utf8()));
+      case "remove" -> new OfCaches.Remove(database, first);
+      case "policy" -> new OfCaches.SetPolicy(EvictionPolicy.find(first.utf8()).orElseThrow());
+      case "reads" -> reads(Integer.parseInt(first.utf8()), words.subList(2, words.size()));
+      default -> throw new IllegalArgumentException("no command for caches: " + words);
+    };
+  }
+
+  private Command reads(int steps, List<Bytes> keys) {
+    return new OfCaches.Reads(
+        keys.stream()
+            .map(key -> new OfCaches.Read(log.placeOf(limits.database(), key).orElseThrow(), steps))
+            .toList());
   }
 
   private CallLimits withRoom(Command.Room room) {

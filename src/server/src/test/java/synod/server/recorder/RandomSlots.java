@@ -79,6 +79,9 @@ final class RandomSlots {
     if (isOneIn(100)) {
       log.restart(replica());
     }
+    if (log.level() >= Level.RUNS && isOneIn(40)) {
+      changeLeader();
+    }
     List<Numbered> commands = new ArrayList<>();
     for (int left = random.nextInt(8); left > 0; left--) {
       int replica = replica();
@@ -95,6 +98,16 @@ final class RandomSlots {
     }
     log.send(commands);
     learn(commands, log.answers());
+  }
+
+  private void changeLeader() {
+    if (isOneIn(2)) {
+      log.appendGap();
+    }
+    if (isOneIn(2) && !sent.isEmpty()) {
+      log.appendStray(random.nextInt(100_000), List.of(recent()));
+    }
+    log.elect();
   }
 
   private void learn(List<Numbered> commands, List<Answer> answers) {
