@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Level;
 import synod.diagnostics.Entry;
 import synod.diagnostics.EventText;
 import synod.diagnostics.Fact;
@@ -104,7 +105,8 @@ final class CommandsTest extends ServerFixture {
   void changesTheMembers() throws IOException {
     try (RawClient client = new RawClient(server)) {
       String before = client.call("SYNOD", "MEMBERS").reply();
-      assertTrue(before.startsWith("[epoch, 0, first_slot, 1, level, 9, quorums, 2 2, "), before);
+      String head = "[epoch, 0, first_slot, 1, level, " + Level.NEWEST + ", quorums, 2 2, ";
+      assertTrue(before.startsWith(head), before);
       assertTrue(
           before.contains(
               "member.1, host=10.0.0.1 artery=2551 link=2561 client=7001 priority=0 role=voter"
