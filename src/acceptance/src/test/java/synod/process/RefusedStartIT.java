@@ -58,8 +58,8 @@ class RefusedStartIT {
     Files.writeString(identity, text.replace("replica=1", "replica=2"));
     assertRefused(CANNOT_START, "identity is damaged", freePorts());
 
-    Files.writeString(identity, withChecksum(text.replaceFirst("format=.", "format=9")));
-    assertRefused(CANNOT_START, "has format 9", freePorts());
+    Files.writeString(identity, withChecksum(text.replaceFirst("format=.", "format=10")));
+    assertRefused(CANNOT_START, "has format 10", freePorts());
 
     Files.delete(identity);
     assertRefused(CANNOT_START, "no file named identity", freePorts());

@@ -124,6 +124,9 @@ public final class Level {
   /** A command that does not fit beside the others of its slot is left to a later one. */
   public static final int CROWDED_SLOTS = 9;
 
+  /** Snapshots have format 3 and data directories format 9, which version 0.3.0 refuses. */
+  public static final int THIRD_SNAPSHOT_FORMAT = 10;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;
 

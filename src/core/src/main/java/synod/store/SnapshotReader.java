@@ -128,7 +128,8 @@ public final class SnapshotReader {
 
   private int readTitle(byte[] all) {
     int length = SnapshotWriter.TITLE.size();
-    if (!Bytes.of(Arrays.copyOf(all, length)).equals(SnapshotWriter.TITLE)) {
+    Bytes title = Bytes.of(Arrays.copyOf(all, length));
+    if (!title.equals(SnapshotWriter.TITLE) && !title.equals(SnapshotWriter.OLD_TITLE)) {
       throw new MalformedException("not a snapshot, or one of another version");
     }
     titleRead = true;

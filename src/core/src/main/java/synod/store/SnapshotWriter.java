@@ -3,6 +3,7 @@ package synod.store;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.paxos.Snapshot;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.FrozenLeaves;
@@ -27,7 +28,12 @@ import synod.store.tables.Tables;
  * the order of the blocks depends on the changes in the meantime.
  */
 public final class SnapshotWriter implements AutoCloseable {
-  static final Bytes TITLE = Bytes.utf8("Synod snapshot 2");
+  /** Format 3 may have tables that version 0.3.0 lacks. Otherwise it is the same as format 2. */
+  static final Bytes TITLE = Bytes.utf8("Synod snapshot 3");
+
+  /** Below {@link Level#THIRD_SNAPSHOT_FORMAT}, so that the version of that level can read it. */
+  static final Bytes OLD_TITLE = Bytes.utf8("Synod snapshot 2");
+
   static final int BLOCK_HEADER = 3 * Integer.BYTES;
 
   private final FrozenLeaves leaves;
@@ -75,7 +81,7 @@ public final class SnapshotWriter implements AutoCloseable {
 
   private Bytes piece() {
     if (written == 0) {
-      return TITLE;
+      return summary.level() >= Level.THIRD_SNAPSHOT_FORMAT ? TITLE : OLD_TITLE;
     }
     Optional<Records> records = leaves.next();
     ended = records.isEmpty();

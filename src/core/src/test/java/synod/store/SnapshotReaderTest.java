@@ -1,6 +1,7 @@
 package synod.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -9,8 +10,12 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
 import synod.memory.MemoryState;
+import synod.paxos.Batch;
+import synod.store.encoding.MalformedException;
 import synod.store.tables.Tables;
 
 class SnapshotReaderTest {
@@ -56,6 +61,28 @@ class SnapshotReaderTest {
     assertTrue(copies < 8, copies + " copies");
     assertTrue(reader.isComplete());
     assertEquals(machine.summary(), Audit.of(read).counted());
+  }
+
+  /** Version 0.3.0 reads only format 2. */
+  @ParameterizedTest
+  @CsvSource({"9, Synod snapshot 2", "10, Synod snapshot 3"})
+  void theLevelOfTheStateDecidesTheFormat(int level, String title) {
+    MemoryState state = new MemoryState();
+    KvStateMachine.open(state).apply(1, new Batch(level, 1, 1, Bytes.EMPTY));
+    byte[] snapshot = snapshotOf(state.tables());
+    SnapshotReader reader = SnapshotReader.checking();
+
+    reader.accept(Bytes.of(snapshot));
+
+    assertEquals(Bytes.utf8(title), Bytes.of(Arrays.copyOf(snapshot, title.length())));
+    assertTrue(reader.isComplete());
+  }
+
+  @Test
+  void refusesALaterFormat() {
+    SnapshotReader reader = SnapshotReader.checking();
+
+    assertThrows(MalformedException.class, () -> reader.accept(Bytes.utf8("Synod snapshot 4")));
   }
 
   private static byte[] snapshotOf(Tables tables) {

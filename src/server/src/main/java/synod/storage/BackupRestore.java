@@ -322,7 +322,8 @@ public final class BackupRestore {
     Path snapshots = SnapshotFile.directory(data);
     DurableFiles.create(data);
     DurableFiles.create(snapshots);
-    Identity identity = Identity.create(self).withClusterId(clusterId);
+    int level = StateSummary.read(tables).level();
+    Identity identity = Identity.create(self).withClusterId(clusterId).withLevel(level);
     identity.write(data);
     LogBounds.open(data, DirectoryCheck.freshBounds(identity)).close();
     if (preparedFor.isEmpty()) {

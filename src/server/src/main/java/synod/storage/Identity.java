@@ -36,10 +36,10 @@ import synod.store.log.SessionId;
  *     used
  * @param clusterId the number on which all replicas of the cluster agree; 0 if it is not known yet
  * @param history the incarnation that opened the directory last, and those before it
- * @param hasLevel9 whether a snapshot here may be of {@link Level#RUNS} or later
+ * @param formatOfSnapshots the format that the level of a snapshot here needs, or {@link #ANY}
  */
 record Identity(
-    DataDirectory.Owner owner, long clusterId, IncarnationHistory history, boolean hasLevel9) {
+    DataDirectory.Owner owner, long clusterId, IncarnationHistory history, int formatOfSnapshots) {
   static final String FILE = "identity";
 
   /**
@@ -54,6 +54,14 @@ record Identity(
 
   /** The lines of 6 or 7. Earlier versions would take the snapshots for damaged. */
   private static final int FORMAT_OF_LEVEL_9 = 8;
+
+  /** The same lines. Version 0.3.0 would take the snapshots for damaged. */
+  private static final int FORMAT_OF_LEVEL_10 = 9;
+
+  private static final int NEWEST_FORMAT = FORMAT_OF_LEVEL_10;
+
+  /** The snapshots below level 9 need no format of their own. */
+  static final int ANY = 0;
 
   /** The package {@code synod.tools.migrate} reads it. */
   private static final int FORMAT_IN_ROCKSDB = 3;
@@ -92,7 +100,7 @@ record Identity(
     Incarnation first =
         new Incarnation(
             directory == 0 ? 1 : directory, 1 + random.nextLong(HIGHEST_FIRST_INCARNATION));
-    return new Identity(owner, 0, IncarnationHistory.of(first), false);
+    return new Identity(owner, 0, IncarnationHistory.of(first), ANY);
   }
 
   Incarnation incarnation() {
@@ -106,7 +114,7 @@ record Identity(
   /** The identity for the next process on the directory. */
   Identity next(DataDirectory.Owner configured) {
     long number = nextIncarnation(incarnation().number(), new SecureRandom());
-    return new Identity(configured, clusterId, history.next(number), hasLevel9);
+    return new Identity(configured, clusterId, history.next(number), formatOfSnapshots);
   }
 
   /**
@@ -124,17 +132,24 @@ record Identity(
   }
 
   Identity withClusterId(long id) {
-    return new Identity(owner, id, history, hasLevel9);
+    return new Identity(owner, id, history, formatOfSnapshots);
   }
 
   /** The identity of a newcomer of this cluster. */
   Identity joined(long id) {
-    return new Identity(owner.joining(), id, history, hasLevel9);
+    return new Identity(owner.joining(), id, history, formatOfSnapshots);
   }
 
   /** The identity of a directory that has a snapshot of this level. */
   Identity withLevel(int level) {
-    return new Identity(owner, clusterId, history, hasLevel9 || level >= Level.RUNS);
+    return new Identity(owner, clusterId, history, Math.max(formatOfSnapshots, formatOf(level)));
+  }
+
+  private static int formatOf(int level) {
+    if (level >= Level.THIRD_SNAPSHOT_FORMAT) {
+      return FORMAT_OF_LEVEL_10;
+    }
+    return level >= Level.RUNS ? FORMAT_OF_LEVEL_9 : ANY;
   }
 
   // ---------------------------------------------------------------- the file
@@ -170,10 +185,7 @@ record Identity(
   }
 
   private int format() {
-    if (hasLevel9) {
-      return FORMAT_OF_LEVEL_9;
-    }
-    return owner.joins() ? FORMAT_OF_JOINED : FORMAT;
+    return Math.max(formatOfSnapshots, owner.joins() ? FORMAT_OF_JOINED : FORMAT);
   }
 
   private String text() {
@@ -214,7 +226,7 @@ record Identity(
         Long.parseUnsignedLong(fields.group("clusterId"), 16),
         new IncarnationHistory(
             split(fields.group("earlier"), Long::valueOf), parseIncarnation(fields)),
-        format >= FORMAT_OF_LEVEL_9);
+        format >= FORMAT_OF_LEVEL_9 ? format : ANY);
   }
 
   private static int readFormat(Path file, String lines) {
@@ -226,7 +238,7 @@ record Identity(
               + " is of commit d908e0a: './run-cluster.sh migrate' takes its data over into a new"
               + " directory, and keeps the old one");
     }
-    if (found < OLDEST_FORMAT || found > FORMAT_OF_LEVEL_9) {
+    if (found < OLDEST_FORMAT || found > NEWEST_FORMAT) {
       throw new StoreException(
           String.format(
               Locale.ROOT,
@@ -234,7 +246,7 @@ record Identity(
                   + " wrote it",
               file,
               found,
-              FORMAT_OF_LEVEL_9));
+              NEWEST_FORMAT));
     }
     return found;
   }

@@ -125,6 +125,22 @@ class DataDirectoryTest {
     assertTrue(Files.readString(identity).contains("format=8"));
   }
 
+  /** Version 0.3.0 reads the formats up to 8. */
+  @Test
+  void getsFormat9WithItsFirstSnapshotOfLevel10AndKeepsIt() throws IOException {
+    try (DataDirectory data = DataDirectory.open(path, OWNER)) {
+      assertTrue(identityAfterSnapshot(data, 9).contains("format=8"));
+    }
+    try (DataDirectory data = DataDirectory.open(path, OWNER)) {
+      assertTrue(Files.readString(identity).contains("format=8"));
+      assertTrue(identityAfterSnapshot(data, 10).contains("format=9"));
+      data.setClusterId(7);
+    }
+    DataDirectory.open(path, OWNER).close();
+
+    assertTrue(Files.readString(identity).contains("format=9"));
+  }
+
   private String identityAfterSnapshot(DataDirectory data, int level) throws IOException {
     Directories.apply(data, new Batch(level, 1, 1, Bytes.EMPTY));
     data.machine().snapshots().make();
@@ -139,9 +155,9 @@ class DataDirectoryTest {
     DataDirectory.open(path, OWNER).close();
     String lines = Files.readString(identity).replaceAll("checksum=.*\n", "");
 
-    write(lines.replace("format=6", "format=9") + "colour=unheard of\n");
+    write(lines.replace("format=6", "format=10") + "colour=unheard of\n");
 
-    assertTrue(refusal(OWNER).contains("has format 9, and this version of Synod reads format 8"));
+    assertTrue(refusal(OWNER).contains("has format 10, and this version of Synod reads format 9"));
   }
 
   @Test

@@ -173,7 +173,7 @@ class DirectoryCheckTest {
   void refusesAnotherFormatAndSaysWhatToDo() throws IOException {
     vote();
     String text = Files.readString(path.resolve("identity"));
-    for (int format : new int[] {1, 4, 9}) {
+    for (int format : new int[] {1, 4, 10}) {
       writeIdentity(text.replaceAll("format=.*", "format=" + format).replaceAll("checksum=.*", ""));
 
       String refusal = refusal(path, Directories.OWNER);

@@ -25,7 +25,7 @@ class IdentityTest {
 
   private static Identity identity(List<Long> earlier, long incarnation) {
     IncarnationHistory history = new IncarnationHistory(earlier, new Incarnation(-7, incarnation));
-    return new Identity(Directories.OWNER, 9, history, false);
+    return new Identity(Directories.OWNER, 9, history, Identity.ANY);
   }
 
   @Test
