@@ -66,7 +66,7 @@ class UpgradingIT {
     cluster.unpackD908e0a();
 
     type("{{upgrading.md#from-commit-d908e0a: stop .. start}}");
-    type("{{upgrading.md#from-version-020-or-010}}");
+    type("{{upgrading.md#from-version-030-020-or-010}}");
     assertServes(2, 207);
 
     type("{{upgrading.md#from-commit-d908e0a: stop #2 .. for id}}");
