@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.commands.HeldPops.Orphans;
 import synod.config.BadSettings;
 import synod.config.LiveSettings;
 import synod.config.Settings;
@@ -175,6 +176,9 @@ public final class Synod implements Extension, AutoCloseable {
   @Override
   public void close() {
     server.close();
+    if (!failure.isDone()) {
+      replica.awaitLastReports();
+    }
     replica.close();
     loop.close();
   }
@@ -206,7 +210,8 @@ public final class Synod implements Extension, AutoCloseable {
         server.keepAlive(),
         new ServerSettings.Discovery(
             discovery.sentinelPortOffset(), discovery.followersAreReplicas(), discovery.cluster()),
-        server.databases());
+        server.databases(),
+        server.dropsOrphans() ? Orphans.DROP : Orphans.RETURN);
   }
 
   /** A client's certificate is as good as a password. */

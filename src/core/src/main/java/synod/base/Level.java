@@ -25,7 +25,8 @@ package synod.base;
  *       Redis 7.4 and Valkey 9.</td></tr>
  *   <tr><td>9</td><td>The rules of version 0.3. Only an unbroken run advances the time. An
  *       expiry keeps its time of day. A refusal is a code with fields. There are caches.</td></tr>
- *   <tr><td>10</td><td>The rules of version 0.4.</td></tr>
+ *   <tr><td>10</td><td>The rules of version 0.4. The elements of a blocking pop stay in the
+ *       state until they are delivered.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -126,6 +127,9 @@ public final class Level {
 
   /** Snapshots have format 3 and data directories format 9, which version 0.3.0 refuses. */
   public static final int THIRD_SNAPSHOT_FORMAT = 10;
+
+  /** The state holds the elements of a blocking pop until it hears of their delivery. */
+  public static final int HELD_POPS = 10;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;

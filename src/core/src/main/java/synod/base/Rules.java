@@ -137,6 +137,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.IMPORTS;
   }
 
+  /** The elements of a blocking pop stay in the state until they are delivered. */
+  public boolean holdsPops() {
+    return level >= Level.HELD_POPS;
+  }
+
   /** There are caches, and the record of a lock says that it is one. */
   public boolean evicts() {
     return level >= Level.CACHES;

@@ -63,6 +63,8 @@ public interface Database {
 
   Imports imports();
 
+  HeldPops heldPops();
+
   /** The {@code maxmemory-policy} of this database. */
   String evictionPolicy();
 

@@ -24,6 +24,7 @@ import synod.paxos.learner.StateMachine;
 import synod.paxos.time.LogTime;
 import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
+import synod.store.held.StoredPops;
 import synod.store.keys.CallTrace;
 import synod.store.keys.ChangeHistory;
 import synod.store.keys.Keyspace;
@@ -242,10 +243,16 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return ExpiryIndex.next(storage.tables());
   }
 
+  /** Whether a slot at this time of the log would find a holder of pops that is due. */
+  public boolean hasDueHolder(long time) {
+    return holdings().stream().anyMatch(each -> each.pops() > 0 && each.holder().until() < time);
+  }
+
   /** Whether the last slot has left expired, flushed or cached keys, or elements, to later ones. */
   public boolean hasBacklog() {
     return storage.tables().size(Table.GARBAGE) > 0
         || nextExpiry() < time()
+        || hasDueHolder(time())
         || caches().hasBacklog()
         || (storage.tables().size(Table.IMPORTS) > 0 && runner.expiry().hasBacklog())
         || SpaceDirectory.hasDropped(storage.tables());
@@ -399,6 +406,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   @Override
   public SortedMap<String, Bytes> users() {
     return reads.users();
+  }
+
+  @Override
+  public List<StoredPops.Holding> holdings() {
+    return reads.holdings();
   }
 
   @Override

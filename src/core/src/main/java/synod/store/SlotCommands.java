@@ -79,7 +79,7 @@ final class SlotCommands {
 
   private Bytes run(CommandId id, Command command) {
     hooks.observer.before(id, interim);
-    Bytes answer = slot.apply(command);
+    Bytes answer = slot.apply(id.session(), command);
     CalledCommands called = keys.takeCalled();
     if (slot.wasCrowdedOut()) {
       throw new CrowdedOut();

@@ -142,7 +142,10 @@ final class SlotRunner {
     slot.removeExpired(commands.size());
     exactlyOnce.limitTo(capacities.agreed());
     exactlyOnce.beginSlot(keys.now(), keys.rules());
-    return new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
+    List<CommandResult> results =
+        new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
+    slot.endOrphans(exactlyOnce::isSuperseded);
+    return results;
   }
 
   private StagedSlot begin(StateSummary before, Batch batch, SlotWatch watch) {

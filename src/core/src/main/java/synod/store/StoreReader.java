@@ -10,6 +10,7 @@ import synod.commands.Reply;
 import synod.paxos.ReplicaId;
 import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
+import synod.store.held.StoredPops;
 import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
@@ -75,6 +76,14 @@ public interface StoreReader {
 
   /** The registration of each replica that has reported subscribers. */
   SortedMap<ReplicaId, Long> registrations();
+
+  /** The sessions that have sent blocking pops lately, and how many of these are still held. */
+  List<StoredPops.Holding> holdings();
+
+  /** The number of these pops. */
+  default long heldPops() {
+    return holdings().stream().mapToLong(StoredPops.Holding::pops).sum();
+  }
 
   /** The number of scripts that clients can call by their hash. */
   long scripts();

@@ -13,6 +13,7 @@ import synod.commands.Reply;
 import synod.paxos.ReplicaId;
 import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
+import synod.store.held.StoredPops;
 import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
 import synod.store.keys.ScanCursors;
@@ -130,6 +131,11 @@ final class TableReader implements StoreReader {
   @Override
   public Optional<CacheEntry> cacheEntry(long place) {
     return CacheEntry.at(place, machine.tables());
+  }
+
+  @Override
+  public List<StoredPops.Holding> holdings() {
+    return StoredPops.holdings(machine.tables());
   }
 
   @Override

@@ -5,14 +5,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.CommandError;
+import synod.commands.Popped;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
 import synod.commands.table.WaitingCommands;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.waiting.Deliveries.Take;
 import synod.waiting.WaitingClient.Denied;
 import synod.waiting.WaitingClient.Granted;
 import synod.waiting.WaitingClient.Permission;
@@ -31,7 +34,8 @@ final class Attempts {
   private final WaitingHost host;
   private final WaitingLines lines;
   private final OpenWaits open;
-  private final RemovedElements removed;
+  private final Deliveries deliveries;
+  private final Consumer<Waiter> lookAgain;
   private final AttemptWindow window = new AttemptWindow();
 
   /** Keys that may have something for a client. */
@@ -40,11 +44,18 @@ final class Attempts {
   /** {@code only}: empty for all sources of the key. */
   private record Offer(DatabaseKey key, Optional<Wait.Source> only) {}
 
-  Attempts(WaitingHost host, WaitingLines lines, OpenWaits open, RemovedElements removed) {
+  /** {@code lookAgain} is told of a client that waits on, and whose keys may be empty. */
+  Attempts(
+      WaitingHost host,
+      WaitingLines lines,
+      OpenWaits open,
+      Deliveries deliveries,
+      Consumer<Waiter> lookAgain) {
     this.host = host;
     this.lines = lines;
     this.open = open;
-    this.removed = removed;
+    this.deliveries = deliveries;
+    this.lookAgain = lookAgain;
   }
 
   // ---------------------------------------------------------------- keys
@@ -105,9 +116,6 @@ final class Attempts {
       send(waiter);
     } else {
       window.add(waiter);
-      if (!waiter.isConfirmed) {
-        open.planTimeout(waiter, host.state().time());
-      }
     }
   }
 
@@ -122,7 +130,7 @@ final class Attempts {
     if (waiter.end.isPresent()) {
       offerKeysOf(waiter);
     } else if (!waiter.isPresent() || findsNothing(waiter)) {
-      waitOn(waiter);
+      waitOn(waiter, false);
       offerKeysOf(waiter);
     } else {
       send(waiter);
@@ -133,10 +141,14 @@ final class Attempts {
     Permission permission = waiter.client().permission();
     if (permission instanceof Granted granted) {
       window.sent();
-      Command take =
+      Command.Call call =
           new Command.Call(
               take(waiter, waiter.until()), granted.limits().in(waiter.request().database()));
-      host.write(take, outcome -> tried(waiter, outcome));
+      if (waiter.request().removes()) {
+        deliveries.take(call, (take, outcome) -> tried(waiter, outcome, Optional.of(take)));
+      } else {
+        host.write(call, outcome -> tried(waiter, outcome, Optional.empty()));
+      }
     } else {
       endAttempt(waiter, ((Denied) permission).error());
       offerKeysOf(waiter);
@@ -147,20 +159,18 @@ final class Attempts {
     return WaitingCommands.take(waiter.command(), until, host.self().number());
   }
 
-  private void tried(Waiter waiter, Outcome outcome) {
+  /** {@code take}: empty unless the command removes its elements. */
+  private void tried(Waiter waiter, Outcome outcome, Optional<Take> take) {
     Reply reply = host.replyOf(outcome);
-    boolean isInVain =
-        WaitingCommands.isNothing(reply) || hasMetOtherType(waiter, reply) || hasMetFullSlot(reply);
+    boolean isNothing = WaitingCommands.isNothing(reply);
+    boolean isInVain = isNothing || hasMetOtherType(waiter, reply) || hasMetFullSlot(reply);
     window.answered(outcome, reply, isInVain);
     if (isInVain) {
-      waitOn(waiter);
-    } else if (!waiter.request().removes()) {
-      endAttempt(waiter, reply);
-    } else if (outcome instanceof Outcome.Unknown unknown) {
-      endAttempt(waiter, OpenWaits.CUT_OFF);
-      removed.putBackIfRemoved(waiter.request(), unknown);
+      waitOn(waiter, isNothing);
+    } else if (take.isPresent() && !(outcome instanceof Outcome.NotDone)) {
+      popped(waiter, take.get(), outcome, reply);
     } else {
-      deliverOrPutBack(waiter, reply);
+      endAttempt(waiter, reply);
     }
     // An element that was meant for this client, and stayed there, belongs to the next one.
     offerKeysOf(waiter);
@@ -168,20 +178,34 @@ final class Attempts {
     serve();
   }
 
-  private void deliverOrPutBack(Waiter waiter, Reply reply) {
+  /** The take may have removed something. */
+  private void popped(Waiter waiter, Take take, Outcome outcome, Reply reply) {
+    Optional<Popped> elements = waiter.request().popped(reply);
     Optional<Reply> instead = waiter.denial.or(() -> replyIfLeft(waiter));
-    if (instead.isPresent()) {
-      removed.putBack(waiter.request(), reply);
-    } else {
-      removed.keep(waiter, reply);
+    if (elements.isPresent() && instead.isEmpty() && !deliveries.isTooOld(take)) {
+      deliveries.deliver(take, elements.get(), waiter.client());
+      endAttempt(waiter, reply);
+      return;
     }
-    endAttempt(waiter, instead.orElse(reply));
+    deliveries.withhold(take, elements);
+    if (outcome instanceof Outcome.Unknown) {
+      endAttempt(waiter, OpenWaits.CUT_OFF);
+    } else if (instead.isEmpty() && (elements.isPresent() || (take.isHeld() && isLost(reply)))) {
+      waitOn(waiter, false);
+    } else {
+      endAttempt(waiter, instead.orElse(reply));
+    }
+  }
+
+  /** The take was done, and its answer found no memory or was not kept for a repeat. */
+  private static boolean isLost(Reply reply) {
+    return reply instanceof Reply.Failure failure && failure.hasCode("ANSWERLOST");
   }
 
   /** A server that stops reads no more from its clients, and still writes their replies. */
   private Optional<Reply> replyIfLeft(Waiter waiter) {
-    Presence presence = waiter.client().presence();
-    boolean hasLeft = open.isStopping() ? presence == Presence.GONE : presence.hasLeft();
+    boolean hasLeft =
+        open.isStopping() ? waiter.client().presence() == Presence.GONE : waiter.hasLeft();
     return hasLeft ? Optional.of(Reply.NO_ARRAY) : Optional.empty();
   }
 
@@ -191,9 +215,13 @@ final class Attempts {
   }
 
   private boolean findsNothing(Waiter waiter) {
-    return waiter.isConfirmed
-        && waiter.sources().stream()
-            .allMatch(source -> supply(waiter.request().database(), source) == 0);
+    return waiter.hasFoundNothing && areKeysEmpty(waiter);
+  }
+
+  /** Whether the local state has nothing for the client, nor for those ahead of it. */
+  boolean areKeysEmpty(Waiter waiter) {
+    return waiter.sources().stream()
+        .allMatch(source -> supply(waiter.request().database(), source) == 0);
   }
 
   /** Other commands have taken the memory of the slot. The next attempt gets another slot. */
@@ -201,11 +229,16 @@ final class Attempts {
     return reply instanceof Reply.Failure failure && failure.hasCode("TRYAGAIN");
   }
 
-  private void waitOn(Waiter waiter) {
+  /** {@code wereEmpty}: the attempt has found nothing in the keys. */
+  private void waitOn(Waiter waiter, boolean wereEmpty) {
     lines.endAttempt(waiter, false);
-    open.beginTimeout(waiter, host.state().time());
+    if (wereEmpty) {
+      open.beginTimeout(waiter, host.state().time());
+    }
     if (waiter.end.isPresent() || waiter.until() < host.state().time()) {
       open.end(waiter, waiter.denial.or(() -> waiter.end).orElse(Reply.NO_ARRAY));
+    } else if (!waiter.hasFoundNothing) {
+      lookAgain.accept(waiter);
     }
   }
 

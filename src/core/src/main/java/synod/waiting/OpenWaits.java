@@ -52,15 +52,10 @@ final class OpenWaits {
 
   /** A recent state had nothing for the client. {@code logTime}: of the local state. */
   void beginTimeout(Waiter waiter, long logTime) {
-    if (!waiter.isConfirmed) {
-      waiter.isConfirmed = true;
-      planTimeout(waiter, logTime);
+    if (waiter.hasFoundNothing) {
+      return;
     }
-  }
-
-  /** Ends the wait at its present deadline, in place of one that was planned before. */
-  void planTimeout(Waiter waiter, long logTime) {
-    waiter.timeout.ifPresent(timers::cancel);
+    waiter.hasFoundNothing = true;
     if (waiter.until() < Long.MAX_VALUE) {
       // A part of the present ms has passed, and a timeout must not come early.
       long left = waiter.until() - logTime + 1;
@@ -93,8 +88,8 @@ final class OpenWaits {
   }
 
   /** Returns whether there was such a client. */
-  boolean stopAll(Predicate<WaitingClient> which, Reply reply) {
-    List<Waiter> stopped = all.stream().filter(waiter -> which.test(waiter.client())).toList();
+  boolean stopAll(Predicate<Waiter> which, Reply reply) {
+    List<Waiter> stopped = all.stream().filter(which).toList();
     stopped.forEach(waiter -> stop(waiter, reply));
     return !stopped.isEmpty();
   }
@@ -112,7 +107,7 @@ final class OpenWaits {
   /** The server stops. */
   void stopForGood() {
     isStopping = true;
-    stopAll(client -> true, STOPPED);
+    stopAll(waiter -> true, STOPPED);
   }
 
   boolean isStopping() {

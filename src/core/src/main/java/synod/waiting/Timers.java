@@ -13,6 +13,11 @@ final class Timers {
   private long now;
   private long numbers;
 
+  /** The time of the present step, in ms. */
+  long now() {
+    return now;
+  }
+
   Timer after(long ms, Runnable task) {
     Timer timer = new Timer(now + ms, numbers++, task);
     timers.add(timer);

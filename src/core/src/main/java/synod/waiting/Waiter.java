@@ -7,15 +7,10 @@ import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
 import synod.store.StoreReader;
+import synod.waiting.WaitingClient.Presence;
 
 /** The state of one wait. */
 final class Waiter {
-  /**
-   * A timeout of 1 ms is over before any command has passed the log. So the elements that are there
-   * when a request arrives may take this long.
-   */
-  private static final long LEAST_FIRST_MS = 1000;
-
   /** 30,000 years. */
   private static final long FOR_EVER_MS = 1_000_000_000_000_000L;
 
@@ -30,8 +25,8 @@ final class Waiter {
   /** Its number among the clients of this replica, in the order of their arrival. */
   long turn;
 
-  /** The replica has seen all that the store had when the request arrived. */
-  boolean isConfirmed;
+  /** The keys had nothing for the client at some moment since its request arrived. */
+  boolean hasFoundNothing;
 
   /** An attempt has begun for the client, and has no outcome yet. */
   boolean isTrying;
@@ -63,7 +58,17 @@ final class Waiter {
 
   /** Whether an element may be taken for the client. */
   boolean isPresent() {
-    return client.presence() == WaitingClient.Presence.PRESENT;
+    return client.presence() != Presence.SILENT && !hasLeft();
+  }
+
+  /**
+   * As in Redis, a client that has closed its side gets what is there, and waits for nothing. It
+   * may as well have gone, so nothing is taken for it that would be lost then.
+   */
+  boolean hasLeft() {
+    Presence presence = client.presence();
+    return presence == Presence.GONE
+        || (presence == Presence.LEAVING && (hasFoundNothing || wait.isUnacknowledged()));
   }
 
   Wait request() {
@@ -83,12 +88,15 @@ final class Waiter {
     return command;
   }
 
-  /** After this time of the log nothing is removed for the client; {@code MAX_VALUE} for never. */
+  /**
+   * After this time of the log nothing is removed for the client; {@code MAX_VALUE} for never. A
+   * timeout ends with nil, so it counts only once the keys were empty.
+   */
   long until() {
     long ms = wait.timeoutMs();
-    if (ms == 0 || ms > FOR_EVER_MS) {
+    if (ms == 0 || ms > FOR_EVER_MS || !hasFoundNothing) {
       return Long.MAX_VALUE;
     }
-    return began + (isConfirmed ? ms : Math.max(ms, LEAST_FIRST_MS));
+    return began + ms;
   }
 }

@@ -17,8 +17,8 @@ import synod.store.log.Outcome;
  * log, and the first replica there gets what the key has.
  *
  * <pre>
- *   wait --(a key has something)--> try --(removed)--> reply written
- *     ^-----------(another was faster)---'        '--(client gone)--> {@link RemovedElements}
+ *   wait --(a key has something)--> try --(removed)--> reply --> {@link Deliveries}
+ *     ^-----------(another was faster)---'
  * </pre>
  *
  * <p>Each public method that changes something is a step, and so is each callback of the {@link
@@ -29,10 +29,8 @@ import synod.store.log.Outcome;
  *   <li>After each step, an attempt is on its way for each element that a present client waits for,
  *       unless the element is left to another replica for a moment, or the {@link AttemptWindow} is
  *       full.
- *   <li>A removed element is written to its client or put back, and never both.
- *   <li>The local state may be old. So a wait ends with "nothing" or with an error of its command
- *       only after a linearizable read or an attempt has confirmed the state. An attempt that is
- *       still queued at its deadline needs neither: the store would give it nothing.
+ *   <li>A timeout ends a wait only if its keys were empty at some moment of it. The local state may
+ *       be old, so only a linearizable read or an attempt shows that, or an error of the command.
  * </ol>
  */
 public final class Waiters {
@@ -42,18 +40,24 @@ public final class Waiters {
   /** How long a replica leaves an element to another one. */
   private static final long YIELD_MS = 3;
 
+  /** How often a client looks at keys whose elements are all promised to others. */
+  private static final long LOOK_MS = 25;
+
   private final WaitingHost host;
   private final Timers timers = new Timers();
   private final WaitingLines lines = new WaitingLines(this::resumeSoon);
   private final OpenWaits open = new OpenWaits(lines, timers);
-  private final RemovedElements removed;
+  private final Deliveries deliveries;
   private final Attempts attempts;
   private boolean isCheckPlanned;
+  private boolean isEndingEarlierPops;
 
   public Waiters(WaitingHost host) {
     this.host = host;
-    this.removed = new RemovedElements(host, timers);
-    this.attempts = new Attempts(host, lines, open, removed);
+    this.deliveries = new Deliveries(host, timers);
+    this.attempts =
+        new Attempts(
+            host, lines, open, deliveries, waiter -> lookAgain(waiter, this::tryOrConfirm));
   }
 
   // ---------------------------------------------------------------- time
@@ -137,12 +141,24 @@ public final class Waiters {
     }
     if (attempts.readLocally(waiter, waiter.command()) instanceof Reply.Failure error) {
       open.stop(waiter, error);
-    } else if (waiter.isPresent()
+    } else if (!attempts.areKeysEmpty(waiter)) {
+      lookAgain(waiter, this::confirm);
+    } else if (waiter.client().presence() == WaitingClient.Presence.PRESENT
         && host.state().inspect(waiter.request().database(), waiter.request()::isOfNewConsumer)) {
       attempts.tryNow(waiter);
     } else {
       open.beginTimeout(waiter, host.state().time());
     }
+  }
+
+  private void lookAgain(Waiter waiter, Consumer<Waiter> look) {
+    timers.after(
+        LOOK_MS,
+        () -> {
+          if (open.isIdle(waiter) && !waiter.hasFoundNothing) {
+            look.accept(waiter);
+          }
+        });
   }
 
   // ---------------------------------------------------------------- elements
@@ -193,9 +209,34 @@ public final class Waiters {
 
   // ---------------------------------------------------------------- the end
 
-  /** The client's reply has been handed to the network. */
-  public void written(WaitingClient client) {
-    removed.written(client);
+  /**
+   * The host calls this once for each reply to a command that {@link Wait#removes}.
+   *
+   * @param isDelivered whether the socket has taken all of it. Otherwise it never will
+   */
+  public void sent(WaitingClient client, boolean isDelivered) {
+    deliveries.sent(client, isDelivered);
+  }
+
+  /** Whether the log knows what has become of each pop. A stop before that may repeat jobs. */
+  public boolean isSettled() {
+    return deliveries.isSettled();
+  }
+
+  /**
+   * Frees the pops that an earlier process of this replica has left. Any command of the new session
+   * does that, but no client may come to send one. The host calls this from time to time.
+   */
+  public void endEarlierPops() {
+    if (!isEndingEarlierPops && isSettled() && holdsPops()) {
+      isEndingEarlierPops = true;
+      host.readAfterSlot(outcome -> isEndingEarlierPops = false);
+    }
+  }
+
+  private boolean holdsPops() {
+    return host.state().holdings().stream()
+        .anyMatch(each -> each.pops() > 0 && each.holder().replica().equals(host.self()));
   }
 
   /** Ends the waits whose users may no longer run them. */
@@ -206,12 +247,12 @@ public final class Waiters {
   /** {@code CLIENT UNBLOCK}. Returns whether the client waited. */
   public boolean unblock(long clientId, boolean isError) {
     return open.stopAll(
-        client -> client.id() == clientId, isError ? OpenWaits.UNBLOCKED : Reply.NO_ARRAY);
+        waiter -> waiter.client().id() == clientId, isError ? OpenWaits.UNBLOCKED : Reply.NO_ARRAY);
   }
 
   /** Ends the wait of a client with this error. An attempt on its way may end it otherwise. */
   public void refuse(long clientId, Reply error) {
-    open.stopAll(client -> client.id() == clientId, error);
+    open.stopAll(waiter -> waiter.client().id() == clientId, error);
   }
 
   /** Ends all waits, and each that begins from now on. */
@@ -234,11 +275,11 @@ public final class Waiters {
    */
   private void check() {
     isCheckPlanned = false;
-    if (!open.isEmpty() || !lines.isEmpty() || !removed.isEmpty()) {
+    if (!open.isEmpty() || !lines.isEmpty() || !deliveries.isSettled()) {
       planCheck();
     }
-    removed.sweep();
-    open.stopAll(client -> client.presence().hasLeft(), Reply.NO_ARRAY);
+    deliveries.renew();
+    open.stopAll(Waiter::hasLeft, Reply.NO_ARRAY);
     lines.sweep();
     lines.recallSilent().forEach(attempts::offer);
     if (!open.isEmpty()) {
@@ -248,7 +289,7 @@ public final class Waiters {
 
   private void checked(Outcome outcome) {
     if (!(outcome instanceof Outcome.Done) && !Gateway.isOverload(outcome)) {
-      open.stopAll(client -> true, OpenWaits.CUT_OFF);
+      open.stopAll(waiter -> true, OpenWaits.CUT_OFF);
     }
   }
 }

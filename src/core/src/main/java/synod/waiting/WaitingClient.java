@@ -10,14 +10,10 @@ public interface WaitingClient {
     PRESENT,
     /** Its machine does not answer at the moment. A reply would probably be lost. */
     SILENT,
-    /** It has closed its side, or the server reads no more from it. */
+    /** It has closed its side, or the server reads no more from it. It may still read. */
     LEAVING,
     /** The connection is closed. */
-    GONE;
-
-    boolean hasLeft() {
-      return this == LEAVING || this == GONE;
-    }
+    GONE
   }
 
   /** Whether the client's user may run the request now. */
@@ -39,6 +35,6 @@ public interface WaitingClient {
   /** The client has its place in the lines, and misses no element from now on. */
   void beginsToWait();
 
-  /** Called once. The host reports a reply that it has written with {@link Waiters#written}. */
+  /** Called once. The host reports what has become of the reply with {@link Waiters#sent}. */
   void answer(Reply reply);
 }

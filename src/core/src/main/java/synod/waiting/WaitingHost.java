@@ -1,7 +1,7 @@
 package synod.waiting;
 
 import java.util.function.Consumer;
-import synod.base.Bytes;
+import synod.commands.HeldPops.Orphans;
 import synod.commands.Reply;
 import synod.paxos.ReplicaId;
 import synod.store.StoreReader;
@@ -13,16 +13,13 @@ import synod.store.log.Outcome;
  * on the role's thread, and never inside another step.
  */
 public interface WaitingHost {
-  /** An element was removed for a client that is gone, and cannot be put back. */
-  sealed interface Loss {
-    /** The key refuses the element, for example because it has another type now. */
-    record Refused(Bytes key, Reply.Failure error) implements Loss {}
-
-    /** The store no longer has the answer to this command, which may have removed an element. */
-    record Forgotten(long session, long number) implements Loss {}
-  }
-
   ReplicaId self();
+
+  /** The {@link synod.base.Level} of the log. */
+  int level();
+
+  /** What becomes of a pop of this replica if it cannot report on it. */
+  Orphans orphans();
 
   /** The local state. It may be old. */
   StoreReader state();
@@ -38,6 +35,4 @@ public interface WaitingHost {
 
   /** The reply that a client gets for this outcome. */
   Reply replyOf(Outcome outcome);
-
-  void lost(Loss loss);
 }

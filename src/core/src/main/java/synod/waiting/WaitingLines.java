@@ -155,10 +155,9 @@ final class WaitingLines {
       long elements = supply.applyAsLong(source);
       while (!line.idle.isEmpty() && mayTake(key, source, line, elements - line.promised)) {
         Waiter first = line.idle.pollFirst();
-        Presence presence = first.client().presence();
-        if (presence == Presence.SILENT && !first.request().onlyReads()) {
+        if (first.client().presence() == Presence.SILENT && !first.request().onlyReads()) {
           silent.add(first);
-        } else if (!presence.hasLeft()) {
+        } else if (!first.hasLeft()) {
           beginAttempt(first);
           next.add(first);
         }
@@ -169,7 +168,7 @@ final class WaitingLines {
 
   /** An element that was there when the request arrived is never left to others. */
   private boolean mayTake(DatabaseKey key, Source source, Line line, long elements) {
-    if (elements != 1 || !line.idle.first().isConfirmed) {
+    if (elements != 1 || !line.idle.first().hasFoundNothing) {
       return elements > 0;
     }
     if (!line.isYielding) {

@@ -201,6 +201,7 @@ public record Settings(
    *     large request gets the error BUSY
    * @param databases clients may select the databases below this number
    * @param keepAlive an idle client is probed after this time; zero leaves that to the system
+   * @param dropsOrphans whether a blocking pop on which this replica cannot report is dropped
    * @param password of the user {@code default}, until {@code ACL SETUSER} gives it another one
    * @param rescue password of the user {@code rescue}, which can log in from this machine only
    * @param metrics the directory to which the replica writes its metrics; empty if it writes none
@@ -213,6 +214,7 @@ public record Settings(
       long maxMemory,
       int databases,
       Duration keepAlive,
+      boolean dropsOrphans,
       Optional<Secret> password,
       Optional<Secret> rescue,
       Optional<Path> metrics) {}

@@ -261,6 +261,8 @@ final class SettingsReader {
         keys.size("clients.max-memory", "48 MiB", "64 KiB", "4 GiB"),
         keys.count("clients.databases", 16, 1, 1_000_000),
         keys.duration("clients.tcp-keepalive", "60 s", "0 s", "2 h"),
+        keys.text("queues.orphans", "return", "(?i)return|drop", "return or drop")
+            .equalsIgnoreCase("drop"),
         password(),
         keys.secret("clients.rescue"),
         keys.directory("metrics.directory").map(this::relativeToFile));

@@ -104,11 +104,12 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   /**
    * Keys end with the next slot after their time, and an idle cluster has none for seconds. So the
-   * leader's replica asks for empty ones if a key is due, or the state has a backlog.
+   * leader's replica asks for empty ones if a key or an orphan is due, or the state has a backlog.
    */
   boolean needsCleanup() {
+    long now = storage.clock().time();
     return board.leader().equals(Optional.of(self()))
-        && (machine.nextExpiry() < storage.clock().time() || machine.hasBacklog());
+        && (machine.nextExpiry() < now || machine.hasDueHolder(now) || machine.hasBacklog());
   }
 
   Cleanup cleanup(IdleTicker.Timer timer) {
@@ -125,7 +126,9 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void write(Command command, Riders riders, Consumer<Outcome> then) {
-    if (refusesAll(then)) {
+    // A former member still reports on its last pops. Otherwise their jobs would come again.
+    boolean isReport = command instanceof Command.OfPops.Report && !parts.checks().isDiverged();
+    if (!isReport && refusesAll(then)) {
       return;
     }
     Optional<NotDone> refusal = resources.refusal(command);

@@ -193,7 +193,7 @@ final class ResourceGuard {
 
   /** Why the command is refused; empty if it is not. */
   Optional<NotDone> refusal(Command command) {
-    if (lastFree < LAST_RESERVE) {
+    if (lastFree < LAST_RESERVE && !(command instanceof Command.OfPops.Report)) {
       return Optional.of(NotDone.of(Cause.DISK_FULL));
     }
     if (fixed() > limit() && grows(command) && !takeCredit(CommandCodec.size(command))) {

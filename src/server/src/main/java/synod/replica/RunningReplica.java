@@ -353,6 +353,13 @@ public final class RunningReplica implements AutoCloseable {
     }
   }
 
+  /** Blocks for a moment before a stop in order: see {@link LastReports}. */
+  public void awaitLastReports() {
+    if (!parts.membership().others().isEmpty()) {
+      LastReports.await(service.state());
+    }
+  }
+
   /** Stops the actors, waits until they have stopped, and then closes the storage. */
   @Override
   public void close() {

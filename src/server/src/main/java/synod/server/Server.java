@@ -46,6 +46,9 @@ public final class Server implements AutoCloseable {
   /** So long the end of a server waits for the last replies. */
   private static final long MAX_FAREWELL_MS = 1000;
 
+  /** So long it then waits until the log has the reports on pops. An election fits into it. */
+  private static final long MAX_REPORT_MS = 3000;
+
   private static final long SWEEP_MS = 500;
 
   private final EventLoopThread loop;
@@ -232,8 +235,8 @@ public final class Server implements AutoCloseable {
   }
 
   /**
-   * Refuses new clients, answers the requests that have arrived if that is possible soon, and
-   * closes all connections.
+   * Refuses new clients, answers the requests that have arrived if that is possible soon, closes
+   * all connections, and reports on their pops.
    */
   @Override
   public void close() {
@@ -247,6 +250,7 @@ public final class Server implements AutoCloseable {
     loop.call(this::finishConnections)
         .completeOnTimeout(null, MAX_FAREWELL_MS, MILLISECONDS)
         .join();
+    loop.call(parts::closeConnections).completeOnTimeout(null, MAX_REPORT_MS, MILLISECONDS).join();
     loop.await(parts::close);
     tls.ifPresent(Tls::close);
   }

@@ -133,7 +133,7 @@ final class ServerParts implements AutoCloseable {
     this.logins = new Logins(replica, events, access, passwords, connections);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
     var reads = new StoreRead.Starter(replica, stats, new CacheReads(replica, loop));
-    this.blocked = new BlockedClients(replica, loop, events);
+    this.blocked = new BlockedClients(replica, events, settings.orphans());
     this.store = new StoreAccess(replica, access, settings.limits(), reads, databases, blocked);
     this.subscribers = new SubscriberCounts(replica, replica, events);
     PubSub pubSub = new PubSub(replica.changes(), subscribers);
@@ -238,8 +238,7 @@ final class ServerParts implements AutoCloseable {
   private InfoText info(Replica replica, PubSub pubSub, ReplicationRole role, SaveCommands saves) {
     return new InfoText(
         new ReplicaInfo(replica, settings, stats),
-        new ClientInfo(
-            connections, memory, stats, access.log(), tracking, pubSub, blocked::awaitedKeys),
+        new ClientInfo(connections, memory, stats, access.log(), tracking, pubSub, blocked),
         new CommandInfo(commands),
         role::info,
         saves);
@@ -255,6 +254,7 @@ final class ServerParts implements AutoCloseable {
     audit.sweep(now);
     tracking.sweep(now);
     subscribers.sweep(now);
+    blocked.sweep();
   }
 
   /** Starts to write the metrics to a file, if the settings have a directory for it. */
@@ -277,13 +277,20 @@ final class ServerParts implements AutoCloseable {
         connections.all().stream().map(Connection::finish).toArray(CompletableFuture<?>[]::new));
   }
 
-  /** Closes all connections. Unanswered requests get no reply. */
+  /**
+   * Closes all connections. Unanswered requests get no reply. The result completes when the log
+   * knows which pops were delivered.
+   */
+  CompletableFuture<Void> closeConnections() {
+    connections.all().forEach(Connection::close);
+    return blocked.settled();
+  }
+
   @Override
   public void close() {
     followers.forEach(Subscription::close);
     logins.close();
     blocked.close();
-    connections.all().forEach(Connection::close);
     audit.close();
   }
 }

@@ -44,7 +44,8 @@ public final class ExampleSettings {
         access,
         DEFAULTS.keepAlive(),
         discovery,
-        databases);
+        databases,
+        DEFAULTS.orphans());
   }
 
   /** Writes no metrics. */

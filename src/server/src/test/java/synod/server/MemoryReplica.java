@@ -67,7 +67,7 @@ public final class MemoryReplica implements Replica {
   private volatile Optional<BackupState> backupState = Optional.empty();
   private Epoch members = MemberPlanTest.epoch(1, 2, 3);
 
-  private static final long SESSION = new SessionId(new ReplicaId(2), 1).value();
+  private long session = new SessionId(new ReplicaId(2), 1).value();
 
   private final KvStateMachine machine = KvStateMachine.open(new MemoryState());
   private final List<LogLine> log = new ArrayList<>();
@@ -288,6 +288,11 @@ public final class MemoryReplica implements Replica {
     losses.add(isApplied);
   }
 
+  /** The later commands come from the next process of this replica. */
+  public synchronized void beginNextSession() {
+    session++;
+  }
+
   private Outcome carrying(Riders riders, Command command) {
     machine.observeWith(
         new InterimState.Observer() {
@@ -308,7 +313,7 @@ public final class MemoryReplica implements Replica {
     long number = machine.applied() + 1;
     unanswered = Math.min(unanswered, number);
     apply(losses.remove() ? command : new SessionRequest.GiveUp(sessionLimits()));
-    return new Outcome.Unknown(SESSION, number, "no answer in time");
+    return new Outcome.Unknown(session, number, "no answer in time");
   }
 
   private Outcome apply(Command command) {
@@ -319,7 +324,7 @@ public final class MemoryReplica implements Replica {
             level,
             time,
             time + dayOffset,
-            CommandCodec.encode(new CommandId(SESSION, slot, Math.min(slot, unanswered)), command));
+            CommandCodec.encode(new CommandId(session, slot, Math.min(slot, unanswered)), command));
     batches.put(slot, batch);
     time++;
     CommandResult result = machine.apply(slot, batch).get(0);

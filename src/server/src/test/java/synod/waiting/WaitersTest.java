@@ -1,6 +1,7 @@
 package synod.waiting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
@@ -14,18 +15,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.Arguments;
+import synod.commands.HeldPops.Orphans;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
 import synod.commands.table.Wait;
 import synod.paxos.ReplicaId;
 import synod.server.MemoryReplica;
+import synod.server.call.Outcomes;
 import synod.store.StoreReader;
+import synod.store.held.Holder;
 import synod.store.log.Answer;
+import synod.store.log.Answer.SessionAnswer;
+import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.OfPops;
 import synod.store.log.Outcome;
 import synod.store.tables.LimitExceeded;
 import synod.waiting.WaitingClient.Presence;
@@ -37,9 +45,10 @@ final class WaitersTest {
   private final MemoryReplica replica = new MemoryReplica();
   private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
   private final ArrayDeque<Outcome> refusals = new ArrayDeque<>();
-  private final List<WaitingHost.Loss> losses = new ArrayList<>();
+  private final List<Command> written = new ArrayList<>();
   private final Waiters role = new Waiters(new Host());
   private int looksAtState;
+  private long now;
 
   @Test
   void aSilentWorkerIsPassedOverAndKeepsItsPlace() {
@@ -81,6 +90,7 @@ final class WaitersTest {
     worker.isDenied = true;
     role.rightsChanged();
     finishSteps();
+    pass(Deliveries.GATHER_MS);
 
     assertEquals(Optional.of(NO_RIGHT), worker.reply);
     assertEquals(Reply.texts(List.of("a")), queue());
@@ -97,25 +107,131 @@ final class WaitersTest {
     assertEquals(job("a"), worker.reply);
   }
 
-  static Stream<LimitExceeded> passingLimits() {
-    return Stream.of(LimitExceeded.ofState(), LimitExceeded.ofSlot());
+  @Test
+  void aJobStaysHeldUntilItsSocketHasTakenIt() {
+    Worker worker = waiting("brpop", "jobs", "0");
+    push("a");
+    finishSteps();
+    pass(Waiters.CHECK_MS);
+    assertEquals(1, replica.state().heldPops());
+
+    role.sent(worker, true);
+    assertFalse(role.isSettled());
+    pass(Deliveries.GATHER_MS);
+
+    assertEquals(0, replica.state().heldPops());
+    assertEquals(Reply.texts(List.of()), queue());
+    assertTrue(role.isSettled());
+  }
+
+  @Test
+  void aReportPrecedesTheNextPop() {
+    write("lpush", "jobs", "a", "b");
+    role.sent(waiting("brpop", "jobs", "0"), true);
+
+    waiting("brpop", "jobs", "0");
+
+    assertEquals(new OfPops.Report(List.of(1L), List.of()), written.get(1));
+    assertEquals(3, written.size());
   }
 
   @ParameterizedTest
-  @MethodSource("passingLimits")
-  void aJobGoesBackWhenThereIsRoomAgain(LimitExceeded limit) {
+  @ValueSource(ints = {9, Level.NEWEST})
+  void aJobGoesBackIfItsSocketClosesFirst(int level) {
+    replica.stayAt(level);
+    push("a");
+    Worker worker = waiting("brpop", "jobs", "0");
+
+    role.sent(worker, false);
+    pass(Deliveries.GATHER_MS);
+
+    assertEquals(Reply.texts(List.of("a")), queue());
+  }
+
+  @Test
+  void aReportThatIsRefusedIsSentAgain() {
     Worker worker = waiting("brpop", "jobs", "0");
     push("a");
     worker.presence = Presence.GONE;
-    refuseNextWrite(limit);
     finishSteps();
+    refusals.add(Outcome.NotDone.of(Outcome.Cause.NO_QUORUM));
+    pass(Deliveries.GATHER_MS);
     assertEquals(Reply.texts(List.of()), queue());
 
-    role.tick(role.nextTick());
+    pass(Deliveries.RETRY_MS);
+
+    assertEquals(Reply.texts(List.of("a")), queue());
+  }
+
+  @Test
+  void aSlowSocketKeepsItsJobForLongerThanASessionTakesToLapse() {
+    push("a");
+    waiting("brpop", "jobs", "0");
+
+    for (long ms = 0; ms < 3 * Holder.LAPSE_MS; ms += 500) {
+      replica.advance(500);
+      write("ping");
+      pass(500);
+    }
+
+    assertEquals(1, replica.state().heldPops());
+  }
+
+  /** The job may be an orphan by then, and have gone to another worker. */
+  @Test
+  void aPopWhoseAnswerComesTooLateIsRepeated() {
+    push("a");
+    Worker worker = arriving("brpop", "jobs", "0");
+    role.tick(now = Deliveries.LATEST_REPLY_MS + 1);
+    finishSteps();
+    assertEquals(Optional.empty(), worker.reply);
+
+    pass(Deliveries.GATHER_MS);
+    role.skipped();
+    finishSteps();
+
+    assertEquals(job("a"), worker.reply);
+    assertEquals(1, replica.state().heldPops());
+  }
+
+  @Test
+  void aPopWhoseAnswerIsLostIsRepeated() {
+    push("a");
+    refusals.add(new Outcome.Done(new SessionAnswer.Refusal(Reason.ANSWER_NOT_SAVED)));
+
+    Worker worker = waiting("brpop", "jobs", "0");
+
+    assertEquals(job("a"), worker.reply);
+    assertEquals(new OfPops.Report(List.of(), List.of(1L)), written.get(1));
+  }
+
+  @Test
+  void aWorkerThatHasClosedItsSideGetsAJobThatIsThereAndWaitsForNone() {
+    push("a");
+    Worker first = arriving("brpop", "jobs", "0");
+    Worker second = arriving("brpop", "jobs", "0");
+    first.presence = Presence.LEAVING;
+    second.presence = Presence.LEAVING;
+    finishSteps();
+
+    push("b");
+    pass(Waiters.CHECK_MS);
+
+    assertEquals(job("a"), first.reply);
+    assertEquals(Optional.of(Reply.NO_ARRAY), second.reply);
+  }
+
+  @Test
+  void aNewProcessFreesWhatTheLastOneHeld() {
+    push("a");
+    waiting("brpop", "jobs", "0");
+    Waiters next = new Waiters(new Host());
+    replica.beginNextSession();
+
+    next.endEarlierPops();
     finishSteps();
 
     assertEquals(Reply.texts(List.of("a")), queue());
-    assertEquals(List.of(), losses);
   }
 
   @Test
@@ -237,17 +353,32 @@ final class WaitersTest {
     assertEquals(AttemptWindow.FIRST_SIZE, steps.size());
   }
 
-  @ParameterizedTest
-  @CsvSource({"0.001, 1000", "1.5, 1500"})
-  void aPopThatIsQueuedWhenItArrivesHasItsTimeoutOrASecond(String timeout, long ms) {
+  @Test
+  void aPopThatIsQueuedBesideAJobOutlastsItsTimeout() {
     workersWithAttempts(AttemptWindow.FIRST_SIZE, "a");
     write("lpush", "other", "b");
-    Worker worker = arriving("brpop", "other", timeout);
+    Worker worker = arriving("brpop", "other", "0.001");
 
-    role.tick(ms);
-    assertEquals(Optional.empty(), worker.reply);
-    role.tick(ms + 1);
-    assertEquals(Optional.of(Reply.NO_ARRAY), worker.reply);
+    pass(5000);
+
+    assertEquals(Optional.of(Reply.texts(List.of("other", "b"))), worker.reply);
+  }
+
+  @Test
+  void aWorkerGetsNoNilWhileTheOnlyJobIsPromisedToAnother() {
+    push("a");
+    Worker first = arriving("brpop", "jobs", "0");
+    Runnable attempt = steps.remove();
+    Worker second = waiting("brpop", "jobs", "0.5");
+    pass(600);
+    assertEquals(Optional.empty(), second.reply);
+
+    attempt.run();
+    pass(100);
+    pass(600);
+
+    assertEquals(job("a"), first.reply);
+    assertEquals(Optional.of(Reply.NO_ARRAY), second.reply);
   }
 
   @Test
@@ -258,7 +389,7 @@ final class WaitersTest {
     write("del", "other");
     finishSteps();
 
-    role.tick(501);
+    pass(501);
 
     assertEquals(Optional.of(Reply.NO_ARRAY), worker.reply);
   }
@@ -267,7 +398,7 @@ final class WaitersTest {
   @EnumSource(names = {"SILENT", "LEAVING", "GONE"})
   void aNewConsumerThatIsNoLongerThereTakesNoEntry(Presence presence) {
     write("xgroup", "create", "s", "g", "$", "mkstream");
-    Worker absent = arriving("xreadgroup", "group", "g", "a", "block", "0", "streams", "s", ">");
+    Worker absent = arriving("xreadgroup group g a noack block 0 streams s >".split(" "));
     absent.presence = presence;
     write("xadd", "s", "1-1", "f", "v");
     finishSteps();
@@ -315,6 +446,13 @@ final class WaitersTest {
 
   private void refuseNextWrite(LimitExceeded limit) {
     refusals.add(new Outcome.Done(new Answer.Replied(new Reply.Failure(limit.getMessage()))));
+  }
+
+  /** Moves the clock, and runs the steps that follow. */
+  private void pass(long ms) {
+    now += ms;
+    role.tick(now);
+    finishSteps();
   }
 
   private void takeSteps(int count) {
@@ -375,6 +513,16 @@ final class WaitersTest {
     }
 
     @Override
+    public int level() {
+      return replica.level();
+    }
+
+    @Override
+    public Orphans orphans() {
+      return Orphans.RETURN;
+    }
+
+    @Override
     public StoreReader state() {
       looksAtState++;
       return replica.state();
@@ -382,6 +530,7 @@ final class WaitersTest {
 
     @Override
     public void write(Command command, Consumer<Outcome> then) {
+      written.add(command);
       if (refusals.isEmpty()) {
         steps.add(() -> replica.write(command, then));
       } else {
@@ -402,14 +551,7 @@ final class WaitersTest {
 
     @Override
     public Reply replyOf(Outcome outcome) {
-      return outcome instanceof Outcome.NotDone refusal
-          ? new Reply.Failure(refusal.error())
-          : ((Answer.Replied) ((Outcome.Done) outcome).answer()).reply();
-    }
-
-    @Override
-    public void lost(Loss loss) {
-      losses.add(loss);
+      return Outcomes.ofOutcome(outcome, answer -> Outcomes.ofAnswer(answer, reply -> reply));
     }
   }
 }

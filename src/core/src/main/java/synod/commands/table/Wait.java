@@ -8,6 +8,7 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
+import synod.commands.Popped;
 import synod.commands.Reply;
 import synod.commands.stream.ConsumerGroup;
 import synod.commands.stream.EntryId;
@@ -77,15 +78,20 @@ public final class Wait {
     return streams.isPresent() && streams.get().reader().isEmpty();
   }
 
-  /** Whether the store keeps no copy of an element that the client gets. */
+  /** Whether no key keeps a copy of an element that the client gets. */
   public boolean removes() {
-    return blocking.undo().isPresent();
+    return blocking.removal().isPresent();
   }
 
-  /** The command that puts back what this reply has removed. Empty if it has removed nothing. */
-  public Optional<List<Bytes>> undo(Reply reply) {
+  /** Whether nothing could give its elements to another client if the reply reached none. */
+  public boolean isUnacknowledged() {
+    return streams.flatMap(StreamRead::reader).filter(reader -> !reader.acknowledges()).isPresent();
+  }
+
+  /** What this reply has removed. Empty unless the command {@link #removes} and found something. */
+  public Optional<Popped> popped(Reply reply) {
     return reply instanceof Reply.Array removed
-        ? blocking.undo().map(undo -> undo.command(arguments, removed.items()))
+        ? blocking.removal().map(removal -> removal.of(arguments, removed.items()))
         : Optional.empty();
   }
 

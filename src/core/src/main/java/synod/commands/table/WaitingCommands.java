@@ -44,7 +44,7 @@ public final class WaitingCommands {
                   O_M,
                   "key ... timeout: removes the first item of the first list that has any",
                   (arguments, database) -> popItem(arguments, End.FIRST, database))
-              .waits(LAST_ARGUMENT, PutBack.item(End.FIRST))
+              .waits(LAST_ARGUMENT, PopReplies.item(End.FIRST))
               .notifies("lpop"),
           removes(
                   "brpop",
@@ -53,7 +53,7 @@ public final class WaitingCommands {
                   O_M,
                   "key ... timeout: removes the last item of the first list that has any",
                   (arguments, database) -> popItem(arguments, End.LAST, database))
-              .waits(LAST_ARGUMENT, PutBack.item(End.LAST))
+              .waits(LAST_ARGUMENT, PopReplies.item(End.LAST))
               .notifies("rpop"),
           removes(
                   "blmpop",
@@ -62,7 +62,7 @@ public final class WaitingCommands {
                   O_M,
                   "timeout numkeys key ... LEFT|RIGHT [COUNT n]: removes items",
                   WaitingCommands::popItems)
-              .waits(FIRST_ARGUMENT, PutBack.items())
+              .waits(FIRST_ARGUMENT, PopReplies.items())
               .notifies("lmpop"),
           removes(
                   "blmove",
@@ -95,7 +95,7 @@ public final class WaitingCommands {
                   "key ... timeout: removes the member with the lowest score",
                   (arguments, database) -> popMember(arguments, false, database))
               .fast()
-              .waits(LAST_ARGUMENT, PutBack.member())
+              .waits(LAST_ARGUMENT, PopReplies.member())
               .notifies("zpopmin"),
           removes(
                   "bzpopmax",
@@ -105,7 +105,7 @@ public final class WaitingCommands {
                   "key ... timeout: removes the member with the highest score",
                   (arguments, database) -> popMember(arguments, true, database))
               .fast()
-              .waits(LAST_ARGUMENT, PutBack.member())
+              .waits(LAST_ARGUMENT, PopReplies.member())
               .notifies("zpopmax"),
           removes(
                   "bzmpop",
@@ -114,7 +114,7 @@ public final class WaitingCommands {
                   O_M,
                   "timeout numkeys key ... MIN|MAX [COUNT n]: removes members",
                   WaitingCommands::popMembers)
-              .waits(FIRST_ARGUMENT, PutBack.members())
+              .waits(FIRST_ARGUMENT, PopReplies.members())
               .notifies("zmpop"));
 
   private static final List<RedisCommand> WAITING =
@@ -133,7 +133,8 @@ public final class WaitingCommands {
               WaitingCommands::takeInTime)
           .since(Level.LISTS);
 
-  static final List<RedisCommand> ALL = Stream.concat(WAITING.stream(), Stream.of(TAKE)).toList();
+  static final List<RedisCommand> ALL =
+      Stream.concat(WAITING.stream(), Stream.of(TAKE, HeldCommand.LINE)).toList();
 
   private WaitingCommands() {}
 
@@ -219,18 +220,25 @@ public final class WaitingCommands {
     return arguments;
   }
 
+  /** The command within the arguments of a {@link #take}. Throws a {@link CommandError}. */
+  public static Wait waitOf(Arguments take, int database) {
+    if (!TAKE.usage().accepts(take.size())) {
+      throw TAKE.usage().wrongArity();
+    }
+    List<Bytes> command = take.from(4);
+    return RedisCommands.find(new Arguments(command))
+        .flatMap(known -> Wait.of(known.usage(), command, database))
+        .orElseThrow(
+            () -> CommandError.of("'" + Arguments.quoted(command.get(0)) + "' does not wait"));
+  }
+
   /** A replica that finds nothing lets the others know, so that they leave it the next one. */
   private static Reply takeInTime(Arguments arguments, Database database) {
-    List<Bytes> command = arguments.from(4);
-    Wait wait =
-        RedisCommands.find(new Arguments(command))
-            .flatMap(known -> Wait.of(known.usage(), command, database.databases().selected()))
-            .orElseThrow(
-                () -> CommandError.of("'" + Arguments.quoted(command.get(0)) + "' does not wait"));
+    Wait wait = waitOf(arguments, database.databases().selected());
     if (database.now() > arguments.integer(2)) {
       return Reply.NIL;
     }
-    Reply reply = database.call(command, false);
+    Reply reply = database.call(arguments.from(4), false);
     if (isNothing(reply)) {
       wait.keys().forEach(key -> database.missed(arguments.integer(3), key));
     }

@@ -17,6 +17,7 @@ import synod.commands.Bulk;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Glob;
+import synod.commands.HeldPops;
 import synod.commands.Listing;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -89,6 +90,10 @@ public final class KeyCommands {
   }
 
   private static Reply delete(Arguments arguments, Database database) {
+    HeldPops held = database.heldPops();
+    if (held.mayHaveAny()) { // a list whose last item is held does not exist
+      arguments.from(1).forEach(key -> held.dropOf(database.databases().selected(), key));
+    }
     return new Reply.Int(
         Bulk.eachByName(database, arguments.from(1), key -> database.key(key).delete()));
   }

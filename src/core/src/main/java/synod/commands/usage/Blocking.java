@@ -6,15 +6,16 @@ import java.util.OptionalDouble;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.Popped;
 import synod.commands.Reals;
 import synod.commands.Reply;
 
 /**
  * What the line of a command in {@link Category#BLOCKING} says about its wait.
  *
- * @param undo empty if the store keeps a copy of each element that the client gets
+ * @param removal empty if the store keeps a copy of each element that the client gets
  */
-public record Blocking(Timeout timeout, Optional<Undo> undo) {
+public record Blocking(Timeout timeout, Optional<Removal> removal) {
   /** Redis counts ms in 64 bits. */
   private static final double MOST_SECONDS = Long.MAX_VALUE / 1000.0;
 
@@ -37,10 +38,9 @@ public record Blocking(Timeout timeout, Optional<Undo> undo) {
     }
   }
 
-  /** Takes back a pop whose reply has not reached its client. */
-  public interface Undo {
-    /** Returns the command that puts the elements of the reply back where they were. */
-    List<Bytes> command(Arguments request, List<Reply> reply);
+  /** Reads the reply of a pop that has found something. */
+  public interface Removal {
+    Popped of(Arguments request, List<Reply> reply);
   }
 
   private static long ofSeconds(Bytes argument) {

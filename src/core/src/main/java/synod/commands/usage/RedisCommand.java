@@ -124,8 +124,8 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
   }
 
   /** Its client may wait, and gets the only copy of the elements. */
-  public RedisCommand waits(Blocking.Timeout timeout, Blocking.Undo undo) {
-    return with(usage.waiting(new Blocking(timeout, Optional.of(undo))));
+  public RedisCommand waits(Blocking.Timeout timeout, Blocking.Removal removal) {
+    return with(usage.waiting(new Blocking(timeout, Optional.of(removal))));
   }
 
   /** A log below this level does not know it. */

@@ -39,10 +39,17 @@ public final class Calls {
 
   private Calls() {}
 
-  /** Returns the encoded answer, or throws {@link CommandError} or {@link LimitExceeded}. */
-  static Bytes apply(Command command, Keyspace keys) {
+  /**
+   * Returns the encoded answer, or throws {@link CommandError} or {@link LimitExceeded}.
+   *
+   * @param session that of the gateway that has sent the command
+   */
+  static Bytes apply(long session, Command command, Keyspace keys) {
     if (command instanceof Command.Call call) {
       return call(call, keys);
+    }
+    if (command instanceof Command.OfPops ofPops) {
+      return new Takes(keys).apply(session, ofPops);
     }
     if (command instanceof Command.OldCall old) {
       return call(old, keys);
@@ -102,7 +109,7 @@ public final class Calls {
    *
    * <p>All answers of a slot are in memory at once, and for a while every replica keeps them.
    */
-  private static Bytes attempt(Supplier<Reply> effect, Keyspace keys) {
+  static Bytes attempt(Supplier<Reply> effect, Keyspace keys) {
     long used = keys.limit().used();
     try {
       return keys.undoable(
@@ -177,7 +184,7 @@ public final class Calls {
     return command.get();
   }
 
-  private static Reply run(Arguments arguments, Keyspace keys) {
+  static Reply run(Arguments arguments, Keyspace keys) {
     RedisCommand command = find(arguments, keys);
     if (!command.usage().accepts(arguments.size())) {
       throw command.usage().wrongArity();

@@ -28,7 +28,7 @@ public final class ExpiredKeys implements BiPredicate<Space, Bytes> {
     }
     StagedKey key = keys.databases().in(space).key(name);
     budget -= Math.max(keys.prices().quotas().expiredKeyBytes(), LoggedTable.sizeOf(key.record()));
-    key.delete();
+    key.end();
     return true;
   }
 }

@@ -24,6 +24,7 @@ import synod.paxos.Batch;
 import synod.store.caches.Caches;
 import synod.store.caches.StagedCaches;
 import synod.store.elements.ElementTables;
+import synod.store.held.StoredPops;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.members.StoredSubscribers;
@@ -202,6 +203,11 @@ public final class Keyspace extends SlotContext {
   @Override
   public Imports imports() {
     return side.imports();
+  }
+
+  @Override
+  public StoredPops heldPops() {
+    return side.pops();
   }
 
   @Override

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import synod.commands.CalledCommands;
 import synod.commands.CompiledScripts;
 import synod.commands.Database.Cursors;
+import synod.store.held.StoredPops;
 import synod.store.imports.StoredImports;
 import synod.store.members.StoredSubscribers;
 import synod.store.tables.LoggedTable;
@@ -23,6 +24,7 @@ final class SideTables {
   private @Nullable MissingKeys missingKeys;
   private @Nullable StoredImports imports;
   private @Nullable StoredCursors cursors;
+  private @Nullable StoredPops pops;
   private @Nullable CalledCommands called;
 
   /** The stored tables are known to have no import. Each write asks. */
@@ -100,6 +102,13 @@ final class SideTables {
     return imports;
   }
 
+  StoredPops pops() {
+    if (pops == null) {
+      pops = new StoredPops(keys.tables(), keys.undo(), keys::addWork);
+    }
+    return pops;
+  }
+
   /** False if there is certainly none. */
   boolean hasImports() {
     isWithoutImports = isWithoutImports || keys.tables().size(Table.IMPORTS) == 0;
@@ -122,6 +131,7 @@ final class SideTables {
     digest += missingKeys == null ? 0 : missingKeys.digestChange();
     digest += imports == null ? 0 : imports.digestChange();
     digest += cursors == null ? 0 : cursors.digestChange();
+    digest += pops == null ? 0 : pops.digestChange();
     digest += users == null ? 0 : users.digestChange();
     return digest + (subscribers == null ? 0 : subscribers.digestChange());
   }

@@ -9,6 +9,7 @@ import synod.base.DatabaseKey;
 import synod.base.Rules;
 import synod.commands.Database;
 import synod.commands.Topic;
+import synod.paxos.ReplicaId;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Undo;
@@ -22,6 +23,7 @@ import synod.store.tables.Undo;
  * @param log lines that scripts have written
  * @param changeUsers whether a user has changed
  * @param evicted how many of the changes are evictions
+ * @param orphaned held pops whose replicas have not reported on them
  */
 public record SlotEvents(
     List<KeyChange> changes,
@@ -30,7 +32,8 @@ public record SlotEvents(
     List<Miss> misses,
     List<String> log,
     boolean changeUsers,
-    int evicted) {
+    int evicted,
+    List<Orphaned> orphaned) {
 
   /** A message that was published. */
   public record Publication(Topic channel, Bytes message) {}
@@ -47,6 +50,11 @@ public record SlotEvents(
 
   /** A client of a replica waits for a key, and another one was faster. */
   public record Miss(long replica, DatabaseKey key) {}
+
+  /**
+   * So many elements that pops of a replica had removed went back to their keys, or were dropped.
+   */
+  public record Orphaned(ReplicaId replica, long returned, long dropped) {}
 
   /**
    * A change of a key.
@@ -131,6 +139,7 @@ public record SlotEvents(
         && messages.isEmpty()
         && misses.isEmpty()
         && log.isEmpty()
+        && orphaned.isEmpty()
         && !changeUsers;
   }
 
@@ -151,7 +160,8 @@ public record SlotEvents(
   /** The same events, without the records of the changes. */
   public SlotEvents withoutValues() {
     List<KeyChange> bare = changes.stream().map(KeyChange::superseded).toList();
-    return new SlotEvents(bare, notifications, messages, misses, log, changeUsers, evicted);
+    return new SlotEvents(
+        bare, notifications, messages, misses, log, changeUsers, evicted, orphaned);
   }
 
   /** Collects the events while the commands of a slot run. */
@@ -175,6 +185,7 @@ public record SlotEvents(
     private List<Publication> messages = List.of();
     private List<Miss> misses = List.of();
     private List<String> log = List.of();
+    private List<Orphaned> orphaned = List.of();
 
     /** The keys that the present command has changed. */
     private final List<StagedKey> touched = new ArrayList<>(2);
@@ -203,7 +214,7 @@ public record SlotEvents(
 
     public SlotEvents all() {
       return new SlotEvents(
-          changes, notifications.all(), messages, misses, log, changeUsers, evicted);
+          changes, notifications.all(), messages, misses, log, changeUsers, evicted, orphaned);
     }
 
     /** Without this call the slot has no notifications. */
@@ -368,6 +379,11 @@ public record SlotEvents(
     void missed(long replica, DatabaseKey key) {
       misses = growing(misses);
       add(misses, new Miss(replica, key), key.name().size());
+    }
+
+    void orphaned(Orphaned elements) {
+      orphaned = growing(orphaned);
+      orphaned.add(elements);
     }
 
     void log(String line) {

@@ -186,6 +186,9 @@ final class StagedDatabases implements Databases {
     StagedSpace second = of(other);
     assign(first, new Owner(other, slot.nextVersion()));
     assign(second, new Owner(one, slot.nextVersion()));
+    if (slot.heldPops().mayHaveAny()) {
+      slot.heldPops().swap(one, other);
+    }
     slot.events().allChanged(slot.nextVersion(), KeyChange.SWAPPED, one);
     slot.events().allChanged(slot.nextVersion(), KeyChange.SWAPPED, other);
   }
@@ -203,12 +206,18 @@ final class StagedDatabases implements Databases {
       countKeys(-keys);
       ifUndone(() -> countKeys(keys));
     }
+    if (slot.heldPops().mayHaveAny()) {
+      slot.heldPops().dropOf(selected);
+    }
     slot.events().allChanged(slot.nextVersion(), KeyChange.ALL_DELETED, selected);
   }
 
   @Override
   public void clearAll() {
     clear();
+    if (slot.heldPops().mayHaveAny()) {
+      slot.heldPops().dropAll();
+    }
     slot.events().allChanged(slot.nextVersion(), KeyChange.ALL_DELETED, KeyChange.ALL_DATABASES);
   }
 

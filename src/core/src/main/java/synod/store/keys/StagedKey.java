@@ -323,13 +323,26 @@ final class StagedKey extends CachedRecord implements Database.Key {
     Expiry expiry = lifetime.expiry(expiry(), keys);
     Expiry next = expiry.withinLog();
     if (!outlives(expiry)) {
-      delete();
+      end();
     } else if (changesInPlace(0)) {
       long token = StoredValue.token(record.orElseThrow());
       changeInPlace(StoredValue.header(keys.nextVersion(), next, token), 0, new byte[0]);
     } else {
       replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), next)));
     }
+  }
+
+  /** Its time is over. The elements that are held would have expired with it. */
+  void end() {
+    if (keys.heldPops().mayHaveAny() && !space.isDropped()) {
+      keys.heldPops().dropOf(database(), name);
+    }
+    delete();
+  }
+
+  /** Gives a key with elements an expiry that has not passed. */
+  void restore(Expiry expiry) {
+    replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), expiry)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import java.util.function.LongPredicate;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.HashFields;
@@ -20,8 +21,9 @@ import synod.store.tables.Tables;
 
 /**
  * What one slot does to the keys, in this order: it {@linkplain #removeExpired removes expired
- * keys}, {@linkplain #apply applies} its commands, and {@linkplain #finish writes} the keys that
- * are left. The caller keeps other readers from the tables: see {@link Tables#change}.
+ * keys}, {@linkplain #apply applies} its commands, {@linkplain #endOrphans ends orphans}, and
+ * {@linkplain #finish writes} the keys that are left. The caller keeps other readers from the
+ * tables: see {@link Tables#change}.
  */
 public final class StagedSlot {
   /** Beyond so many, an eviction shares the version of a command: a slot has no more. */
@@ -86,17 +88,40 @@ public final class StagedSlot {
     countGarbage();
   }
 
-  /** Applies the next command and returns the encoded answer. */
-  public Bytes apply(Command command) {
+  /** Applies the next command of the gateway with this session. Returns the encoded answer. */
+  public Bytes apply(long session, Command command) {
     keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
-    Bytes answer = answer(command);
+    Bytes answer = answer(session, command);
+    endCommand();
+    return answer;
+  }
+
+  /**
+   * Ends the held pops whose replicas will not report on them. It follows the commands, since these
+   * may be such reports.
+   *
+   * @param isSuperseded whether the replica of a session has begun a later one
+   */
+  public void endOrphans(LongPredicate isSuperseded) {
+    if (keys.tables().size(Table.HELD) > 0 && commands < MOST_OWN_VERSIONS) {
+      keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
+      try {
+        new Takes(keys).endHolders(isSuperseded);
+      } catch (LimitExceeded noIdForAList) {
+        // The orphan is still held, and a later slot has ids of its own.
+      }
+      endCommand();
+      makeRoom();
+    }
+  }
+
+  private void endCommand() {
     countGarbage();
     long used = keys.limit().used();
     keys.databases().deleteGarbageForWrites();
     keys.limit().endCommand(keys);
     deletedGarbage = used - keys.limit().used();
     keys.events().copyDrafts(false);
-    return answer;
   }
 
   private void countGarbage() {
@@ -133,10 +158,10 @@ public final class StagedSlot {
     return cached == null ? Caches.NONE : cached.caches().staged();
   }
 
-  private Bytes answer(Command command) {
+  private Bytes answer(long session, Command command) {
     wasCrowdedOut = false;
     try {
-      return Calls.apply(command, keys);
+      return Calls.apply(session, command, keys);
     } catch (CommandError error) {
       wasCrowdedOut =
           error.is(RefusalCode.SCRIPT_MEMORY)
@@ -165,7 +190,7 @@ public final class StagedSlot {
   public Bytes tryOut(Command command) {
     Runnable restore = keys.tables().mark(table -> true);
     try {
-      return apply(command);
+      return apply(0, command);
     } finally {
       restore.run();
     }

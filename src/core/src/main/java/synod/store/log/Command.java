@@ -8,6 +8,7 @@ import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.CommandLimits;
 import synod.commands.Databases;
+import synod.commands.HeldPops;
 import synod.commands.Topic;
 import synod.commands.table.RedisCommands;
 import synod.paxos.ReplicaId;
@@ -206,6 +207,25 @@ public sealed interface Command {
 
     /** The key at this place in the index was read. Its counter rises by so many steps. */
     record Read(long place, int steps) {}
+  }
+
+  /** A command of a gateway for the elements of blocking pops, since {@link Level#HELD_POPS}. */
+  sealed interface OfPops extends Command {
+    /**
+     * Runs a {@code SYNOD TAKE}, and holds what it removes. Answer: that of the call.
+     *
+     * @param number names the pop within the session of the gateway
+     */
+    record Take(long number, HeldPops.Orphans orphans, Call call) implements OfPops {}
+
+    /**
+     * Ends pops of this session, and shows that its replica lives. It ignores a number that is not
+     * held, so a repeat does no harm. Answer: {@link AnswerCodec#DONE}.
+     *
+     * @param delivered the socket of the client has taken the reply
+     * @param undelivered the elements go back to their keys
+     */
+    record Report(List<Long> delivered, List<Long> undelivered) implements OfPops {}
   }
 
   // ---------------------------------------------------------------- sessions

@@ -20,7 +20,7 @@ import synod.store.log.Command.SessionRequest;
  *   code      1 byte   1 to 8: {@link OldCommands}, 9 session request: {@link
  *                      SessionRequestCodec}, 10 call, 11 transaction,
  *                      12 change of a user, 13 announcement, 20 subscribers: {@link CallCodec},
- *                      21 caches: {@link CacheCodec}
+ *                      21 caches: {@link CacheCodec}, 22 pops: {@link TakeCodec}
  *   id                 see {@link CommandId#encode}
  *   fields             see the class of the code
  * </pre>
@@ -35,6 +35,7 @@ public final class CommandCodec {
   private static final int ANNOUNCE = 13;
   private static final int SUBSCRIBERS = 20;
   private static final int CACHES = 21;
+  private static final int POPS = 22;
 
   private CommandCodec() {}
 
@@ -94,6 +95,8 @@ public final class CommandCodec {
       return SUBSCRIBERS;
     } else if (command instanceof Command.OfCaches) {
       return CACHES;
+    } else if (command instanceof Command.OfPops) {
+      return POPS;
     }
     return command instanceof Command.ChangeUser ? CHANGE_OF_USER : SESSION;
   }
@@ -115,6 +118,8 @@ public final class CommandCodec {
       CallCodec.encode(subscribers, to);
     } else if (command instanceof Command.OfCaches ofCaches) {
       CacheCodec.encode(ofCaches, to);
+    } else if (command instanceof Command.OfPops ofPops) {
+      TakeCodec.encode(ofPops, to);
     }
   }
 
@@ -130,6 +135,7 @@ public final class CommandCodec {
       case CHANGE_OF_USER -> CallCodec.changeOfUser(from);
       case SUBSCRIBERS -> CallCodec.subscribers(from);
       case CACHES -> CacheCodec.decode(from);
+      case POPS -> TakeCodec.decode(from);
       case ANNOUNCE -> CallCodec.announce(from);
       default -> throw new MalformedException("unknown command code " + code);
     };

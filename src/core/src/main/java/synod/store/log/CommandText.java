@@ -57,6 +57,11 @@ final class CommandText {
       text.append(report.counts().isEmpty() ? " end" : " change");
     } else if (command instanceof Command.OfCaches ofCaches) {
       add(ofCaches);
+    } else if (command instanceof Command.OfPops.Take take) {
+      add(take.call());
+    } else if (command instanceof Command.OfPops.Report report) {
+      text.append("pops: ").append(report.delivered().size()).append(" delivered, ");
+      text.append(report.undelivered().size()).append(" undelivered");
     }
   }
 

@@ -58,6 +58,11 @@ public final class ExactlyOnce {
     return clients.lastId();
   }
 
+  /** Whether the log has seen a later session of the replica of this gateway's session. */
+  public boolean isSuperseded(long session) {
+    return gateways.laterSession(session).isPresent();
+  }
+
   /** Skips session ids for a restored store. */
   public void skipSessionsTo(long id) {
     clients.skipTo(id);
@@ -71,7 +76,7 @@ public final class ExactlyOnce {
    */
   public Optional<CommandResult> apply(Command.Numbered command, Function<Command, Bytes> keys) {
     CommandId id = command.id();
-    Optional<SessionId> later = gateways.laterSession(id);
+    Optional<SessionId> later = gateways.laterSession(id.session());
     if (later.isPresent()) {
       return result(id, superseded(later.get()));
     }

@@ -47,9 +47,9 @@ final class GatewaySessions {
     return true;
   }
 
-  /** Returns the session that has superseded the one of this command, if there is one. */
-  Optional<SessionId> laterSession(CommandId command) {
-    SessionId id = SessionId.of(command.session());
+  /** Returns the session that has superseded this one, if there is one. */
+  Optional<SessionId> laterSession(long session) {
+    SessionId id = SessionId.of(session);
     GatewaySession newest = sessions.get(id.replica());
     return newest != null && newest.id().incarnation() > id.incarnation()
         ? Optional.of(newest.id())

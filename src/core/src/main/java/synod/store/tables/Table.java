@@ -39,6 +39,8 @@ public enum Table {
   IMPORTS(31),
   /** One record for all, and by cache and hash: {@code Caches}, {@code CacheIndex}. */
   CACHES(33),
+  /** By session, by key and by pop: {@code StoredPops}. */
+  HELD(34),
 
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),

@@ -192,7 +192,8 @@ class ComplexityTest {
           counts.add(new Command.Subscribers.Count(new Topic(kind, Bytes.utf8(topic)), 1));
         }
       }
-      slot.staged().apply(new Command.Subscribers(new ReplicaId(1), 0, counts));
+      slot.staged()
+          .apply(StateMachineFixture.SESSION, new Command.Subscribers(new ReplicaId(1), 0, counts));
     }
 
     private static String name(int number) {

@@ -56,7 +56,10 @@ final class SlotFixture {
 
   Reply call(List<Bytes> arguments) {
     Answer answer =
-        AnswerCodec.decode(slot.apply(new Command.Call(arguments, StateMachineFixture.LIMITS)));
+        AnswerCodec.decode(
+            slot.apply(
+                StateMachineFixture.SESSION,
+                new Command.Call(arguments, StateMachineFixture.LIMITS)));
     return answer instanceof Answer.Refused refused
         ? new Reply.Failure(refused.reason())
         : ((Answer.Replied) answer).reply();

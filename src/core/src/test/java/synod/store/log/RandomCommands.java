@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import synod.base.Bytes;
+import synod.commands.HeldPops.Orphans;
 import synod.commands.Topic;
 import synod.paxos.ReplicaId;
 import synod.store.encoding.ByteReader;
@@ -15,7 +16,7 @@ import synod.store.log.Command.SessionRequest;
 /** Random commands of every class. */
 final class RandomCommands {
   /** The number of classes of commands. */
-  static final int CLASSES = 8;
+  static final int CLASSES = 9;
 
   private final Random random;
 
@@ -46,6 +47,14 @@ final class RandomCommands {
     };
   }
 
+  private Command ofPops() {
+    Orphans orphans = random.nextBoolean() ? Orphans.RETURN : Orphans.DROP;
+    Command.Call call = new Command.Call(arguments(), limitsOfCalls());
+    return random.nextBoolean()
+        ? new Command.OfPops.Take(number() >>> 1, orphans, call)
+        : new Command.OfPops.Report(List.of(number() >>> 1, 1L), List.of(number() >>> 1));
+  }
+
   private Command any(int which) {
     return switch (which) {
       case 0 -> new Command.Call(arguments(), limitsOfCalls());
@@ -66,6 +75,7 @@ final class RandomCommands {
                       new Topic(Topic.Kind.values()[random.nextInt(3)], bytes(9)),
                       number() >>> 1)));
       case 6 -> ofCaches();
+      case 7 -> ofPops();
       default ->
           new Command.Announce(
               new ReplicaId(1 + random.nextInt(9)),

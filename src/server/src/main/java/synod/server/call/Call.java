@@ -30,6 +30,7 @@ import synod.store.log.Outcome;
  *
  * <pre>
  *   handler --answer--> continuations, the newest first --> reply --written--> afterAnswer
+ *                                                        --taken by the socket--> afterSending
  * </pre>
  *
  * <p>A request may contain other commands, as {@code SYNOD DO} and {@code EXEC} do. Each has a call
@@ -59,6 +60,7 @@ public final class Call {
   private int protocol;
   private int database;
   private @Nullable Runnable afterAnswer;
+  private @Nullable Consumer<Boolean> afterSending;
   private @Nullable Reply reply;
   private @Nullable Continuation continuation;
 
@@ -289,6 +291,18 @@ public final class Call {
     if (afterAnswer != null) {
       afterAnswer.run();
     }
+  }
+
+  /**
+   * Sets the one action that learns whether the socket has taken the whole reply. It does not run
+   * for a reply that comes after the connection has closed.
+   */
+  public void afterSending(Consumer<Boolean> action) {
+    whole.afterSending = action;
+  }
+
+  public Optional<Consumer<Boolean>> afterSending() {
+    return Optional.ofNullable(afterSending);
   }
 
   /** Answers a command whose handler did not run. */

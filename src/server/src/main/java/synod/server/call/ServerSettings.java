@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import synod.commands.Databases;
+import synod.commands.HeldPops.Orphans;
 import synod.tls.PemFiles;
 
 /**
@@ -16,6 +17,7 @@ import synod.tls.PemFiles;
  * @param keepAlive an idle client is probed after this time, and one that does not answer is closed
  *     after twice this time. Zero leaves both to the system
  * @param databases clients may select the databases below this number
+ * @param orphans what becomes of a blocking pop on which this replica cannot report
  */
 public record ServerSettings(
     String cluster,
@@ -26,7 +28,8 @@ public record ServerSettings(
     Access access,
     Duration keepAlive,
     Discovery discovery,
-    int databases) {
+    int databases,
+    Orphans orphans) {
   public static final Duration DEFAULT_KEEP_ALIVE = Duration.ofMinutes(1);
 
   private static final String DEFAULT_CLUSTER = "synod";
@@ -169,7 +172,8 @@ public record ServerSettings(
         Access.DEFAULTS,
         DEFAULT_KEEP_ALIVE,
         Discovery.DEFAULTS,
-        Databases.DEFAULT_COUNT);
+        Databases.DEFAULT_COUNT,
+        Orphans.RETURN);
   }
 
   /** The settings of the port that is only a sentinel. Any free port, if the client port is one. */
@@ -182,7 +186,16 @@ public record ServerSettings(
     Limits small = limits.ofSentinel();
     return Optional.of(
         new ServerSettings(
-            cluster, host, at, small, monitoring, access, keepAlive, discovery, databases));
+            cluster,
+            host,
+            at,
+            small,
+            monitoring,
+            access,
+            keepAlive,
+            discovery,
+            databases,
+            orphans));
   }
 
   private static void check(String name, long value, long min, long max) {

@@ -22,6 +22,11 @@ public final class ServerStats {
   public final Count misses = new Count();
   public final Count expiredKeys = new Count();
   public final Count evictedKeys = new Count();
+
+  /** Elements of blocking pops on which their replica has not reported. */
+  public final Count orphansReturned = new Count();
+
+  public final Count orphansDropped = new Count();
   public final Rate commandRate = new Rate(commands::sum);
   public final Rate inputRate = new Rate(bytesIn::sum);
   public final Rate outputRate = new Rate(bytesOut::sum);
@@ -58,6 +63,8 @@ public final class ServerStats {
         .forEach(Count::reset);
     evictedClients.reset();
     evictedKeys.reset();
+    orphansReturned.reset();
+    orphansDropped.reset();
     errors.clear();
     peakHeap = 0;
   }

@@ -150,6 +150,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
     loop.check();
     countExpired(events);
     stats.evictedKeys.add(events.evicted());
+    events.orphaned().forEach(this::count);
     changes += events.changes().size();
     if (events.changeUsers()) {
       post(() -> tell(Listener::usersChanged));
@@ -184,6 +185,24 @@ public final class StoreEvents implements KvStateMachine.Follower {
         return;
       }
       stats.expiredKeys.increment();
+    }
+  }
+
+  private void count(SlotEvents.Orphaned orphans) {
+    stats.orphansReturned.add(orphans.returned());
+    stats.orphansDropped.add(orphans.dropped());
+    String silence = "replica {} has ended or is silent, and has not reported on its blocking pops";
+    if (orphans.returned() > 0) {
+      LOG.warn(
+          silence + ": {} of their elements go back to their keys, and a worker may get one again",
+          orphans.replica(),
+          orphans.returned());
+    }
+    if (orphans.dropped() > 0) {
+      LOG.warn(
+          silence + ": {} of their elements are dropped (queues.orphans), and may be lost",
+          orphans.replica(),
+          orphans.dropped());
     }
   }
 

@@ -1,11 +1,11 @@
 package synod.server.data;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import synod.base.UserText;
+import synod.commands.HeldPops.Orphans;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
 import synod.paxos.ReplicaId;
@@ -28,20 +28,21 @@ import synod.waiting.WaitingHost;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a tick that is not needed any more does nothing
 public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
-  private static final Logger LOG = LoggerFactory.getLogger(BlockedClients.class);
-
   private final ReplicatedStore replica;
   private final EventLoopThread loop;
   private final StoreEvents events;
+  private final Orphans orphans;
   private final Waiters role = new Waiters(this);
   private final long startedAt = System.nanoTime();
   private long plannedTick = Long.MAX_VALUE;
+  private Optional<CompletableFuture<Void>> settled = Optional.empty();
   private boolean isInUse;
   private boolean isClosed;
 
-  public BlockedClients(ReplicatedStore replica, EventLoopThread loop, StoreEvents events) {
+  public BlockedClients(ReplicatedStore replica, StoreEvents events, Orphans orphans) {
     this.replica = replica;
-    this.loop = loop;
+    this.loop = events.loop();
+    this.orphans = orphans;
     this.events = events;
   }
 
@@ -53,7 +54,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
       call.connection().probeAsWorker();
     }
     if (request.removes()) {
-      call.afterAnswer(() -> run(() -> role.written(client)));
+      call.afterSending(isDelivered -> run(() -> role.sent(client, isDelivered)));
     }
     run(() -> call.run(() -> role.begin(client, request)));
   }
@@ -82,6 +83,18 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     run(role::stop);
   }
 
+  /** Does what depends on time alone. */
+  public void sweep() {
+    run(role::endEarlierPops);
+  }
+
+  /** The result completes when the log knows what has become of each pop. */
+  public CompletableFuture<Void> settled() {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    run(() -> settled = Optional.of(result));
+    return result;
+  }
+
   /** Plans no further ticks. */
   public void close() {
     isClosed = true;
@@ -103,6 +116,9 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     } finally {
       isInUse = !role.isUnused();
       planTick(now);
+      if (settled.isPresent() && role.isSettled()) {
+        settled.get().complete(null);
+      }
     }
   }
 
@@ -151,6 +167,16 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   }
 
   @Override
+  public int level() {
+    return replica.level();
+  }
+
+  @Override
+  public Orphans orphans() {
+    return orphans;
+  }
+
+  @Override
   public StoreReader state() {
     return replica.state();
   }
@@ -173,21 +199,5 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   @Override
   public Reply replyOf(Outcome outcome) {
     return Outcomes.ofOutcome(outcome, answer -> Outcomes.ofAnswer(answer, reply -> reply));
-  }
-
-  @Override
-  public void lost(Loss loss) {
-    if (loss instanceof Loss.Refused refused) {
-      LOG.warn(
-          "an element of {} is lost: its client is gone, and the key refuses it: {}",
-          UserText.show(refused.key()),
-          refused.error().text());
-    } else if (loss instanceof Loss.Forgotten forgotten) {
-      LOG.warn(
-          "an element of a queue may be lost: the store no longer has the answer to command {} of"
-              + " session {}",
-          forgotten.number(),
-          forgotten.session());
-    }
   }
 }

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import synod.commands.Topic;
 import synod.heap.Account;
 import synod.heap.Accounts;
@@ -12,6 +11,7 @@ import synod.server.auth.AccessLog;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.ServerStats;
+import synod.server.data.BlockedClients;
 import synod.server.pubsub.PubSub;
 import synod.server.tracking.Tracking;
 
@@ -23,7 +23,7 @@ public final class ClientInfo {
   private final AccessLog refusals;
   private final Tracking tracking;
   private final PubSub pubSub;
-  private final LongSupplier awaitedKeys;
+  private final BlockedClients blocked;
 
   public ClientInfo(
       Connections connections,
@@ -32,8 +32,8 @@ public final class ClientInfo {
       AccessLog refusals,
       Tracking tracking,
       PubSub pubSub,
-      LongSupplier awaitedKeys) {
-    this.awaitedKeys = awaitedKeys;
+      BlockedClients blocked) {
+    this.blocked = blocked;
     this.pubSub = pubSub;
     this.connections = connections;
     this.memory = memory;
@@ -49,7 +49,8 @@ public final class ClientInfo {
     lines.put(
         "blocked_clients",
         connections.all().stream().filter(each -> each.client().isWaiting()).count());
-    lines.put("total_blocking_keys", awaitedKeys.getAsLong());
+    lines.put("total_blocking_keys", blocked.awaitedKeys());
+    lines.put("held_pops", blocked.state().heldPops());
     lines.put("tracking_clients", tracking.clients());
     lines.put(
         "pubsub_clients", connections.all().stream().filter(Connection::isSubscriber).count());
@@ -85,6 +86,8 @@ public final class ClientInfo {
     lines.put("keyspace_misses", stats.misses);
     lines.put("expired_keys", stats.expiredKeys);
     lines.put("evicted_keys", stats.evictedKeys);
+    lines.put("orphans_returned", stats.orphansReturned);
+    lines.put("orphans_dropped", stats.orphansDropped);
     lines.put("evicted_clients", stats.evictedClients);
     lines.put("pubsub_channels", pubSub.count(Topic.Kind.CHANNEL));
     lines.put("pubsub_patterns", pubSub.count(Topic.Kind.PATTERN));

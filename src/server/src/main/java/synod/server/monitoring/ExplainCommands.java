@@ -1,5 +1,6 @@
 package synod.server.monitoring;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +10,9 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.Database;
 import synod.commands.Databases;
+import synod.commands.HeldPops;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -19,6 +22,7 @@ import synod.commands.usage.Usage.Kind;
 import synod.diagnostics.FlightRecorder;
 import synod.gateway.Confirmation;
 import synod.paxos.Batch;
+import synod.paxos.ReplicaId;
 import synod.replica.api.Diagnostics;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
@@ -30,6 +34,7 @@ import synod.store.caches.CacheEntry;
 import synod.store.log.Command;
 import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
+import synod.store.log.SessionId;
 
 /**
  * {@code SYNOD EXPLAIN} and {@code SYNOD HISTORY}: the knowledge of this replica about a slot, the
@@ -44,6 +49,8 @@ import synod.store.log.Outcome;
  *                             lock that a client of this replica took: holder.client (its id,
  *                             address and name), holder.at (ms since 1970), holder.connected.
  *                             In a cache: cache.policy cache.evicted cache.evictable.
+ *                             If blocking pops hold elements of it: held.elements, held.replicas,
+ *                             held.ms (the age of the oldest).
  *                             With DB n it looks into that database, not the selected one
  *   SYNOD HISTORY [count]     lines: micros times kind text
  * </pre>
@@ -140,6 +147,7 @@ public final class ExplainCommands {
       fields.put("left", remaining(key, time));
       locks.find(key).ifPresent(holder -> addHolder(holder, fields));
     }
+    addHeld(key, time, fields);
     Cache cache = data.state().caches().of(key.database(), key.name());
     if (cache != null) {
       fields.put("cache.policy", cache.policy().text());
@@ -151,6 +159,31 @@ public final class ExplainCommands {
               : "no");
     }
     return fields;
+  }
+
+  private void addHeld(DatabaseKey key, long time, Map<String, String> fields) {
+    List<Held> pops = data.state().inspect(key.database(), keys -> heldOf(key, keys));
+    if (!pops.isEmpty()) {
+      long oldest = pops.stream().mapToLong(Held::takenAt).min().orElseThrow();
+      List<ReplicaId> replicas = pops.stream().map(Held::replica).distinct().toList();
+      fields.put("held.elements", Long.toString(pops.stream().mapToLong(Held::elements).sum()));
+      fields.put("held.replicas", ReplicaId.join(" ", replicas));
+      fields.put("held.ms", Long.toString(Math.max(0, time - oldest)));
+    }
+  }
+
+  /** A held pop without its elements, which may be large. */
+  private record Held(ReplicaId replica, int elements, long takenAt) {
+    static Held of(HeldPops.Pop pop) {
+      ReplicaId replica = SessionId.of(pop.id().session()).replica();
+      return new Held(replica, pop.elements().count(), pop.takenAt());
+    }
+  }
+
+  private static List<Held> heldOf(DatabaseKey key, Database keys) {
+    List<Held> pops = new ArrayList<>();
+    keys.heldPops().forEachOf(key.database(), key.name(), pop -> pops.add(Held.of(pop)));
+    return pops;
   }
 
   private void addHolder(LockHolders.Holder holder, Map<String, String> fields) {

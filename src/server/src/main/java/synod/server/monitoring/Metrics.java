@@ -254,6 +254,18 @@ public final class Metrics {
               "Keys that were evicted from caches",
               now -> now.of.stats.evictedKeys.sum()),
           gauge(
+              "synod_held_pops",
+              "Blocking pops at all replicas whose delivery is not reported yet",
+              now -> now.replica().state().heldPops()),
+          counter(
+              "synod_orphans_returned_total",
+              "Elements of such pops that went back to their keys without a report",
+              now -> now.of.stats.orphansReturned.sum()),
+          counter(
+              "synod_orphans_dropped_total",
+              "Elements of such pops that were dropped without a report",
+              now -> now.of.stats.orphansDropped.sum()),
+          gauge(
               "synod_heap_bytes",
               "Java heap in use, garbage included",
               now -> Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()),

@@ -29,6 +29,9 @@ final class NamedKeys {
     if (command instanceof Command.Call call) {
       return include(key, List.of(call.arguments()), call.limits());
     }
+    if (command instanceof Command.OfPops.Take take) {
+      return include(key, take.call());
+    }
     if (command instanceof Command.OldCall old) {
       return include(key, old.call());
     }
@@ -50,6 +53,8 @@ final class NamedKeys {
       selected = database(call.get(1));
     } else if (call.size() == 3 && call.is(0, "SWAPDB")) {
       call.from(1).forEach(number -> add(database(number), sought.name()));
+    } else if (call.size() > 4 && call.is(0, "SYNOD") && call.is(1, "TAKE")) {
+      add(new Arguments(call.from(4)));
     } else if (call.size() == 3 && call.is(0, "MOVE")) {
       add(selected, call.get(1));
       add(database(call.get(2)), call.get(1));

@@ -50,6 +50,7 @@ final class ConnectionWriter {
   private final Share memory;
   private final ConnectionHandler.Shared shared;
   private final Runnable goOn;
+  private final Receipts receipts;
   private long unsentBytes;
   private long lastProgressAt = System.nanoTime();
 
@@ -89,6 +90,7 @@ final class ConnectionWriter {
     this.memory = memory;
     this.shared = shared;
     this.goOn = goOn;
+    this.receipts = new Receipts(channel);
   }
 
   long unsentBytes() {
@@ -182,6 +184,7 @@ final class ConnectionWriter {
     frozenBytes = null;
     memory.endReply();
     credit += call.request().bytes();
+    call.afterSending().ifPresent(receipts::add);
     requests.finish();
     return true;
   }
@@ -290,7 +293,7 @@ final class ConnectionWriter {
     long bytes = out.readableBytes();
     long held = (long) out.capacity() + OVERHEAD;
     shared.stats().bytesOut.add(bytes);
-    if (bytes == 0 && !hasEnded) { // the last reply may be empty
+    if (bytes == 0 && !hasEnded && !receipts.areInBuffer()) { // the last reply may be empty
       out.release();
       return;
     }
@@ -299,8 +302,9 @@ final class ConnectionWriter {
     unsentBytes += bytes;
     credit -= bytes;
     ChannelFuture written = channel.write(out).addListener(done -> sent(bytes, held));
+    receipts.follow(written);
     if (hasEnded) {
-      written.addListener(done -> LingeringClose.begin(channel));
+      written.addListener(done -> receipts.afterAll(() -> LingeringClose.begin(channel)));
     }
   }
 

@@ -1,6 +1,7 @@
 package synod.server.net;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -199,7 +200,9 @@ final class RequestQueue {
 
   void clear() {
     dropWaiting();
+    List<Started> unsent = List.copyOf(started);
     started.clear();
+    unsent.forEach(each -> each.call().afterSending().ifPresent(action -> action.accept(false)));
     pipeline().close();
   }
 

@@ -1,13 +1,17 @@
 package synod.server.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
@@ -168,7 +172,7 @@ final class WaitingTest extends WaitingFixture {
     awaitUntil("the item is back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a, b]"));
   }
 
-  /** The second answer that is lost is the one to the command that puts the items back. */
+  /** The second answer that is lost is the one to the report that puts the items back. */
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, false"})
   void anAttemptWithoutAnAnswerNeitherLosesNorDoublesItems(boolean isTaken, boolean isPutBack)
@@ -179,30 +183,107 @@ final class WaitingTest extends WaitingFixture {
 
     assertTrue(ask("BLMPOP", "0", "1", "jobs", "RIGHT", "COUNT", "2").startsWith("-UNBLOCKED"));
 
-    assertEquals("[a, b, c]", ask("LRANGE", "jobs", "0", "-1"));
+    awaitUntil("the items are back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a, b, c]"));
   }
 
   @Test
-  void anItemThatIsThereComesHoweverShortTheTimeout() throws Exception {
-    assertEquals("[jobs, a]", popAfter(50, "0.001"));
-  }
-
-  @Test
-  void nothingIsRemovedAfterTheTimeout() throws Exception {
-    assertEquals("nil array", popAfter(60_001, "60"));
-    assertEquals(":1", ask("LLEN", "jobs"));
-  }
-
-  /** The command takes so many ms on its way to the log. */
-  private String popAfter(long ms, String timeout) throws Exception {
+  void anItemThatIsThereComesHoweverLongItsPopTakes() throws Exception {
     ask("RPUSH", "jobs", "a");
     replica.hold();
-    try (RawClient client = connect().call("BLPOP", "jobs", timeout)) {
+    try (RawClient client = connect().call("BLPOP", "jobs", "0.001")) {
       replica.awaitHeld(1);
-      replica.advance(ms);
+      replica.advance(60_000);
       replica.releaseAll();
-      return client.reply();
+
+      assertEquals("[jobs, a]", client.reply());
     }
+  }
+
+  @Test
+  void nothingIsRemovedAfterTheTimeoutOfAClientThatHasWaited() throws Exception {
+    try (RawClient client = waiting("BLPOP", "jobs", "60")) {
+      loop.run(
+          () -> {
+            replica.advance(60_001);
+            replica.write(Command.Call.of("rpush", "jobs", "a"), outcome -> {});
+          });
+
+      assertEquals("nil array", client.reply());
+      assertEquals(":1", ask("LLEN", "jobs"));
+    }
+  }
+
+  @Test
+  void aClientThatHasClosedItsSideGetsTheItemThatIsThere() throws Exception {
+    try (RawClient client = poppingFrom("a", "b")) {
+      client.socket.shutdownOutput();
+      awaitEndOfInput();
+      replica.releaseAll();
+
+      assertEquals("[jobs, a]", client.reply());
+    }
+    awaitUntil("nothing is held", () -> ask("INFO", "clients").contains("held_pops:0"));
+    assertEquals("[b]", ask("LRANGE", "jobs", "0", "-1"));
+  }
+
+  /** Until the server writes, this client looks like one that has only closed its side. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aClientThatClosesDuringItsPopLeavesTheItemWithItsTimeToLive() throws Exception {
+    poppingFrom("a").close();
+    awaitEndOfInput();
+    replica.releaseAll();
+
+    awaitUntil("the item is back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a]"));
+    assertEquals(":100", ask("TTL", "jobs"));
+  }
+
+  /** The pop is on its way to the log. */
+  private RawClient poppingFrom(String... items) throws Exception {
+    for (String item : items) {
+      ask("RPUSH", "jobs", item);
+    }
+    ask("EXPIRE", "jobs", "100");
+    replica.hold();
+    RawClient client = connect().call("BLPOP", "jobs", "0");
+    replica.awaitHeld(1);
+    return client;
+  }
+
+  /** On loopback, the end of the input is there before a later connection. */
+  private void awaitEndOfInput() throws Exception {
+    assertEquals("+PONG", ask("PING"));
+  }
+
+  @Test
+  void aReplyThatTheSocketHasTakenOnlyInPartLeavesItsItems() throws Exception {
+    for (int i = 0; i < 4; i++) {
+      ask("RPUSH", "jobs", "j".repeat(1 << 20));
+    }
+    try (RawClient client = connect().call("BLMPOP", "0", "1", "jobs", "LEFT", "COUNT", "4")) {
+      assertEquals('*', client.socket.getInputStream().read());
+      assertTrue(ask("INFO", "clients").contains("held_pops:1"));
+      assertTrue(
+          ask("SYNOD", "EXPLAIN", "KEY", "jobs").contains("held.elements, 4, held.replicas, 2"));
+    }
+
+    awaitUntil("the items are back", () -> ask("LLEN", "jobs").equals(":4"));
+  }
+
+  @Test
+  void aServerThatStopsFirstReportsWhatItHasDelivered() throws Exception {
+    try (RawClient client = poppingFrom("a")) {
+      replica.releaseOldest();
+      assertEquals("[jobs, a]", client.reply());
+      CompletableFuture<Void> stop = CompletableFuture.runAsync(server::close);
+      assertTrue(client.isClosedByServer());
+      replica.awaitHeld(1);
+      assertFalse(stop.isDone());
+
+      replica.releaseAll();
+      stop.join();
+    }
+    assertEquals(0, replica.state().heldPops());
   }
 
   @Test

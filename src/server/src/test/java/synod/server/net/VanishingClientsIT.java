@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.commands.HeldPops.Orphans;
 import synod.fixtures.Tools;
 import synod.server.MemoryReplica;
 import synod.server.RawClient;
@@ -127,7 +128,8 @@ final class VanishingClientsIT {
                   false, Optional.empty(), Optional.empty(), Optional.empty()),
               keepAlive,
               ServerSettings.Discovery.DEFAULTS,
-              16);
+              16,
+              Orphans.RETURN);
       return Server.open(settings, loop, new MemoryReplica(loop));
     }
 

@@ -1,8 +1,10 @@
 package synod.tools.sim.clients;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -11,6 +13,8 @@ import synod.base.Invariant;
 import synod.commands.Reply;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
+import synod.store.StoreReader;
+import synod.store.held.Holder;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
@@ -19,88 +23,159 @@ import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedReplica;
 
 /**
- * W2: each job that a producer has added reaches one worker, or is in its queue at the end, once.
+ * Follows each job from its producer to its worker.
  *
- * <p>A job may be lost only as docs/use/queues.md says: it was popped for a worker that did not get
- * it, and that worker's process has ended or has reported a loss.
+ * <ol>
+ *   <li>W2: each job that a producer has added reaches a worker, or is in its queue at the end. It
+ *       comes again only if the log has not heard of its delivery in time.
+ *   <li>W5: a timeout ends a wait only if its queues were empty at some moment of it.
+ * </ol>
  */
 final class JobLedger implements Observer {
-  /** Begins the name of each job. */
+  /** Begins the name of each job. Its number follows. */
   static final String JOB = "job-";
 
+  private final int database;
   private final Map<Bytes, Worker> workers = new TreeMap<>();
   private final Set<String> added = new TreeSet<>();
-  private final Map<String, String> places = new TreeMap<>();
-  private final Map<String, List<Worker>> takers = new TreeMap<>();
 
-  /** The worker of each pop in the log, by session and number. */
-  private final Map<String, Worker> pops = new TreeMap<>();
+  /** By job, the workers whose sockets have taken it. */
+  private final Map<String, List<Worker>> receivers = new TreeMap<>();
 
+  /** The pops in the log, by session and number. */
+  private final Map<String, Take> takes = new TreeMap<>();
+
+  /** The workers whose deliveries the log has heard of before their pops could be orphans. */
+  private final Set<Long> reported = new TreeSet<>();
+
+  /** The workers whose queues have not been empty since they began to wait. */
+  private final List<Worker> besideJobs = new ArrayList<>();
+
+  private final Set<JobQueue> filled = EnumSet.noneOf(JobQueue.class);
   private long lastSlot;
 
-  /** The only replica that applied some slot died at that moment. */
-  private boolean missedSlots;
+  /** {@code time}: of the log. */
+  private record Take(Worker worker, long time) {}
 
-  void began(Worker worker) {
-    workers.put(Bytes.utf8(Worker.mark(worker.id())), worker);
+  JobLedger(int database) {
+    this.database = database;
   }
 
   void added(String job) {
     added.add(job);
   }
 
-  /** The jobs in this reply have come to rest, at a worker or in a queue. */
-  void found(Reply reply, String place) {
+  void began(Worker worker) {
+    workers.put(Bytes.utf8(Worker.mark(worker.id())), worker);
+    if (worker.queues().stream().anyMatch(filled::contains)) {
+      besideJobs.add(worker);
+    }
+  }
+
+  /** The wait has ended with nil, and its worker has neither left nor been unblocked. */
+  void timedOut(Worker worker) {
+    Invariant.check(!besideJobs.contains(worker), "W5: %s gets nil beside a job", worker);
+  }
+
+  /** The socket of the worker has taken this reply. */
+  void delivered(Worker worker, Reply reply) {
     for (String job : jobsIn(reply)) {
-      String before = places.put(job, place);
-      Invariant.check(before == null, "W2: %s is doubled: %s and %s", job, before, place);
+      receivers.computeIfAbsent(job, first -> new ArrayList<>()).add(worker);
     }
   }
 
   private static List<String> jobsIn(Reply reply) {
-    if (reply instanceof Reply.Array array) {
-      return array.items().stream().flatMap(item -> jobsIn(item).stream()).toList();
+    if (reply instanceof Reply.Bulk bulk) {
+      return bulk.bytes().utf8().startsWith(JOB) ? List.of(bulk.bytes().utf8()) : List.of();
     }
-    return reply instanceof Reply.Bulk bulk && bulk.bytes().utf8().startsWith(JOB)
-        ? List.of(bulk.bytes().utf8())
-        : List.of();
+    return Reply.itemsOf(reply).stream().flatMap(item -> jobsIn(item).stream()).toList();
   }
+
+  // ---------------------------------------------------------------- the log
 
   @Override
   public void applied(SimulatedReplica at, long slot, Batch batch, List<CommandResult> results) {
-    if (slot <= lastSlot || workers.isEmpty()) {
-      lastSlot = Math.max(lastSlot, slot);
+    if (slot <= lastSlot) {
       return;
     }
-    missedSlots |= slot != lastSlot + 1;
+    if (slot != lastSlot + 1) { // the only replica that applied a slot died at that moment
+      besideJobs.clear();
+    }
     lastSlot = slot;
-    CommandCodec.decode(batch.commands()).forEach(this::notePop);
-    for (CommandResult result : results) {
-      Worker worker = pops.get(result.session() + " " + result.number());
-      if (worker != null && AnswerCodec.decode(result.answer()) instanceof Answer.Replied popped) {
-        jobsIn(popped.reply())
-            .forEach(job -> takers.computeIfAbsent(job, first -> new ArrayList<>()).add(worker));
+    for (Command.Numbered command : CommandCodec.decode(batch.commands())) {
+      answerTo(command, results)
+          .ifPresent(reply -> ran(command, reply, at.state().reader().time()));
+    }
+    filled.clear();
+    for (JobQueue queue : JobQueue.values()) {
+      if (queue.hasJob(at.state().reader(), database)) {
+        filled.add(queue);
+      }
+    }
+    besideJobs.removeIf(worker -> worker.queues().stream().noneMatch(filled::contains));
+  }
+
+  /** Empty if the command has had no effect. */
+  private static Optional<Answer> answerTo(Command.Numbered command, List<CommandResult> results) {
+    return results.stream()
+        .filter(result -> result.session() == command.id().session())
+        .filter(result -> result.number() == command.id().number() && !result.wasDeferred())
+        .map(result -> AnswerCodec.decode(result.answer()))
+        .filter(answer -> !(answer instanceof Answer.SessionAnswer))
+        .findFirst();
+  }
+
+  private void ran(Command.Numbered numbered, Answer answer, long time) {
+    String session = numbered.id().session() + " ";
+    Optional<Worker> worker = Worker.namedIn(numbered.command(), workers);
+    if (worker.isPresent() && answer.equals(new Answer.Replied(Reply.NO_ARRAY))) {
+      besideJobs.remove(worker.get()); // its queues were empty within the slot
+    } else if (worker.isPresent() && numbered.command() instanceof Command.OfPops.Take take) {
+      takes.putIfAbsent(session + take.number(), new Take(worker.get(), time));
+    } else if (numbered.command() instanceof Command.OfPops.Report report) {
+      for (long number : report.delivered()) {
+        Take take = takes.get(session + number);
+        if (take != null && time - take.time() <= Holder.LAPSE_MS) {
+          reported.add(take.worker().id());
+        }
       }
     }
   }
 
-  private void notePop(Command.Numbered numbered) {
-    if (numbered.command() instanceof Command.Call call) {
-      String id = numbered.id().session() + " " + numbered.id().number();
-      call.arguments().stream()
-          .filter(workers::containsKey)
-          .forEach(mark -> pops.put(id, workers.get(mark)));
+  // ---------------------------------------------------------------- the end
+
+  /** Nothing is held in this state, and no reply is on its way. */
+  void check(StoreReader state) {
+    List<String> queued = new ArrayList<>();
+    for (JobQueue queue : JobQueue.values()) {
+      for (String job : jobsIn(queue.jobs(state, database))) {
+        if (queue == JobQueue.STREAM && receivers.containsKey(job)) {
+          checkIsPending(job, state);
+        } else {
+          queued.add(job);
+        }
+      }
     }
+    Set<String> found = new TreeSet<>(queued);
+    Invariant.check(found.size() == queued.size(), "W2: a job is queued twice: %s", queued);
+    receivers.forEach(
+        (job, all) -> {
+          List<Worker> known = all.stream().filter(one -> reported.contains(one.id())).toList();
+          int copies = known.size() + (found.add(job) ? 0 : 1);
+          Invariant.check(copies <= 1, "W2: %s has come again after %s", job, known);
+        });
+    added.forEach(job -> Invariant.check(found.contains(job), "W2: %s is lost", job));
   }
 
-  /** Call it after the queues have been {@link #found}. */
-  void checkNoneIsLost() {
-    for (String job : added) {
-      List<Worker> took = takers.getOrDefault(job, List.of());
-      boolean isExcused =
-          missedSlots || took.stream().anyMatch(worker -> worker.room().mayHaveLostJobs());
-      Invariant.check(
-          places.containsKey(job) || isExcused, "W2: %s is lost; it was taken for %s", job, took);
-    }
+  private void checkIsPending(String job, StoreReader state) {
+    List<String> got =
+        receivers.getOrDefault(job, List.of()).stream().map(one -> Worker.mark(one.id())).toList();
+    Optional<String> consumer = JobQueue.consumerOf(job.substring(JOB.length()), state, database);
+    Invariant.check(
+        got.equals(consumer.stream().toList()),
+        "W2: %s has reached %s, and is pending for %s",
+        job,
+        got,
+        consumer);
   }
 }

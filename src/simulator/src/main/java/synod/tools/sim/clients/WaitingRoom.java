@@ -1,17 +1,18 @@
 package synod.tools.sim.clients;
 
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.base.Invariant;
+import synod.commands.HeldPops.Orphans;
 import synod.commands.Reply;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Answer;
+import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.tools.sim.world.SimulatedProcess;
@@ -29,10 +30,13 @@ import synod.waiting.WaitingHost;
  *   <li>W1: no job stays in the local state while a worker asks for it and no attempt is under way.
  *   <li>W3: a wait gets one reply. Nothing is taken for a worker that is silent, has left, or has
  *       lost its right, and the loss of a right ends the wait.
+ *   <li>W4: a delivery is reported soon, and before the next pop.
  * </ol>
  */
 final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
   private static final long TICK = 20_000;
+  private static final Answer NOT_SAVED =
+      new SessionAnswer.Refusal(SessionAnswer.Reason.ANSWER_NOT_SAVED);
 
   /** Far longer than a job is left to another replica. */
   private static final int PATIENCE_TICKS = 2;
@@ -45,6 +49,9 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
    */
   private static final long PATIENCE_AFTER_SILENCE = 2 * Waiters.CHECK_MS * 1000 / TICK;
 
+  /** Far longer than a report waits after one that has failed. */
+  private static final long PATIENCE_OF_REPORTS = 1_000_000 / TICK;
+
   private final SimulatedReplica replica;
   private final SimulatedProcess process;
   private final Timeline timeline;
@@ -54,7 +61,9 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
   private int writes;
   private int unreportedSlots;
   private long lastWriteAt;
-  private boolean hasReportedLoss;
+
+  /** For how many ticks a delivery has been without a report; -1 if there is none. */
+  private int unreportedTicks = -1;
 
   WaitingRoom(SimulatedReplica replica, Timeline timeline, int database) {
     this.database = database;
@@ -70,11 +79,6 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
 
   boolean isOpen() {
     return replica.process().filter(process::equals).isPresent();
-  }
-
-  /** Whether a job that the role held may be lost, as the manual says. */
-  boolean mayHaveLostJobs() {
-    return !isOpen() || hasReportedLoss;
   }
 
   /** Whether the role has had nothing on its way to the log for so many microseconds. */
@@ -97,6 +101,14 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
     waiting.put(Bytes.utf8(Worker.mark(worker.id())), worker);
   }
 
+  /** The socket of a worker has taken its reply to a pop, or has closed. */
+  void sent(Worker worker, boolean isDelivered) {
+    if (isDelivered && worker.reply().orElseThrow() instanceof Reply.Array) {
+      unreportedTicks = Math.max(0, unreportedTicks);
+    }
+    role.sent(worker, isDelivered);
+  }
+
   private void tickLater() {
     timeline.in(TICK, () -> post(ticked -> check()));
   }
@@ -114,26 +126,21 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
         Invariant.check(ticks < patience, "W1: a job waits while %s asks for it", worker);
       }
     }
+    unreportedTicks += unreportedTicks < 0 ? 0 : 1;
+    Invariant.check(unreportedTicks < PATIENCE_OF_REPORTS, "W4: %s does not report", self());
+    role.endEarlierPops();
     tickLater();
   }
 
   private boolean hasJob(Worker worker) {
-    return state()
-        .inspect(
-            database,
-            keys ->
-                worker.queues().stream()
-                    .anyMatch(queue -> keys.key(Bytes.utf8(queue)).type().isPresent()));
+    return worker.queues().stream().anyMatch(queue -> queue.hasJob(state(), database));
   }
 
-  private void checkMayTake(List<Bytes> arguments) {
-    for (Bytes argument : arguments) {
-      Worker worker = waiting.get(argument);
-      if (worker != null) {
-        boolean mayTake = worker.presence() == Presence.PRESENT && !worker.isDenied();
-        Invariant.check(mayTake, "W3: a job is taken for %s: %s", worker, worker.presence());
-      }
-    }
+  /** A worker that has closed its side with its request still gets a job that is there. */
+  private static void checkMayTake(Worker worker) {
+    boolean reads = worker.presence() == Presence.PRESENT || worker.presence() == Presence.LEAVING;
+    Invariant.check(
+        reads && !worker.isDenied(), "W3: a job is taken for %s: %s", worker, worker.presence());
   }
 
   // ---------------------------------------------------------------- the replica
@@ -143,7 +150,7 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
     if (role.isUnused()) {
       return;
     }
-    if (events.changes().stream().anyMatch(change -> Workers.isQueue(change.key()))) {
+    if (events.changes().stream().anyMatch(change -> JobQueue.isQueue(change.key()))) {
       report(waiters -> waiters.applied(events));
     } else {
       post(waiters -> waiters.applied(events));
@@ -172,14 +179,27 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
   }
 
   @Override
+  public int level() {
+    return replica.state().level();
+  }
+
+  @Override
+  public Orphans orphans() {
+    return Orphans.RETURN;
+  }
+
+  @Override
   public StoreReader state() {
     return replica.state().reader();
   }
 
   @Override
   public void write(Command command, Consumer<Outcome> then) {
-    if (command instanceof Command.Call call) {
-      checkMayTake(call.arguments());
+    Worker.namedIn(command, waiting).ifPresent(WaitingRoom::checkMayTake);
+    if (command instanceof Command.OfPops.Report) {
+      unreportedTicks = -1;
+    } else if (command instanceof Command.OfPops.Take) {
+      Invariant.check(unreportedTicks < 0, "W4: a pop at %s precedes a report", self());
     }
     writes++;
     replica.write(
@@ -211,12 +231,11 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
   public Reply replyOf(Outcome outcome) {
     return outcome instanceof Outcome.Done done && done.answer() instanceof Answer.Replied replied
         ? replied.reply()
-        : Reply.error(outcome.toString());
+        : failureOf(outcome);
   }
 
-  @Override
-  public void lost(Loss loss) {
-    Invariant.check(loss instanceof Loss.Forgotten, "W2: a job cannot be put back: %s", loss);
-    hasReportedLoss = true;
+  private static Reply failureOf(Outcome outcome) {
+    boolean isLost = outcome instanceof Outcome.Done done && done.answer().equals(NOT_SAVED);
+    return isLost ? new Reply.Failure("ANSWERLOST") : Reply.error(outcome.toString());
   }
 }

@@ -1,10 +1,13 @@
 package synod.tools.sim.clients;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import synod.base.Bytes;
 import synod.base.Invariant;
 import synod.commands.Reply;
+import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.waiting.WaitingClient;
 
@@ -14,33 +17,42 @@ final class Worker implements WaitingClient {
 
   private final long id;
   private final WaitingRoom room;
-  private final List<String> queues;
+  private final List<JobQueue> queues;
   private final Consumer<Worker> answered;
   private Optional<Reply> reply = Optional.empty();
   private Presence presence = Presence.PRESENT;
   private boolean wasSilent;
   private boolean isDenied;
+  private boolean isUnblocked;
 
   /** For how many ticks in a row its replica has owed it something. */
   private int neglectedTicks;
 
-  Worker(long id, WaitingRoom room, List<String> queues, Consumer<Worker> answered) {
+  Worker(long id, WaitingRoom room, List<JobQueue> queues, Consumer<Worker> answered) {
     this.id = id;
     this.room = room;
     this.queues = queues;
     this.answered = answered;
   }
 
-  /** A key that only this request names, and that never has a job. It marks the request's pops. */
+  /** Marks the commands of this request: a key that never has a job, or the name of a consumer. */
   static String mark(long id) {
     return "worker" + id;
+  }
+
+  /** The worker for which a command takes a job. {@code workers}: by their marks. */
+  static Optional<Worker> namedIn(Command command, Map<Bytes, Worker> workers) {
+    Command inner = command instanceof Command.OfPops.Take take ? take.call() : command;
+    return inner instanceof Command.Call call
+        ? call.arguments().stream().filter(workers::containsKey).map(workers::get).findFirst()
+        : Optional.empty();
   }
 
   WaitingRoom room() {
     return room;
   }
 
-  List<String> queues() {
+  List<JobQueue> queues() {
     return queues;
   }
 
@@ -48,9 +60,9 @@ final class Worker implements WaitingClient {
     return reply;
   }
 
-  /** A closed connection stays closed. */
+  /** A connection that is closed, or half closed, stays so. */
   void become(Presence next) {
-    if (presence != Presence.GONE) {
+    if (presence != Presence.GONE && (presence != Presence.LEAVING || next == Presence.GONE)) {
       presence = next;
       wasSilent |= next == Presence.SILENT;
     }
@@ -66,6 +78,15 @@ final class Worker implements WaitingClient {
 
   boolean isDenied() {
     return isDenied;
+  }
+
+  void unblock() {
+    isUnblocked = true;
+  }
+
+  /** Whether only its timeout can have ended the wait with nil. */
+  boolean hasWaitedToTheEnd() {
+    return !isUnblocked && presence != Presence.GONE;
   }
 
   /** Counts a tick, and returns how many in a row have neglected the worker. */

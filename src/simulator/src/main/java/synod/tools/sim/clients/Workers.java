@@ -1,5 +1,6 @@
 package synod.tools.sim.clients;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,11 +15,10 @@ import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
 import synod.commands.table.Wait;
+import synod.commands.table.WaitingCommands;
 import synod.paxos.ReplicaId;
 import synod.store.StoreReader;
 import synod.store.log.Answer;
-import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.world.SimulatedReplica;
@@ -30,23 +30,27 @@ import synod.waiting.WaitingClient.Presence;
 
 /**
  * A producer of jobs, and {@link Knob#WAITERS} workers that wait for them at any replica. Workers
- * leave, fall silent and lose their rights at any moment. {@link WaitingRoom} and {@link JobLedger}
- * check what becomes of them and of the jobs.
+ * leave, close their sides, fall silent and lose their rights at any moment. {@link WaitingRoom}
+ * and {@link JobLedger} check what becomes of them and of the jobs.
  */
 public final class Workers {
-  private static final String URGENT = "jobs:urgent";
-  private static final String NORMAL = "jobs:normal";
-  private static final String SORTED = "jobs:sorted";
+  private static final String URGENT = JobQueue.URGENT.key();
+  private static final String NORMAL = JobQueue.NORMAL.key();
+  private static final String SORTED = JobQueue.SORTED.key();
+  private static final String STREAM = JobQueue.STREAM.key();
+
+  private static final List<JobQueue> FILLED =
+      List.of(JobQueue.SORTED, JobQueue.URGENT, JobQueue.NORMAL, JobQueue.NORMAL, JobQueue.STREAM);
 
   /** Longer than the time between two checks of the role, by a clock that may be slow. */
   private static final long QUIET = 2 * Waiters.CHECK_MS * 1000;
 
-  private static final long SETTLED_WITHIN = 30_000_000;
+  private static final long SETTLED_WITHIN = 40_000_000;
 
   private final World world;
   private final Timeline timeline;
   private final SplittableRandom random;
-  private final JobLedger ledger = new JobLedger();
+  private final JobLedger ledger;
   private final Map<ReplicaId, WaitingRoom> rooms = new TreeMap<>();
   private final List<Worker> busy = new ArrayList<>();
 
@@ -64,10 +68,7 @@ public final class Workers {
     this.areTogether = random.nextBoolean();
     int others = world.settings().number(Knob.DATABASES);
     this.database = others == 0 ? 0 : others + 1;
-  }
-
-  static boolean isQueue(Bytes key) {
-    return List.of(URGENT, NORMAL, SORTED).contains(key.utf8());
+    this.ledger = new JobLedger(database);
   }
 
   public void start() {
@@ -92,7 +93,7 @@ public final class Workers {
       SimulatedReplica at = alive.get(random.nextInt(alive.size()));
       int choice = random.nextInt(10);
       if (choice < 2) {
-        produce(at, List.of(SORTED, URGENT, NORMAL, NORMAL).get(random.nextInt(4)));
+        produce(at, FILLED.get(random.nextInt(FILLED.size())));
       } else if (choice < 4 && !busy.isEmpty()) {
         disturb(busy.get(random.nextInt(busy.size())));
       } else if (busy.size() < world.settings().get(Knob.WAITERS)) {
@@ -102,27 +103,26 @@ public final class Workers {
     timeline.in(random.nextLong(random.nextBoolean() ? 4_000 : 60_000), this::act);
   }
 
-  /** Only an empty queue gets jobs: with a backlog, no worker would wait. */
-  private void produce(SimulatedReplica at, String queue) {
-    if (at.state().reader().versions(database, bytes(List.of(queue))).get(0) == 0) {
-      for (int jobs = random.nextInt(5) == 0 ? 3 : 1; jobs > 0; jobs--) {
+  /** Only an empty queue gets jobs: with a lasting backlog, no worker would wait. */
+  private void produce(SimulatedReplica at, JobQueue queue) {
+    if (!queue.hasJob(at.state().reader(), database)) {
+      for (int jobs = List.of(1, 1, 1, 1, 3, 12).get(random.nextInt(6)); jobs > 0; jobs--) {
         addJob(at, queue);
       }
     }
   }
 
-  private void addJob(SimulatedReplica at, String queue) {
+  private void addJob(SimulatedReplica at, JobQueue queue) {
     String job = JobLedger.JOB + ++numbers;
-    List<String> request =
-        queue.equals(SORTED)
-            ? List.of("zadd", queue, Long.toString(numbers), job)
-            : List.of("lpush", queue, job);
+    if (queue == JobQueue.STREAM) {
+      at.write(JobQueue.createGroup(database), outcome -> {});
+    }
     at.write(
-        new Command.Call(bytes(request), CallLimits.NONE.in(database)),
+        queue.add(job, numbers, database),
         outcome -> {
           if (outcome instanceof Outcome.Done done
               && done.answer() instanceof Answer.Replied replied
-              && replied.reply() instanceof Reply.Int) {
+              && !(replied.reply() instanceof Reply.Failure)) {
             ledger.added(job);
           }
         });
@@ -133,16 +133,31 @@ public final class Workers {
   private void beginWait(SimulatedReplica at) {
     long id = ++numbers;
     String mark = Worker.mark(id);
-    String timeout = List.of("0", "0", "0.05", "1").get(random.nextInt(4));
+    int ms = List.of(0, 0, 50, 1000).get(random.nextInt(4));
+    String timeout = BigDecimal.valueOf(ms, 3).toString();
     List<String> request =
-        switch (random.nextInt(6)) {
+        switch (random.nextInt(7)) {
           case 0 -> List.of("bzpopmin", SORTED, mark, timeout);
           case 1 -> List.of("bzmpop", timeout, "2", SORTED, mark, "MAX", "COUNT", "2");
           case 2 -> List.of("blmpop", timeout, "3", URGENT, NORMAL, mark, "RIGHT", "COUNT", "2");
           case 3 -> List.of("blpop", URGENT, NORMAL, mark, timeout);
+          case 4 ->
+              List.of(
+                  "xreadgroup",
+                  "group",
+                  JobQueue.GROUP,
+                  mark,
+                  "count",
+                  "2",
+                  "block",
+                  "" + ms,
+                  "streams",
+                  STREAM,
+                  ">");
           default -> List.of("brpop", NORMAL, mark, timeout);
         };
-    List<String> queues = Stream.of(URGENT, NORMAL, SORTED).filter(request::contains).toList();
+    List<JobQueue> queues =
+        Stream.of(JobQueue.values()).filter(queue -> request.contains(queue.key())).toList();
     Worker worker = new Worker(id, roomOf(at), queues, this::answered);
     List<Bytes> arguments = bytes(request);
     Wait wait =
@@ -152,6 +167,9 @@ public final class Workers {
     busy.add(worker);
     ledger.began(worker);
     world.log(() -> worker + " sends " + request);
+    if (random.nextInt(10) == 0) {
+      become(worker, Presence.LEAVING);
+    }
     worker.room().post(role -> admit(worker, wait, role));
   }
 
@@ -181,13 +199,16 @@ public final class Workers {
         become(worker, Presence.SILENT);
         timeline.in(random.nextLong(1_500_000), () -> become(worker, Presence.PRESENT));
       }
-      case 2 -> worker.room().post(role -> role.unblock(worker.id(), false));
+      case 2 -> {
+        worker.unblock();
+        worker.room().post(role -> role.unblock(worker.id(), false));
+      }
       default -> become(worker, Presence.GONE);
     }
   }
 
   /** The role hears of a job before it hears of the user, as if both came in one turn. */
-  private void deleteUser(WaitingRoom room, String queue) {
+  private void deleteUser(WaitingRoom room, JobQueue queue) {
     world.log(() -> "the workers for " + queue + " at " + room.self() + " lose their right");
     busy.stream()
         .filter(worker -> worker.room() == room && worker.queues().contains(queue))
@@ -205,6 +226,9 @@ public final class Workers {
   private void answered(Worker worker) {
     Reply reply = worker.reply().orElseThrow();
     world.log(() -> worker + " is answered " + reply);
+    if (WaitingCommands.isNothing(reply) && worker.hasWaitedToTheEnd()) {
+      ledger.timedOut(worker);
+    }
     if (random.nextInt(5) == 0) {
       become(worker, Presence.GONE);
     }
@@ -216,9 +240,12 @@ public final class Workers {
                 .post(
                     role -> {
                       busy.remove(worker);
-                      if (worker.presence() != Presence.GONE) {
-                        ledger.found(reply, worker.toString());
-                        role.written(worker);
+                      boolean isDelivered = worker.presence() != Presence.GONE;
+                      if (isDelivered) {
+                        ledger.delivered(worker, reply);
+                      }
+                      if (!worker.queues().contains(JobQueue.STREAM)) {
+                        worker.room().sent(worker, isDelivered);
                       }
                     }));
   }
@@ -234,23 +261,22 @@ public final class Workers {
     busy.forEach(worker -> become(worker, Presence.GONE));
     long limit = timeline.now() + SETTLED_WITHIN;
     do {
-      Invariant.check(timeline.now() < limit, "W2: jobs are still on their way: %s", busy);
+      Invariant.check(timeline.now() < limit, "W2: jobs stay held: %s", newestState().holdings());
       timeline.run(timeline.now() + QUIET);
-    } while (!rooms.values().stream().allMatch(room -> room.isQuietFor(QUIET)));
+    } while (!rooms.values().stream().allMatch(room -> room.isQuietFor(QUIET))
+        || newestState().heldPops() > 0);
     Optional<Worker> unanswered =
         busy.stream().filter(one -> one.room().isOpen() && one.reply().isEmpty()).findFirst();
     Invariant.check(unanswered.isEmpty(), "W3: the wait never ends: %s", unanswered);
-    StoreReader state =
-        world.alive().stream()
-            .map(SimulatedReplica::state)
-            .max(Comparator.comparingLong(State::applied))
-            .orElseThrow()
-            .reader();
-    for (String queue : List.of(URGENT, NORMAL, SORTED)) {
-      List<String> all = List.of(queue.equals(SORTED) ? "zrange" : "lrange", queue, "0", "-1");
-      ledger.found(state.read(bytes(all), CallLimits.NONE.in(database)), queue);
-    }
-    ledger.checkNoneIsLost();
+    ledger.check(newestState());
+  }
+
+  private StoreReader newestState() {
+    return world.alive().stream()
+        .map(SimulatedReplica::state)
+        .max(Comparator.comparingLong(State::applied))
+        .orElseThrow()
+        .reader();
   }
 
   private static List<Bytes> bytes(List<String> arguments) {

@@ -152,6 +152,9 @@ public final class ExplainCommands {
     } else {
       lines.add("there is no key " + RawText.display(key));
     }
+    if (answer.has("held.elements")) {
+      lines.add("  popped    " + heldText(answer));
+    }
     if (answer.has("cache.policy")) {
       lines.add("  cache     " + cacheText(exists, answer));
     }
@@ -172,6 +175,18 @@ public final class ExplainCommands {
     lines.add("  sent      " + time + " " + SlotExplanation.command(answer.text("named.command")));
     lines.add("  more      'explain " + slot + "' tells the life of that slot");
     return lines;
+  }
+
+  private static String heldText(ReplicaFields answer) {
+    String replicas = answer.text("held.replicas");
+    return String.format(
+        Locale.ROOT,
+        "%d %s held for up to %s, until %s %s on the delivery",
+        answer.number("held.elements"),
+        answer.number("held.elements") == 1 ? "element is" : "elements are",
+        Screen.duration(TimeUnit.MILLISECONDS.toMicros(answer.number("held.ms"))),
+        replicas.contains(" ") ? "replicas" : "replica",
+        replicas + (replicas.contains(" ") ? " report" : " reports"));
   }
 
   private static String cacheText(boolean exists, ReplicaFields answer) {

@@ -13,7 +13,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.commands.CommandError;
@@ -161,9 +163,10 @@ public final class ExportCommand {
       if (selected.isAll()) {
         copy.addLibraries();
       }
-      for (int database : store.databases()) {
+      HeldElements held = HeldElements.read(store, selected);
+      for (int database : held.databasesWith(store.databases())) {
         if (selected.hasDatabase(database)) {
-          copy.addKeys(database, selected);
+          copy.addKeys(database, selected, held.of(database));
         }
       }
       copy.flush();
@@ -187,6 +190,10 @@ public final class ExportCommand {
     private final ExpiryTimes times = ExpiryTimes.ofStore();
     private final ByteArrayOutputStream waiting = new ByteArrayOutputStream();
     private final long now = System.currentTimeMillis();
+
+    /** Of the present database, until their key is written. */
+    private Map<String, HeldElements.OfKey> held = Map.of();
+
     private long keys;
     private long expired;
 
@@ -204,7 +211,10 @@ public final class ExportCommand {
       }
     }
 
-    private void addKeys(int database, KeySelection selected) throws ConsoleCommand.Failed {
+    private void addKeys(
+        int database, KeySelection selected, Map<String, HeldElements.OfKey> ofDatabase)
+        throws ConsoleCommand.Failed {
+      held = ofDatabase;
       store.select(database);
       if (database != 0) {
         write(List.of("SELECT", String.valueOf(database)));
@@ -213,6 +223,10 @@ public final class ExportCommand {
         add(List.of(raw(selected.start())));
       } else {
         reader.scan(raw(selected.start()), this::add);
+      }
+      for (Map.Entry<String, HeldElements.OfKey> emptied : new LinkedHashMap<>(held).entrySet()) {
+        write(List.of("DEL", emptied.getKey()));
+        end(emptied.getKey(), emptied.getValue().expiry());
       }
     }
 
@@ -293,6 +307,10 @@ public final class ExportCommand {
 
     /** {@code expiry}: as in {@link ExpiryTimes#read}. */
     private void end(String name, long expiry) {
+      HeldElements.OfKey missing = held.remove(name);
+      if (missing != null) {
+        missing.commands().forEach(this::write);
+      }
       if (expiry > 0) {
         write(List.of("PEXPIREAT", name, String.valueOf(expiry)));
       }

@@ -93,6 +93,7 @@ final class KeyCopierTest extends ConsoleFixture {
         .with("PEXPIRETIME", GONE)
         .with("INFO", new RespReply.Text("db0:keys=1,expires=0,avg_ttl=0"))
         .with("FUNCTION", UNKNOWN)
+        .with("SYNOD HELD", items())
         .with("HPTTL", UNKNOWN)
         .with("HPEXPIRETIME", UNKNOWN);
   }

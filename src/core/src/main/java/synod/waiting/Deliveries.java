@@ -1,0 +1,165 @@
+package synod.waiting;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import synod.base.Level;
+import synod.commands.Popped;
+import synod.store.held.Holder;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.OfPops;
+import synod.store.log.Outcome;
+
+/**
+ * Tells the log what has become of the pops of this replica. The state holds their elements until
+ * then, so nothing here has to survive a crash. {@code Jobs.tla} is the model.
+ *
+ * <ol>
+ *   <li>A pop is reported as delivered only after the socket has taken its whole reply.
+ *   <li>Each other pop that may hold something is reported as undelivered.
+ *   <li>A report is repeated until the log has it.
+ *   <li>What is to be reported precedes the next take. So the log knows of a worker's last job
+ *       before it gives the next one, and a crash repeats one job of each worker at most.
+ * </ol>
+ */
+final class Deliveries {
+  /** A report waits so long for a take whose slot it can share. */
+  static final long GATHER_MS = 5;
+
+  static final long RETRY_MS = 250;
+
+  /** An older take may be an orphan by now. A tenth is left for the rates of clocks. */
+  static final long LATEST_REPLY_MS = Holder.LAPSE_MS * 9 / 10;
+
+  private final WaitingHost host;
+  private final Timers timers;
+
+  /** The replies that their sockets have not taken yet, the oldest first. */
+  private final Map<WaitingClient, Unsent> unsent = new LinkedHashMap<>();
+
+  private final List<Long> delivered = new ArrayList<>();
+  private final List<Long> undelivered = new ArrayList<>();
+  private Optional<Timers.Timer> nextReport = Optional.empty();
+  private long numbers;
+
+  /** The takes and reports without an outcome. */
+  private int underWay;
+
+  /**
+   * A pop that was sent to the log.
+   *
+   * @param isHeld false below {@link Level#HELD_POPS}: only the reply has the elements then
+   */
+  record Take(long number, long sentAt, int database, boolean isHeld) {}
+
+  private record Unsent(Take take, Popped elements) {}
+
+  Deliveries(WaitingHost host, Timers timers) {
+    this.host = host;
+    this.timers = timers;
+  }
+
+  /** Whether the log knows all that this replica could tell it. */
+  boolean isSettled() {
+    return underWay == 0 && unsent.isEmpty() && nextReport.isEmpty();
+  }
+
+  // ---------------------------------------------------------------- takes
+
+  /** Sends a pop. Its callback has to pass the take on, unless it has certainly removed nothing. */
+  void take(Command.Call call, BiConsumer<Take, Outcome> then) {
+    if (nextReport.isPresent()) {
+      report();
+    }
+    boolean isHeld = host.level() >= Level.HELD_POPS;
+    Take take = new Take(++numbers, timers.now(), call.limits().database(), isHeld);
+    write(
+        isHeld ? new OfPops.Take(take.number(), host.orphans(), call) : call,
+        outcome -> then.accept(take, outcome));
+  }
+
+  /** Whether the elements may have gone back to their key already. */
+  boolean isTooOld(Take take) {
+    return take.isHeld() && timers.now() - take.sentAt() > LATEST_REPLY_MS;
+  }
+
+  /** The client is about to get the elements, and {@link #sent} follows. */
+  void deliver(Take take, Popped elements, WaitingClient client) {
+    unsent.put(client, new Unsent(take, elements));
+  }
+
+  /** Does nothing if the reply of the client had no elements. */
+  void sent(WaitingClient client, boolean isDelivered) {
+    Unsent reply = unsent.remove(client);
+    if (reply == null) {
+      return;
+    }
+    if (!isDelivered) {
+      withhold(reply.take(), Optional.of(reply.elements()));
+    } else if (reply.take().isHeld()) {
+      delivered.add(reply.take().number());
+      reportWithin(GATHER_MS);
+    }
+  }
+
+  /** No client gets what this take has removed. {@code elements}: empty if they are unknown. */
+  void withhold(Take take, Optional<Popped> elements) {
+    if (take.isHeld()) {
+      undelivered.add(take.number());
+      reportWithin(GATHER_MS);
+    } else if (elements.isPresent()) {
+      CallLimits limits = CallLimits.NONE.in(take.database());
+      write(new Command.Call(elements.get().command(), limits), outcome -> {});
+    }
+  }
+
+  // ---------------------------------------------------------------- reports
+
+  /** Keeps the session from lapsing while a client is slow to take its reply. */
+  void renew() {
+    if (!unsent.isEmpty() && host.level() >= Level.HELD_POPS) {
+      reportWithin(GATHER_MS);
+    }
+  }
+
+  private void reportWithin(long ms) {
+    if (nextReport.isEmpty()) {
+      nextReport = Optional.of(timers.after(ms, this::report));
+    }
+  }
+
+  private void report() {
+    nextReport.ifPresent(timers::cancel);
+    nextReport = Optional.empty();
+    OfPops.Report report = new OfPops.Report(List.copyOf(delivered), List.copyOf(undelivered));
+    delivered.clear();
+    undelivered.clear();
+    write(report, outcome -> reported(report, outcome));
+  }
+
+  private void reported(OfPops.Report report, Outcome outcome) {
+    boolean isApplied =
+        outcome instanceof Outcome.Done done && !(done.answer() instanceof Answer.Refused);
+    if (!isApplied && report.delivered().size() + report.undelivered().size() > 0) {
+      delivered.addAll(report.delivered());
+      undelivered.addAll(report.undelivered());
+      reportWithin(RETRY_MS);
+    }
+  }
+
+  private void write(Command command, Consumer<Outcome> then) {
+    underWay++;
+    host.write(
+        command,
+        outcome -> {
+          underWay--;
+          then.accept(outcome);
+        });
+  }
+}

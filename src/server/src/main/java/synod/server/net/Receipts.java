@@ -1,0 +1,104 @@
+package synod.server.net;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Tells calls whether their replies have reached the socket. Only the event loop uses it.
+ *
+ * <p>A client that has closed its side may still read, as {@code nc -N} does, or it may have gone.
+ * Both look the same until they are sent something: one acknowledges it, and the other resets the
+ * connection (RFC 9293, 3.6.1). So a reply to such a client counts only once it is acknowledged.
+ * The sockets of Java do not show that: it needs epoll.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
+final class Receipts {
+  /** The state of a connection whose peer has closed its side, in Linux's tcp_states.h. */
+  private static final int CLOSE_WAIT = 8;
+
+  private static final long LOOK_MS = 5;
+
+  private final Channel channel;
+
+  /** Those of the replies that end in the next buffer. */
+  private List<Consumer<Boolean>> inBuffer = List.of();
+
+  /** The buffers whose fate is not known yet. */
+  private int open;
+
+  private Runnable afterAll = () -> {};
+
+  Receipts(Channel channel) {
+    this.channel = channel;
+  }
+
+  /** A reply ends in the next buffer. */
+  void add(Consumer<Boolean> receipt) {
+    inBuffer = inBuffer.isEmpty() ? new ArrayList<>(1) : inBuffer;
+    inBuffer.add(receipt);
+  }
+
+  boolean areInBuffer() {
+    return !inBuffer.isEmpty();
+  }
+
+  /** That buffer is being written. */
+  void follow(ChannelFuture written) {
+    List<Consumer<Boolean>> receipts = inBuffer;
+    if (receipts.isEmpty()) {
+      return;
+    }
+    inBuffer = List.of();
+    open++;
+    written.addListener(
+        done -> {
+          if (done.isSuccess()
+              && channel instanceof EpollSocketChannel socket
+              && socket.isInputShutdown()) {
+            awaitAcknowledgement(socket, receipts);
+          } else {
+            end(receipts, done.isSuccess());
+          }
+        });
+  }
+
+  /** {@link ConnectionTimeouts} closes a connection that stays without one. */
+  private void awaitAcknowledgement(EpollSocketChannel socket, List<Consumer<Boolean>> receipts) {
+    EpollTcpInfo tcp;
+    try {
+      tcp = socket.tcpInfo();
+    } catch (ChannelException closed) {
+      end(receipts, false);
+      return;
+    }
+    if (!socket.isActive() || tcp.state() != CLOSE_WAIT || tcp.unacked() == 0) {
+      end(receipts, socket.isActive() && tcp.state() == CLOSE_WAIT);
+    } else {
+      Runnable again = () -> awaitAcknowledgement(socket, receipts);
+      socket.eventLoop().schedule(again, LOOK_MS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void end(List<Consumer<Boolean>> receipts, boolean isDelivered) {
+    receipts.forEach(receipt -> receipt.accept(isDelivered));
+    if (--open == 0) {
+      afterAll.run();
+    }
+  }
+
+  /** Runs the action once the fate of each buffer so far is known. No further one may follow. */
+  void afterAll(Runnable action) {
+    if (open == 0) {
+      action.run();
+    } else {
+      afterAll = action;
+    }
+  }
+}
