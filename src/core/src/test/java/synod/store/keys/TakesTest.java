@@ -23,6 +23,7 @@ import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
+import synod.store.StateRepair;
 import synod.store.held.Holder;
 import synod.store.keys.SlotEvents.Orphaned;
 import synod.store.log.Answer;
@@ -31,6 +32,7 @@ import synod.store.log.Command.OfPops;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
+import synod.store.sessions.RestoreOffset;
 import synod.store.tables.Table;
 
 /** What the log does with the elements of blocking pops. */
@@ -174,6 +176,18 @@ class TakesTest {
 
     assertEquals(0, state.machine().heldPops());
     assertEquals(new Reply.Int(1), state.machine().read(argumentsOf("llen jobs"), LIMITS));
+  }
+
+  @Test
+  void aRestoredStoreReturnsWhatItsBackupHeld() {
+    state.call("rpush jobs a");
+    take("blpop jobs 0");
+
+    StateRepair.startEpoch(new RestoreOffset(1), state.store.tables());
+    state.reopen();
+    lapse();
+
+    assertEquals("[a]", call("lrange jobs 0 -1"));
   }
 
   @Test

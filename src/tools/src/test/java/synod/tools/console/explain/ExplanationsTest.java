@@ -391,6 +391,18 @@ class ExplanationsTest {
   }
 
   @Test
+  void anEmptiedQueueNamesWhatItsPopsHold() {
+    Map<String, String> fields =
+        Map.of("version", "0", "held.elements", "12", "held.replicas", "2", "held.ms", "3200");
+
+    List<String> story = ExplainCommands.keyLines("jobs", new ReplicaFields(0, fields));
+
+    assertEquals(
+        "  popped    12 elements are held for up to 3200.0 ms, until replica 2 reports on the delivery",
+        story.get(1));
+  }
+
+  @Test
   void historyMergesTheSameReportOfSeveralReplicas() {
     ExplainCommands.History history = new ExplainCommands.History();
     history.add(2, List.of(NOON + 5000 + " 1 ReachChanged hears nothing any more from 1"));

@@ -17,8 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
+import synod.commands.HeldPops.Orphans;
+import synod.commands.table.WaitingCommands;
 import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
+import synod.store.log.Command;
 import synod.tools.console.ConsoleFixture;
 import synod.tools.console.shell.ConsoleCommand;
 
@@ -73,6 +76,30 @@ final class BackupKeysTest extends ConsoleFixture {
     assertEquals(
         "SELECT 3 SET a 1 SELECT 7 SET b 2",
         Files.readString(file, UTF_8).replaceAll("[*$]\\d+\r\n", "").replace("\r\n", " ").strip());
+  }
+
+  @Test
+  void exportsHeldJobsInTheirQueues(@TempDir Path directory)
+      throws IOException, ConsoleCommand.Failed {
+    for (String made : List.of("rpush l a b c", "zadd z 1.5 m", "move z 4")) {
+      state.call(made);
+    }
+    state.apply(take(1, 0, "blpop l 0"), take(2, 0, "blpop l 0"), take(3, 4, "bzpopmin z 0"));
+    writeBackup(directory.resolve("backup"));
+    Path file = directory.resolve("exported");
+
+    ExportCommand.export(BackupKeys.open(directory.resolve("backup")), file.toString(), screen);
+
+    assertEquals(
+        "DEL l RPUSH l c lpush l b lpush l a SELECT 4 DEL z zadd z nx 1.5 m",
+        Files.readString(file, UTF_8).replaceAll("[*$]\\d+\r\n", "").replace("\r\n", " ").strip());
+  }
+
+  private static Command take(long number, int database, String pop) {
+    List<Bytes> take =
+        WaitingCommands.take(StateMachineFixture.argumentsOf(pop), Long.MAX_VALUE, 1);
+    Command.Call call = new Command.Call(take, StateMachineFixture.LIMITS.in(database));
+    return new Command.OfPops.Take(number, Orphans.RETURN, call);
   }
 
   @Test
