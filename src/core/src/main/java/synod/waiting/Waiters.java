@@ -37,15 +37,12 @@ public final class Waiters {
   /** How often the role makes sure that its clients wait for something that can come. */
   public static final long CHECK_MS = 1000;
 
-  /** How long a replica leaves an element to another one. */
-  private static final long YIELD_MS = 3;
-
   /** How often a client looks at keys whose elements are all promised to others. */
   private static final long LOOK_MS = 25;
 
   private final WaitingHost host;
   private final Timers timers = new Timers();
-  private final WaitingLines lines = new WaitingLines(this::resumeSoon);
+  private final WaitingLines lines = new WaitingLines(timers, this::offer);
   private final OpenWaits open = new OpenWaits(lines, timers);
   private final Deliveries deliveries;
   private final Attempts attempts;
@@ -198,13 +195,8 @@ public final class Waiters {
     attempts.serve();
   }
 
-  private void resumeSoon(DatabaseKey key, Wait.Source source) {
-    timers.after(
-        YIELD_MS,
-        () -> {
-          lines.resume(key, source);
-          attempts.offer(key);
-        });
+  private void offer(DatabaseKey key) {
+    attempts.offer(key);
   }
 
   // ---------------------------------------------------------------- the end

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import synod.base.DatabaseKey;
 import synod.commands.table.Wait.Source;
@@ -22,15 +22,20 @@ import synod.waiting.WaitingClient.Presence;
  * that was passed over because its machine was silent.
  *
  * <p>Replicas race for an element, and the same one would win each time. So a replica that has won
- * against another one leaves it the next element for a moment.
+ * against another one leaves it the next element for a moment. That moment doubles until it is long
+ * enough, so a slow replica gets its turn too.
  */
 final class WaitingLines {
   /** A line without clients stays for so many sweeps, since its client soon waits again. */
   private static final int REMEMBERED_SWEEPS = 10;
 
+  private static final long FIRST_YIELD_MS = 3;
+  private static final long LONGEST_YIELD_MS = 32 * FIRST_YIELD_MS;
+
   private final Map<DatabaseKey, Map<Source, Line>> lines = new LinkedHashMap<>();
   private final Set<Waiter> silent = new LinkedHashSet<>();
-  private final BiConsumer<DatabaseKey, Source> yields;
+  private final Timers timers;
+  private final Consumer<DatabaseKey> offer;
   private long turns;
 
   private static final class Line {
@@ -44,15 +49,20 @@ final class WaitingLines {
 
     private boolean hasWon;
     private boolean othersMissed;
-    private boolean isYielding;
+
+    /** The end of the time in which the next element is left to other replicas. */
+    private Optional<Timers.Timer> yielding = Optional.empty();
+
+    private long yieldMs = FIRST_YIELD_MS;
     private int emptySweeps;
   }
 
   /**
-   * {@code yields} is told of an element that is left to others, and calls {@link #resume} later.
+   * {@code offer} is told of an element that was left to other replicas, and may still be there.
    */
-  WaitingLines(BiConsumer<DatabaseKey, Source> yields) {
-    this.yields = yields;
+  WaitingLines(Timers timers, Consumer<DatabaseKey> offer) {
+    this.timers = timers;
+    this.offer = offer;
   }
 
   boolean isEmpty() {
@@ -153,7 +163,10 @@ final class WaitingLines {
         continue;
       }
       long elements = supply.applyAsLong(source);
-      while (!line.idle.isEmpty() && mayTake(key, source, line, elements - line.promised)) {
+      if (elements == 0 && line.yielding.isPresent()) { // another replica has taken it
+        endYield(line, Math.max(FIRST_YIELD_MS, line.yieldMs / 2));
+      }
+      while (!line.idle.isEmpty() && mayTake(key, line, elements - line.promised)) {
         Waiter first = line.idle.pollFirst();
         if (first.client().presence() == Presence.SILENT && !first.request().onlyReads()) {
           silent.add(first);
@@ -166,27 +179,28 @@ final class WaitingLines {
     return next;
   }
 
-  /** An element that was there when the request arrived is never left to others. */
-  private boolean mayTake(DatabaseKey key, Source source, Line line, long elements) {
-    if (elements != 1 || !line.idle.first().hasFoundNothing) {
+  /** Only the last element is left to others. */
+  private boolean mayTake(DatabaseKey key, Line line, long elements) {
+    if (elements != 1) {
       return elements > 0;
     }
-    if (!line.isYielding) {
-      line.isYielding = line.hasWon && line.othersMissed;
-      line.othersMissed = false;
-      if (line.isYielding) {
-        yields.accept(key, source);
-      }
+    if (line.yielding.isEmpty() && line.hasWon && line.othersMissed) {
+      Runnable resume =
+          () -> {
+            endYield(line, Math.min(LONGEST_YIELD_MS, 2 * line.yieldMs));
+            offer.accept(key);
+          };
+      line.yielding = Optional.of(timers.after(line.yieldMs, resume));
     }
-    return !line.isYielding;
+    line.othersMissed = false;
+    return line.yielding.isEmpty();
   }
 
-  /** The other replicas have had their time. */
-  void resume(DatabaseKey key, Source source) {
-    Line line = linesOf(key).get(source);
-    if (line != null) {
-      line.isYielding = false;
-    }
+  private void endYield(Line line, long nextMs) {
+    line.yielding.ifPresent(timers::cancel);
+    line.yielding = Optional.empty();
+    line.yieldMs = nextMs;
+    line.hasWon = false;
   }
 
   /** Gives the clients that were passed over their places back, and returns their keys. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
+import synod.base.DatabaseKey;
 import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.HeldPops.Orphans;
@@ -28,6 +29,7 @@ import synod.server.MemoryReplica;
 import synod.server.call.Outcomes;
 import synod.store.StoreReader;
 import synod.store.held.Holder;
+import synod.store.keys.SlotEvents;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
@@ -219,6 +221,34 @@ final class WaitersTest {
 
     assertEquals(job("a"), first.reply);
     assertEquals(Optional.of(Reply.NO_ARRAY), second.reply);
+  }
+
+  /** The worker holds the token of a mutex, returns it, and asks for it again at once. */
+  @Test
+  void aWorkerThatAlwaysWinsLeavesASlowReplicaEverMoreTime() {
+    push("token");
+    waiting("brpop", "jobs", "0");
+    List<Long> waits = new ArrayList<>();
+
+    for (int round = 0; round < 7; round++) {
+      missAtAnotherReplica();
+      push("token");
+      Worker holder = waiting("brpop", "jobs", "0");
+      long began = now;
+      while (holder.reply.isEmpty()) {
+        pass(1);
+      }
+      waits.add(now - began);
+    }
+
+    assertEquals(List.of(3L, 6L, 12L, 24L, 48L, 96L, 96L), waits);
+  }
+
+  private void missAtAnotherReplica() {
+    var miss = new SlotEvents.Miss(3, new DatabaseKey(0, Bytes.utf8("jobs")));
+    role.applied(
+        new SlotEvents(
+            List.of(), List.of(), List.of(), List.of(miss), List.of(), false, 0, List.of()));
   }
 
   @Test
