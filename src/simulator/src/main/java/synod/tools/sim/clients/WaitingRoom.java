@@ -38,8 +38,8 @@ final class WaitingRoom implements WaitingHost, KvStateMachine.Follower {
   private static final Answer NOT_SAVED =
       new SessionAnswer.Refusal(SessionAnswer.Reason.ANSWER_NOT_SAVED);
 
-  /** Far longer than a job is left to another replica. */
-  private static final int PATIENCE_TICKS = 2;
+  /** Twice as long as a job is ever left to another replica, since the clock may be slow. */
+  private static final int PATIENCE_TICKS = 10;
 
   /** Longer than {@link Workers} takes to report the loss of a right. */
   private static final int PATIENCE_OF_RIGHTS = 10;
