@@ -9,7 +9,6 @@ import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.Database;
 import synod.commands.HeldPops;
-import synod.commands.HeldPops.Id;
 import synod.commands.HeldPops.Pop;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -53,7 +52,10 @@ final class HeldCommand {
     if (arguments.size() != 2 && arguments.size() != 4) {
       throw LINE.usage().wrongArity();
     }
-    Id before = arguments.size() == 2 ? Id.END : new Id(arguments.integer(2), arguments.integer(3));
+    HeldPops.Id before =
+        arguments.size() == 2
+            ? HeldPops.Id.END
+            : new HeldPops.Id(arguments.integer(2), arguments.integer(3));
     database.heldPops().scanBefore(before, this::add);
     return new Reply.Array(pops);
   }

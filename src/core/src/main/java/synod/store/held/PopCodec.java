@@ -4,7 +4,7 @@ import java.util.List;
 import synod.base.Bytes;
 import synod.commands.Database.Items.End;
 import synod.commands.Expiry;
-import synod.commands.HeldPops.Id;
+import synod.commands.HeldPops;
 import synod.commands.HeldPops.Orphans;
 import synod.commands.HeldPops.Pop;
 import synod.commands.Popped;
@@ -58,7 +58,7 @@ final class PopCodec {
     to.bytes(member.name()).putLong(Double.doubleToLongBits(member.score()));
   }
 
-  static Pop decode(Id id, Bytes record) {
+  static Pop decode(HeldPops.Id id, Bytes record) {
     ByteReader from = ByteReader.of(record);
     int database = (int) from.readVarint();
     long takenAt = from.readVarint();

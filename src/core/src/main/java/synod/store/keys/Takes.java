@@ -8,7 +8,7 @@ import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Expiry;
-import synod.commands.HeldPops.Id;
+import synod.commands.HeldPops;
 import synod.commands.HeldPops.Orphans;
 import synod.commands.HeldPops.Pop;
 import synod.commands.Popped;
@@ -72,7 +72,7 @@ final class Takes {
     keys.begin(take.call().limits());
     Bytes answer = Calls.attempt(() -> pop(new Arguments(take.call().arguments())), keys);
     if (popped.isPresent()) {
-      Id id = new Id(session, take.number());
+      HeldPops.Id id = new HeldPops.Id(session, take.number());
       held.find(id).ifPresent(this::giveBack); // a number that is used twice must lose nothing
       held.add(new Pop(id, database, popped.get(), expiry, keys.now(), take.orphans()));
       held.put(Holder.heard(session, keys.now()));
@@ -96,12 +96,12 @@ final class Takes {
 
   private Bytes report(long session, Command.OfPops.Report report) {
     for (long number : report.delivered()) {
-      held.find(new Id(session, number)).ifPresent(held::remove);
+      held.find(new HeldPops.Id(session, number)).ifPresent(held::remove);
     }
     List<Long> newestFirst =
         report.undelivered().stream().sorted(Comparator.reverseOrder()).toList();
     for (long number : newestFirst) {
-      held.find(new Id(session, number)).ifPresent(this::giveBack);
+      held.find(new HeldPops.Id(session, number)).ifPresent(this::giveBack);
     }
     if (held.isHolder(session)) {
       held.put(Holder.heard(session, keys.now()));
