@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.Invariant;
 import synod.commands.Reply;
@@ -27,7 +28,7 @@ import synod.tools.sim.world.SimulatedReplica;
  *
  * <ol>
  *   <li>W2: each job that a producer has added reaches a worker, or is in its queue at the end. It
- *       comes again only if the log has not heard of its delivery in time.
+ *       comes again only if the log has had no report on its pop in time.
  *   <li>W5: a timeout ends a wait only if its queues were empty at some moment of it.
  * </ol>
  */
@@ -45,7 +46,10 @@ final class JobLedger implements Observer {
   /** The pops in the log, by session and number. */
   private final Map<String, Take> takes = new TreeMap<>();
 
-  /** The workers whose deliveries the log has heard of before their pops could be orphans. */
+  /** By worker, its last pop. */
+  private final Map<Long, Take> lastTakes = new TreeMap<>();
+
+  /** The workers whose last pop was reported, either way, before it could be an orphan. */
   private final Set<Long> reported = new TreeSet<>();
 
   /** The workers whose queues have not been empty since they began to wait. */
@@ -55,7 +59,7 @@ final class JobLedger implements Observer {
   private long lastSlot;
 
   /** {@code time}: of the log. */
-  private record Take(Worker worker, long time) {}
+  private record Take(Worker worker, long number, long time) {}
 
   JobLedger(int database) {
     this.database = database;
@@ -131,14 +135,17 @@ final class JobLedger implements Observer {
     if (worker.isPresent() && answer.equals(new Answer.Replied(Reply.NO_ARRAY))) {
       besideJobs.remove(worker.get()); // its queues were empty within the slot
     } else if (worker.isPresent() && numbered.command() instanceof Command.OfPops.Take take) {
-      takes.putIfAbsent(session + take.number(), new Take(worker.get(), time));
-    } else if (numbered.command() instanceof Command.OfPops.Report report) {
-      for (long number : report.delivered()) {
-        Take take = takes.get(session + number);
-        if (take != null && time - take.time() <= Holder.LAPSE_MS) {
-          reported.add(take.worker().id());
-        }
+      Take taken = new Take(worker.get(), take.number(), time);
+      if (takes.putIfAbsent(session + take.number(), taken) == null) {
+        lastTakes.put(taken.worker().id(), taken);
+        reported.remove(taken.worker().id());
       }
+    } else if (numbered.command() instanceof Command.OfPops.Report report) {
+      Stream.concat(report.delivered().stream(), report.undelivered().stream())
+          .map(number -> takes.get(session + number))
+          .filter(take -> take != null && take.equals(lastTakes.get(take.worker().id())))
+          .filter(take -> time - take.time() <= Holder.LAPSE_MS)
+          .forEach(take -> reported.add(take.worker().id()));
     }
   }
 
