@@ -1,113 +1,171 @@
 package synod.process;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.stream.LongStream;
-import redis.clients.jedis.Jedis;
+import java.util.stream.IntStream;
 
 /**
- * A running program of {@code src/compatibility/queues}. It adds a numbered job each 10 ms, and its
- * workers count each job in the hash {@code done-by-NAME}. After a line of input it adds no more,
- * and stores their number in {@code added-by-NAME}. It ends with its input.
+ * A running program of {@code src/compatibility/queues}, with workers and a producer. It reports on
+ * its output, so the count of its jobs does not depend on the store. It ends with its input.
  *
- * <p>A program pauses while 100 jobs are open. Celery needs one write to add a job and four in a
- * row to do it, so on a busy machine its queue would grow for as long as the test runs.
+ * <pre>
+ * input         effect
+ * pause         a worker that gets a job waits in it
+ * resume        the workers go on, and print "ran NUMBER" for each run of a job
+ * add FROM TO   adds the jobs FROM to TO - 1, and then prints "added TO"
+ * </pre>
+ *
+ * <p>If a worker is a process of its own and ends, the program says so, and the test fails.
  */
 final class JobProgram implements AutoCloseable {
-  /** {@code queues} are the keys that hold its open jobs. */
-  record Library(String name, String interpreter, String file, List<String> queues) {}
+  private static final String RAN = "ran ";
+  private static final String WORKER_ENDED = "a worker has ended";
+  private static final int LAST_LINES = 60;
+
+  /** A {@code batch} is the number of jobs that the program adds at once. */
+  record Library(String name, String file, int workers, int batch) {
+    String interpreter() {
+      return file.endsWith(".py") ? "/usr/bin/python3" : file.endsWith(".rb") ? "ruby" : "node";
+    }
+  }
 
   private final Library library;
   private final Path output;
   private final Process process;
-  private final Jedis jedis;
+  private int added;
 
-  JobProgram(Library library, Path directory, Processes processes, int replica) throws IOException {
+  /** The library decides whether the ports are sentinels or one server. */
+  JobProgram(Library library, Path directory, List<Integer> ports) throws IOException {
     this.library = library;
     this.output = directory.resolve(library.name() + ".log");
-    this.jedis = processes.connect(replica);
-    String port = Integer.toString(processes.clientPort(replica));
+    List<String> command =
+        new ArrayList<>(List.of(library.interpreter(), library.file(), library.name()));
+    command.add(Integer.toString(library.workers()));
+    ports.forEach(port -> command.add(port.toString()));
     this.process =
-        new ProcessBuilder(library.interpreter(), library.file(), port, library.name())
+        new ProcessBuilder(command)
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
   }
 
-  long done() {
-    return jedis.hlen("done-by-" + library.name());
+  Library library() {
+    return library;
   }
 
-  void awaitMoreThan(long jobs) {
-    await("does more than " + jobs + " jobs", () -> done() > jobs);
+  void pause() {
+    tell("pause");
   }
 
-  void stopAdding() throws IOException {
-    process.getOutputStream().write('\n');
-    process.getOutputStream().flush();
+  void resume() {
+    tell("resume");
+  }
+
+  /** Returns at once. */
+  void addBatch() {
+    tell("add " + added + " " + (added + library.batch()));
+    added += library.batch();
+  }
+
+  void awaitAdded() {
+    await("adds its jobs", () -> lines().contains("added " + added));
+  }
+
+  /** Returns as soon as the workers are past the jobs in which they have paused. */
+  void awaitBusy() {
+    int behindThem = library.batch() - library.workers();
+    Await.closely(
+        library.name() + " is busy", whileAlive(() -> open().size() < behindThem), this::evidence);
+  }
+
+  /** Returns when one more job has run, or none is left. */
+  void awaitProgress() {
+    int before = Math.max(1, open().size());
+    await("runs the rest of its jobs", () -> open().size() < before);
   }
 
   /** Waits for as long as the workers make progress. */
-  void assertEachJobIsDoneOnce() {
-    String key = "added-by-" + library.name();
-    await("stops adding", () -> jedis.exists(key));
-    long added = Long.parseLong(jedis.get(key));
-    for (long done = done(); done < added; done = done()) {
-      awaitMoreThan(done);
+  void awaitEachJob() {
+    while (!open().isEmpty()) {
+      awaitProgress();
     }
-    Map<String, String> times = jedis.hgetAll("done-by-" + library.name());
-    List<String> notOnce =
-        LongStream.range(0, added)
-            .mapToObj(Long::toString)
-            .filter(job -> !"1".equals(times.get(job)))
-            .toList();
-    assertEquals(List.of(), notOnce, this::evidence);
-    System.out.println(library.name() + ": " + added + " jobs");
+  }
+
+  /** The jobs that have not run yet. */
+  List<Integer> open() {
+    int[] runs = runs();
+    return IntStream.range(0, added).filter(job -> runs[job] == 0).boxed().toList();
+  }
+
+  /** How many runs in this batch were not the first of their job. The first batch is 0. */
+  int repeats(int batch) {
+    return Arrays.stream(runs(), batch * library.batch(), (batch + 1) * library.batch())
+        .map(runs -> Math.max(0, runs - 1))
+        .sum();
+  }
+
+  private int[] runs() {
+    int[] runs = new int[added];
+    lines().stream()
+        .filter(line -> line.startsWith(RAN))
+        .forEach(line -> runs[Integer.parseInt(line.substring(RAN.length()))]++);
+    return runs;
+  }
+
+  private void tell(String line) {
+    try {
+      process.getOutputStream().write((line + "\n").getBytes(ISO_8859_1));
+      process.getOutputStream().flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(evidence(), e);
+    }
   }
 
   private void await(String what, BooleanSupplier condition) {
-    Await.until(
-        library.name() + " " + what,
-        () -> !process.isAlive() || condition.getAsBoolean(),
-        this::evidence);
-    assertTrue(process.isAlive(), this::evidence);
+    Await.until(library.name() + " " + what, whileAlive(condition), this::evidence);
   }
 
-  private String evidence() {
-    String added = jedis.get("added-by-" + library.name());
-    List<String> left = library.queues().stream().map(key -> key + ": " + content(key)).toList();
+  private BooleanSupplier whileAlive(BooleanSupplier condition) {
+    return () -> {
+      assertTrue(process.isAlive(), this::evidence);
+      assertFalse(lines().contains(WORKER_ENDED), this::evidence);
+      return condition.getAsBoolean();
+    };
+  }
+
+  String evidence() {
+    List<Integer> open = open();
+    List<String> said = lines().stream().filter(line -> !line.startsWith(RAN)).toList();
+    return String.join(
+        "\n",
+        library.name() + " has not run " + open.size() + " of " + added + " jobs",
+        "the first of them: " + open.stream().limit(library.workers()).toList(),
+        String.join("\n", said.subList(Math.max(0, said.size() - LAST_LINES), said.size())));
+  }
+
+  /** Without a last line that is still being written. */
+  private List<String> lines() {
     try {
-      return String.join(
-          "\n",
-          library.name() + " has done " + done() + (added == null ? "" : " of " + added) + " jobs",
-          "left: " + left,
-          Files.readString(output));
+      String text = Files.readString(output, ISO_8859_1);
+      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private Object content(String key) {
-    return switch (jedis.type(key)) {
-      case "hash" -> jedis.hlen(key);
-      case "zset" -> jedis.zcard(key);
-      case "stream" -> jedis.xinfoGroups(key).get(0).getGroupInfo();
-      default -> jedis.llen(key);
-    };
-  }
-
   @Override
   public void close() {
     process.destroyForcibly().onExit().join();
-    jedis.close();
   }
 }

@@ -26,39 +26,52 @@ import redis.clients.jedis.Jedis;
 import synod.fixtures.Tools;
 import synod.process.JobProgram.Library;
 
-/** Job libraries of three languages and clients that wait, while leaders are killed and cut off. */
+/** Job libraries of three languages and clients that wait, while leaders fail. */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class QueuesIT {
-  private static final int FAILURES = 10;
   private static final int WAITERS = 10_000;
   private static final Path PROGRAMS =
       Path.of(System.getProperty("synod.home", "."), "src", "compatibility", "queues");
 
-  private static final Path CELERY = Path.of("/usr/lib/python3/dist-packages/celery");
+  private static final Path PYTHON_PACKAGES = Path.of("/usr/lib/python3/dist-packages");
 
-  private static final List<Library> LIBRARIES =
+  private static final Library BULLMQ = new Library("bullmq", "jobs.mjs", 5, 200);
+
+  /** These find the leader by Sentinel, so each fault hits the replica of their workers. */
+  private static final List<Library> AT_THE_LEADER =
       List.of(
-          new Library("bull", "node", "jobs.mjs", List.of("bull:jobs:wait", "bull:jobs:active")),
-          new Library("sidekiq", "ruby", "jobs.rb", List.of("queue:default", "retry")),
-          new Library("celery", "/usr/bin/python3", "jobs.py", List.of("celery", "unacked")),
-          new Library("group", "node", "jobs.mjs", List.of("entries")),
-          new Library(
-              "bullmq",
-              "node",
-              "jobs.mjs",
-              List.of("bullmq:jobs:wait", "bullmq:jobs:active", "bullmq:jobs:delayed")));
+          new Library("sidekiq", "jobs.rb", 20, 2000),
+          new Library("celery", "jobs.py", 3, 150),
+          new Library("rq", "jobs.py", 3, 30),
+          BULLMQ);
 
-  /** The clients are connected to these. */
-  private static final List<Integer> STAYING = List.of(1, 2, 3);
+  /** These are connected to {@link #STAYING}, and add their jobs during the fault. */
+  private static final List<Library> AT_A_FOLLOWER =
+      List.of(new Library("bull", "jobs.mjs", 5, 50), new Library("group", "jobs.mjs", 2, 50));
 
-  private static final List<Integer> LEADERS = List.of(4, 5);
+  /** One for each worker, but Bull has one for all, and BullMQ one for all and one for events. */
+  private static final int IDLE_CONNECTIONS = 20 + 3 + 3 + 2 + 1 + 2;
+
+  private static final int STAYING = 1;
+  private static final List<Integer> LEADERS = List.of(2, 3);
+
+  private enum Fault {
+    STOP,
+    KILL,
+    CUT
+  }
+
+  private static final List<Fault> FAULTS =
+      List.of(Fault.STOP, Fault.KILL, Fault.CUT, Fault.KILL, Fault.STOP, Fault.CUT);
 
   private final Processes processes = new Processes("-Xmx256m");
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    processes.startIn(directory);
+    // With the default of 1 s, a busy machine cuts off replicas that the test does not.
+    String patience = "liveness { suspect = 3 s, leader-timeout = 6 s }\n";
+    processes.startThree(directory, patience + "clients.max-connections = " + WAITERS);
   }
 
   @AfterAll
@@ -67,48 +80,124 @@ final class QueuesIT {
   }
 
   private void lead(int leader) {
-    new Away(processes).untilBack(leader);
-    processes.lead(leader);
-    processes.awaitLeader(List.of(leader));
+    processes.ids().forEach(new Away(processes)::untilBack);
+    Await.until(
+        "all follow replica " + leader,
+        () -> {
+          processes.lead(leader);
+          return processes.awaitLeader(processes.ids()) == leader;
+        },
+        processes::lastLines);
   }
 
   // ---------------------------------------------------------------- libraries
 
+  /** Each fault meets a batch of its own, so the number of a job tells which fault repeated it. */
   @Test
-  void eachJobIsDoneOnce(@TempDir Path directory) throws Exception {
+  void noFaultLosesAJobOrRepeatsMoreThanOneForEachWorker(@TempDir Path directory) throws Exception {
     install(directory);
     List<JobProgram> programs = new ArrayList<>();
     try {
-      for (Library library : LIBRARIES) {
-        int replica = STAYING.get(programs.size() % STAYING.size());
-        programs.add(new JobProgram(library, directory, processes, replica));
+      List<Integer> sentinels = processes.ids().stream().map(processes::clientPort).toList();
+      for (Library library : AT_THE_LEADER) {
+        programs.add(new JobProgram(library, directory, sentinels));
       }
-      awaitJobs(programs);
+      for (Library library : AT_A_FOLLOWER) {
+        programs.add(new JobProgram(library, directory, List.of(processes.clientPort(STAYING))));
+      }
+      awaitWaiting(IDLE_CONNECTIONS);
 
-      for (int i = 0; i < FAILURES; i++) {
-        fail(LEADERS.get(i % 2), i % 5 == 4, () -> awaitJobs(programs));
+      for (int batch = 0; batch < FAULTS.size(); batch++) {
+        runBatch(programs, FAULTS.get(batch), LEADERS.get(batch % LEADERS.size()));
       }
 
-      for (JobProgram program : programs) {
-        program.stopAdding();
-      }
-      programs.forEach(JobProgram::assertEachJobIsDoneOnce);
+      programs.forEach(QueuesIT::assertFewRepeats);
     } finally {
       programs.forEach(JobProgram::close);
     }
   }
 
+  private void runBatch(List<JobProgram> programs, Fault fault, int leader) {
+    lead(leader);
+    sendClientsTo(leader);
+    awaitWaiting(IDLE_CONNECTIONS);
+    programs.forEach(JobProgram::pause);
+    List<JobProgram> hit = programs.stream().filter(QueuesIT::isAtTheLeader).toList();
+    hit.forEach(JobProgram::addBatch);
+    hit.forEach(JobProgram::awaitAdded);
+
+    programs.forEach(JobProgram::resume);
+    programs.stream().filter(program -> !isAtTheLeader(program)).forEach(JobProgram::addBatch);
+    hit.forEach(JobProgram::awaitBusy);
+    fail(leader, fault, () -> awaitFailover(leader, fault, programs));
+
+    programs.forEach(JobProgram::awaitEachJob);
+    awaitNoJobInTheStore();
+  }
+
+  /** The queues are empty now. A client for Sentinel asks for the leader when it reconnects. */
+  private void sendClientsTo(int leader) {
+    processes.others(leader).forEach(id -> processes.call(id, "CLIENT", "KILL", "TYPE", "normal"));
+  }
+
+  /** A replica that is healed too early would keep its clients. */
+  private void awaitFailover(int leader, Fault fault, List<JobProgram> programs) {
+    processes.awaitLeader(processes.others(leader));
+    if (fault == Fault.CUT) {
+      programs.forEach(JobProgram::awaitProgress);
+    }
+  }
+
+  private static boolean isAtTheLeader(JobProgram program) {
+    return AT_THE_LEADER.contains(program.library());
+  }
+
+  /** A job that has run may still come again: from a held pop, or as a stalled job of BullMQ. */
+  private void awaitNoJobInTheStore() {
+    String[] queues = {
+      "queue:default", "celery", "rq:queue:default", "bullmq:jobs:wait", "bullmq:jobs:active"
+    };
+    try (Jedis jedis = processes.connect(STAYING)) {
+      Await.until(
+          "no job is held or queued",
+          () -> info(STAYING, "held_pops") == 0 && jedis.exists(queues) == 0,
+          () -> jedis.exists(queues) + " queues have jobs\n" + jedis.info("clients"));
+    }
+  }
+
+  private static void assertFewRepeats(JobProgram program) {
+    List<Integer> repeats = IntStream.range(0, FAULTS.size()).mapToObj(program::repeats).toList();
+    String summary = program.library().name() + " repeated " + repeats + " jobs in " + FAULTS;
+    System.out.println(summary);
+    for (int batch = 0; batch < FAULTS.size(); batch++) {
+      assertTrue(
+          repeats.get(batch) <= mostRepeats(program, FAULTS.get(batch)),
+          () -> summary + "\n" + program.evidence());
+    }
+  }
+
+  /** BullMQ itself repeats a job whose lock ends while its worker looks for the next leader. */
+  private static int mostRepeats(JobProgram program, Fault fault) {
+    boolean mayRepeat =
+        program.library().equals(BULLMQ) || (isAtTheLeader(program) && fault != Fault.STOP);
+    return mayRepeat ? program.library().workers() : 0;
+  }
+
   private static void install(Path directory) throws Exception {
     Tools.need("npm", "npm");
     Tools.need("sidekiq", "ruby-sidekiq");
-    assumeTrue(Files.exists(CELERY), "Celery is not installed (Debian: package python3-celery)");
+    for (String module : List.of("celery", "rq")) {
+      assumeTrue(
+          Files.exists(PYTHON_PACKAGES.resolve(module)),
+          module + " is not installed (Debian: package python3-" + module + ")");
+    }
     try (Stream<Path> programs = Files.list(PROGRAMS)) {
       for (Path program : programs.toList()) {
         Files.copy(program, directory.resolve(program.getFileName()));
       }
     }
     Process npm =
-        new ProcessBuilder("npm", "ci", "--no-audit", "--no-fund")
+        new ProcessBuilder("npm", "ci", "--prefer-offline", "--no-audit", "--no-fund")
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .start();
@@ -116,19 +205,18 @@ final class QueuesIT {
     assertEquals(0, npm.waitFor(), said);
   }
 
-  private static void awaitJobs(List<JobProgram> programs) {
-    programs.forEach(program -> program.awaitMoreThan(program.done()));
-  }
-
-  private void fail(int leader, boolean isCut, Runnable meanwhile) {
-    lead(leader);
-    if (isCut) {
-      processes.others(leader).forEach(peer -> processes.synod(leader, "CUT", peer.toString()));
-      meanwhile.run();
+  /** The replica comes back when {@code meanwhile} has returned. */
+  private void fail(int leader, Fault fault, Runnable meanwhile) {
+    switch (fault) {
+      case STOP -> processes.process(leader).terminate();
+      case KILL -> processes.process(leader).kill();
+      case CUT ->
+          processes.others(leader).forEach(id -> processes.synod(leader, "CUT", id.toString()));
+    }
+    meanwhile.run();
+    if (fault == Fault.CUT) {
       processes.synod(leader, "HEAL");
     } else {
-      processes.process(leader).kill();
-      meanwhile.run();
       processes.start(leader);
     }
   }
@@ -138,16 +226,19 @@ final class QueuesIT {
   @Test
   void tenThousandClientsWaitThroughAnElectionAndGetAnItemEach() throws Exception {
     List<String> items = IntStream.range(WAITERS, 2 * WAITERS).mapToObj(Integer::toString).toList();
+    int leader = LEADERS.get(0);
+    List<Integer> followers = processes.others(leader);
+    lead(leader);
     List<Socket> clients = new ArrayList<>();
-    try (Jedis jedis = processes.connect(1)) {
+    try (Jedis jedis = processes.connect(STAYING)) {
       for (int i = 0; i < WAITERS; i++) {
-        int replica = STAYING.get(i % STAYING.size());
+        int replica = followers.get(i % followers.size());
         clients.add(new Socket(InetAddress.getLoopbackAddress(), processes.clientPort(replica)));
         clients.get(i).getOutputStream().write("BRPOP many 0\r\n".getBytes(UTF_8));
       }
-      Await.until("all clients wait", () -> waiting() == WAITERS, () -> waiting() + " wait");
+      awaitWaiting(WAITERS);
 
-      fail(LEADERS.get(0), true, () -> jedis.lpush("many", items.toArray(String[]::new)));
+      fail(leader, Fault.CUT, () -> jedis.lpush("many", items.toArray(String[]::new)));
 
       Set<String> missing = new HashSet<>(items.stream().map(QueuesIT::reply).toList());
       for (Socket client : clients) {
@@ -171,12 +262,20 @@ final class QueuesIT {
     return new String(client.getInputStream().readNBytes(bytes), UTF_8);
   }
 
+  private void awaitWaiting(int clients) {
+    Await.until(clients + " clients wait", () -> waiting() == clients, () -> waiting() + " wait");
+  }
+
   private int waiting() {
-    String field = "blocked_clients:";
-    return STAYING.stream()
-        .flatMap(id -> new String((byte[]) processes.call(id, "INFO", "clients"), UTF_8).lines())
-        .filter(line -> line.startsWith(field))
-        .mapToInt(line -> Integer.parseInt(line.substring(field.length())))
-        .sum();
+    return processes.ids().stream().mapToInt(id -> info(id, "blocked_clients")).sum();
+  }
+
+  private int info(int id, String field) {
+    return new String((byte[]) processes.call(id, "INFO", "clients"), UTF_8)
+        .lines()
+        .filter(line -> line.startsWith(field + ":"))
+        .map(line -> Integer.parseInt(line.substring(field.length() + 1)))
+        .findFirst()
+        .orElseThrow();
   }
 }
