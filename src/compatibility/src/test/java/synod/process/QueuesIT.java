@@ -112,6 +112,7 @@ final class QueuesIT {
       }
 
       programs.forEach(QueuesIT::assertFewRepeats);
+      assertIdleWorkersOutliveAStop(programs);
     } finally {
       programs.forEach(JobProgram::close);
     }
@@ -133,6 +134,21 @@ final class QueuesIT {
 
     programs.forEach(JobProgram::awaitEachJob);
     awaitNoJobInTheStore();
+  }
+
+  /** Celery and RQ end a worker if its pop gets an error, but reconnect if the connection ends. */
+  private void assertIdleWorkersOutliveAStop(List<JobProgram> programs) {
+    int leader = LEADERS.get(0);
+    lead(leader);
+    sendClientsTo(leader);
+    awaitWaiting(IDLE_CONNECTIONS);
+
+    fail(leader, Fault.STOP, () -> processes.awaitLeader(processes.others(leader)));
+
+    processes.awaitServing(leader);
+    programs.forEach(JobProgram::addBatch);
+    programs.forEach(JobProgram::awaitEachJob);
+    awaitWaiting(IDLE_CONNECTIONS);
   }
 
   /** The queues are empty now. A client for Sentinel asks for the leader when it reconnects. */
