@@ -31,6 +31,8 @@ def with_celery():
     app = Celery('jobs', broker=';'.join(f'sentinel://{host}:{port}' for host, port in sentinels))
     # With emulated acknowledgements, a worker drops its job if the write after the pop fails.
     app.conf.broker_transport_options = {'master_name': 'synod', 'ack_emulation': False}
+    # If the connection for remote control ends first, a worker closes the other with a job unread.
+    app.conf.worker_enable_remote_control = False
     task = app.task(run, name='run')
 
     def work():
