@@ -14,7 +14,8 @@ import synod.waiting.WaitingClient.Denied;
  * <p>Invariant: a wait never ends while its attempt is on its way, since that may bring an element.
  */
 final class OpenWaits {
-  static final Reply STOPPED = unblocked("this replica stops: wait at another one");
+  /** An error would end the workers of Celery and RQ. All libraries survive a closed connection. */
+  static final Reply STOPPED = Reply.NOTHING;
 
   static final Reply CUT_OFF =
       unblocked("this replica gets no answer from a majority: wait at another one");
@@ -31,7 +32,7 @@ final class OpenWaits {
     this.timers = timers;
   }
 
-  /** Libraries recognise this code, and connect again. */
+  /** Redis has this code for a master that becomes a replica. */
   private static Reply unblocked(String reason) {
     return new Reply.Failure("UNBLOCKED " + reason);
   }

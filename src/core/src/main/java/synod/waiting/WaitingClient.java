@@ -35,6 +35,9 @@ public interface WaitingClient {
   /** The client has its place in the lines, and misses no element from now on. */
   void beginsToWait();
 
-  /** Called once. The host reports what has become of the reply with {@link Waiters#sent}. */
+  /**
+   * Called once. The host reports what has become of the reply with {@link Waiters#sent}. For
+   * {@link Reply#NOTHING} it closes the connection, and runs no later request.
+   */
   void answer(Reply reply);
 }

@@ -57,6 +57,9 @@ final class BlockedCall implements WaitingClient {
   public void answer(Reply reply) {
     call.client().setWaiting(false);
     call.endWait();
+    if (reply.equals(Reply.NOTHING)) {
+      call.afterAnswer(call.connection().endInput());
+    }
     call.answer(reply);
   }
 }

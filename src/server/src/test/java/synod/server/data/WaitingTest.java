@@ -400,11 +400,13 @@ final class WaitingTest extends WaitingFixture {
   }
 
   @Test
-  void aServerThatStopsEndsAllWaits() throws Exception {
+  void aServerThatStopsClosesTheConnectionsOfWaitsWithoutAnyReply() throws Exception {
     try (RawClient client = waiting("BLPOP", "jobs", "0")) {
+      client.call("PING");
+
       server.close();
 
-      assertTrue(client.reply().startsWith("-UNBLOCKED this replica stops"));
+      assertTrue(client.isClosedByServer());
     }
   }
 }
