@@ -131,6 +131,9 @@ public final class Level {
   /** The state holds the elements of a blocking pop until it hears of their delivery. */
   public static final int HELD_POPS = 10;
 
+  /** A script earns steps and memory by its data, and pays only for the memory that it keeps. */
+  public static final int LONG_SCRIPTS = 10;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;
 

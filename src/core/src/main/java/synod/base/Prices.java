@@ -350,6 +350,9 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param unusualNumber a number in JSON that is not plain
    * @param coroutineBytes a coroutine, and each entry or value on its stack while it is suspended
    * @param walk an entry of that stack, and each operand of a node with a call in a coroutine
+   * @param garbageBytes a loop that has allocated less looks for no garbage
+   * @param garbageShare nor does one that has allocated less than this part of the run's memory
+   * @param tracedPerStep values that it visits when it does
    */
   public record Scripts(
       int tableBytes,
@@ -384,7 +387,10 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       int freeProbes,
       int unusualNumber,
       int coroutineBytes,
-      int walk) {
+      int walk,
+      int garbageBytes,
+      int garbageShare,
+      int tracedPerStep) {
     private static Scripts of(int level) {
       return new Scripts(
           /* tableBytes= */ 64,
@@ -419,7 +425,10 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* freeProbes= */ 8,
           /* unusualNumber= */ 40,
           /* coroutineBytes= */ since(level, 9, 96, 0),
-          /* walk= */ since(level, 9, 2, 0));
+          /* walk= */ since(level, 9, 2, 0),
+          /* garbageBytes= */ since(level, 10, 2 << 20, 0),
+          /* garbageShare= */ since(level, 10, 4, 1),
+          /* tracedPerStep= */ since(level, 10, 4, 1));
     }
   }
 }

@@ -122,6 +122,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ENDING_SCANS;
   }
 
+  /** The loops of a script give back the memory of the values that it has dropped. */
+  public boolean collectsGarbage() {
+    return level >= Level.LONG_SCRIPTS;
+  }
+
   /** Scripts have the table {@code coroutine}. */
   public boolean hasCoroutines() {
     return level >= Level.COROUTINES;

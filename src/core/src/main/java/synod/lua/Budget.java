@@ -13,7 +13,7 @@ import synod.base.Rules;
  *   <li>A step is a node of the program that is evaluated, or as much work of a library as takes
  *       about the same time, some 20 ns.
  *   <li>Memory is the estimated size of all strings, tables and functions that the run has made.
- *       What the garbage collector frees still counts.
+ *       Only a {@link Collector} gives back what the run has dropped.
  *   <li>Depth is an upper bound of the Java frames on the stack. Past it a script gets the error
  *       "stack overflow", which it can catch. Before that, calls move to the heap: see {@link
  *       Coroutine#callOnHeap}.
@@ -43,6 +43,9 @@ public class Budget {
 
   /** With less depth left, a function is called on the heap. The rest is for functions in Java. */
   int reserve;
+
+  /** So many loops have begun. */
+  long loops;
 
   public Budget(long steps, long memory, int depth, Rules rules) {
     this.rules = rules;
@@ -158,6 +161,9 @@ public class Budget {
   public final void leave(int frames) {
     depth += frames;
   }
+
+  /** A table or a function has been paid for. */
+  void made(Collector.Traced value) {}
 
   /** Numbers tables and functions in the order of their creation. */
   final int nextNumber() {

@@ -73,6 +73,7 @@ public final class Coroutine implements Lua.Numbered {
 
   public Coroutine(LuaRun run, LuaClosure function) {
     this(run, function, run.nextNumber());
+    run.keepAllMemory();
     run.allocate(run.prices().scripts().coroutineBytes());
     payForStack();
   }

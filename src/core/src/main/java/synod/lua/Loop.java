@@ -35,11 +35,13 @@ abstract class Loop extends Statement {
 
     @Override
     @Nullable Object execute(Frame frame) {
+      Collector.Generation values = frame.run.collector.begin();
       while (condition.test(frame)) {
         Object result = body.execute(frame);
         if (result != null) {
           return after(result);
         }
+        values.iterated(frame, Lua.NIL);
       }
       return null;
     }
@@ -61,11 +63,13 @@ abstract class Loop extends Statement {
 
     @Override
     @Nullable Object execute(Frame frame) {
+      Collector.Generation values = frame.run.collector.begin();
       do {
         Object result = body.execute(frame);
         if (result != null) {
           return after(result);
         }
+        values.iterated(frame, Lua.NIL);
       } while (!condition.test(frame));
       return null;
     }
@@ -99,12 +103,14 @@ abstract class Loop extends Statement {
       }
       double limit = numbers[1];
       double step = numbers[2];
+      Collector.Generation values = frame.run.collector.begin();
       for (double at = numbers[0]; step > 0 ? at <= limit : limit <= at; at += step) {
         variable.set(frame, at);
         Object result = body.execute(frame);
         if (result != null) {
           return after(result);
         }
+        values.iterated(frame, Lua.NIL);
       }
       return null;
     }
@@ -161,6 +167,7 @@ abstract class Loop extends Statement {
       Object iterator = Lua.first(start);
       Object state = Lua.nth(start, 2);
       Object control = Lua.nth(start, 3);
+      Collector.Generation values = frame.run.collector.begin();
       while (true) {
         control = next(frame, iterator, state, control);
         if (control == Lua.NIL) {
@@ -170,6 +177,7 @@ abstract class Loop extends Statement {
         if (result != null) {
           return after(result);
         }
+        values.iterated(frame, control);
       }
     }
 

@@ -1,11 +1,12 @@
 package synod.lua;
 
 import java.util.Arrays;
+import synod.base.Prices;
 import synod.lua.FunctionCode.Cell;
 import synod.lua.FunctionCode.Frame;
 
 /** A function written in Lua, with the variables of outer functions that it uses. */
-public final class LuaClosure implements LuaFunction {
+public final class LuaClosure extends Collector.Traced implements LuaFunction {
   static final Cell[] NO_CELLS = {};
 
   private final FunctionCode code;
@@ -17,6 +18,18 @@ public final class LuaClosure implements LuaFunction {
     this.code = code;
     this.cells = cells;
     this.number = run.nextNumber();
+    run.made(this);
+  }
+
+  @Override
+  boolean mayHaveChangedIn(long loop) {
+    return true;
+  }
+
+  @Override
+  long trace(Collector.Trace trace, Prices.Scripts prices) {
+    trace.reachAll(cells);
+    return prices.functionBytes() + 8L * cells.length;
   }
 
   int number() {

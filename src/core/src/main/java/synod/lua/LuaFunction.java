@@ -10,4 +10,9 @@ public interface LuaFunction {
    * @throws LuaException for an error that a script can catch
    */
   Object call(LuaRun run, Object[] arguments);
+
+  /** The bytes of the strings that a function in Java keeps between its calls. */
+  default long keptBytes() {
+    return 0;
+  }
 }

@@ -23,6 +23,7 @@ public final class LuaRun extends Budget {
    */
   public record Environment(TableTemplate globals, LuaTable strings) {}
 
+  final Collector collector = new Collector(this);
   final LuaTable strings;
   LuaTable globals;
 
@@ -40,6 +41,16 @@ public final class LuaRun extends Budget {
     globals = environment.globals().copyFor(this);
     global("_G", globals);
     globals.readOnly = true;
+  }
+
+  @Override
+  void made(Collector.Traced value) {
+    collector.add(value);
+  }
+
+  /** From now on no loop gives memory back: the run has a coroutine, or code of its own making. */
+  public void keepAllMemory() {
+    collector.stop();
   }
 
   /** What the library keeps for this run. The first call makes it from the seed. */
@@ -101,9 +112,11 @@ public final class LuaRun extends Budget {
   public void callWith(LuaTable others, LuaScript script) {
     LuaTable usual = globals;
     globals = seal(others);
+    collector.pause(true);
     try {
       call(script);
     } finally {
+      collector.pause(false);
       globals = usual;
     }
   }

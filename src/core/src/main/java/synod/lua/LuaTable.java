@@ -3,6 +3,7 @@ package synod.lua;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.base.Prices;
 
 /**
  * A table: a list for the keys 1 to its capacity, and entries in the order of their insertion for
@@ -14,7 +15,7 @@ import synod.base.Bytes;
  * <p>A removed entry keeps its key until the entries are rebuilt, which only a new key can cause. A
  * traversal can therefore remove keys.
  */
-public final class LuaTable {
+public final class LuaTable extends Collector.Traced {
   private final Budget budget;
   private final int number;
 
@@ -31,6 +32,9 @@ public final class LuaTable {
   /** The entries are those of the origin, and are copied before their first change. */
   private boolean sharesEntries;
 
+  /** So many loops of the run had begun at its last change. */
+  private long loopsAtChange;
+
   @Nullable LuaTable metatable;
   boolean readOnly;
 
@@ -43,6 +47,7 @@ public final class LuaTable {
     budget.allocate(budget.prices().scripts().tableBytes());
     this.budget = budget;
     this.number = budget.nextNumber();
+    budget.made(this);
     resize(listed, others);
   }
 
@@ -114,6 +119,7 @@ public final class LuaTable {
 
   /** As {@link #put}, also if scripts may only read this table. Errors are open. */
   void set(Object key, Object value) {
+    loopsAtChange = budget.loops;
     if (!(key instanceof Double number)) {
       if (key == Lua.NIL) {
         throw LuaException.message("table index is nil");
@@ -362,6 +368,25 @@ public final class LuaTable {
   }
 
   public void setMetatable(@Nullable LuaTable other) {
+    loopsAtChange = budget.loops;
     metatable = other;
+  }
+
+  @Override
+  boolean mayHaveChangedIn(long loop) {
+    return loopsAtChange >= loop;
+  }
+
+  @Override
+  long trace(Collector.Trace trace, Prices.Scripts prices) {
+    trace.reach(metatable);
+    trace.reachAll(list);
+    for (int entry = 0; entry < entries.used(); entry++) {
+      trace.reach(entries.key(entry));
+      trace.reach(entries.value(entry));
+    }
+    return prices.tableBytes()
+        + (long) prices.itemBytes() * list.length
+        + (long) prices.entryBytes() * entries.capacity();
   }
 }

@@ -322,6 +322,7 @@ final class BaseLibrary {
       if (run.rules.chargesForCopies()) {
         run.allocate(script.memory());
       }
+      run.keepAllMemory();
       return run.functionOf(script);
     } catch (LuaException error) {
       return new Object[] {Lua.NIL, error.value()};

@@ -193,6 +193,11 @@ final class StringLibrary {
     }
 
     @Override
+    public long keptBytes() {
+      return (long) text.size() + pattern.size();
+    }
+
+    @Override
     public Object call(LuaRun run, Object[] arguments) {
       PatternMatcher matcher = new PatternMatcher(run, text, pattern, false);
       for (int start = next; start <= text.size(); start++) {
