@@ -7,9 +7,10 @@ package synod.base;
  * <p>A price is a convention, and need not follow the code that it was measured with. To change
  * one, use {@link #since} with the level that is not released yet.
  */
-public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
+public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Credit credit) {
   static Prices of(int level) {
-    return new Prices(Quotas.of(level), Heap.of(level), Steps.of(level), Scripts.of(level));
+    return new Prices(
+        Quotas.of(level), Heap.of(level), Steps.of(level), Scripts.of(level), Credit.of(level));
   }
 
   private static int since(int level, int first, int value, int before) {
@@ -107,6 +108,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
    * @param changedKey more for each key that a command has changed, until it ends
    * @param oldRecord each change of an element or a range, until its command ends
    * @param undoAction below level 9, instead of the last three: each action that can undo a command
+   * @param flush each deletion of all keys, until its command ends
    * @param event a message, or the notice of a changed key, until the slot ends
    * @param replyItem an item of a reply
    * @param gatheredItem an item that a command holds while it works
@@ -129,6 +131,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
       int changedKey,
       int oldRecord,
       int undoAction,
+      int flush,
       int event,
       int replyItem,
       int gatheredItem,
@@ -151,6 +154,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* changedKey= */ since(level, 9, 80, 0),
           /* oldRecord= */ since(level, 9, 104, 0),
           /* undoAction= */ since(level, 9, 0, 40),
+          /* flush= */ since(level, 10, 2048, 0),
           /* event= */ 96,
           /* replyItem= */ since(level, 8, 32, 8),
           /* gatheredItem= */ 64,
@@ -311,6 +315,32 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts) {
           /* testedElement= */ 5,
           /* hashedBytesPerStep= */ 64,
           /* streamArgument= */ 2);
+    }
+  }
+
+  /**
+   * What a script earns by the steps that its arguments and its commands take.
+   *
+   * @param steps the steps that it earns for each of them. It may then compare each item of a reply
+   *     with each other one
+   * @param bytes the memory that it earns for each of them
+   * @param times it gets at most so many times the limit of a command. By default that is as many
+   *     steps as Valkey does in five seconds
+   * @param heapPerByte the room of the slot that a borrowed byte takes. The objects of small items
+   *     are so much larger than their price
+   * @param leastLoan it borrows at least so many bytes at once
+   * @param mostReplyBytes borrowing makes no answer larger, since that is one array
+   */
+  public record Credit(
+      int steps, int bytes, int times, int heapPerByte, int leastLoan, int mostReplyBytes) {
+    private static Credit of(int level) {
+      return new Credit(
+          /* steps= */ since(level, 10, 10_000, 0),
+          /* bytes= */ since(level, 10, 256, 0),
+          /* times= */ since(level, 10, 100, 1),
+          /* heapPerByte= */ since(level, 10, 3, 0),
+          /* leastLoan= */ since(level, 10, 256 << 10, 0),
+          /* mostReplyBytes= */ since(level, 10, 1 << 30, 0));
     }
   }
 

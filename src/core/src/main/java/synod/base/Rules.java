@@ -127,6 +127,19 @@ public record Rules(int level, Prices prices) {
     return level >= Level.LONG_SCRIPTS;
   }
 
+  /**
+   * A call in a script or a transaction leaves nothing in the slot for a key that it has only read,
+   * and no second old record of a key.
+   */
+  public boolean forgetsAfterCalls() {
+    return level >= Level.LONG_SCRIPTS;
+  }
+
+  /** A script earns steps and memory beyond the limits of a command. */
+  public boolean givesScriptsCredit() {
+    return level >= Level.LONG_SCRIPTS;
+  }
+
   /** Scripts have the table {@code coroutine}. */
   public boolean hasCoroutines() {
     return level >= Level.COROUTINES;

@@ -86,6 +86,11 @@ public interface Database {
   /** The limits on which the members have agreed. */
   CommandLimits limits();
 
+  /** The limit of steps for a command that begins now. It is higher within a script. */
+  long maxSteps();
+
+  ScriptCredit credit();
+
   /**
    * Does the work of one command on {@code count} items, in parts of at least {@code step}, and
    * returns the sum of their amounts. Memory does not grow with the number of parts, and the

@@ -1,15 +1,21 @@
 package synod.commands;
 
+import java.util.function.LongUnaryOperator;
 import synod.base.Bytes;
 
-/** Limits what a command gathers in memory. The methods throw a {@link CommandError} past it. */
+/**
+ * Limits what a command gathers in memory. The methods throw a {@link CommandError} past it, unless
+ * the command belongs to a script that can {@linkplain ScriptCredit borrow} more.
+ */
 public final class MemoryLimit {
   private final int overhead;
   private final RefusalCode code;
   private final long most;
+  private final LongUnaryOperator lender;
   private long left;
 
-  private MemoryLimit(long bytes, int overhead, RefusalCode code) {
+  private MemoryLimit(long bytes, int overhead, RefusalCode code, LongUnaryOperator lender) {
+    this.lender = lender;
     this.left = bytes;
     this.overhead = overhead;
     this.code = code;
@@ -32,7 +38,11 @@ public final class MemoryLimit {
   }
 
   private static MemoryLimit ofReply(Database database, int overhead, RefusalCode code) {
-    return new MemoryLimit(database.limits().maxReply(), overhead, code);
+    return new MemoryLimit(database.limits().maxReply(), overhead, code, lender(database));
+  }
+
+  private static LongUnaryOperator lender(Database database) {
+    return missing -> database.credit().lendForCall(missing);
   }
 
   private static int overhead(Database database) {
@@ -40,7 +50,7 @@ public final class MemoryLimit {
   }
 
   public static MemoryLimit none() {
-    return new MemoryLimit(Integer.MAX_VALUE, 0, RefusalCode.COMMAND_MEMORY);
+    return new MemoryLimit(Integer.MAX_VALUE, 0, RefusalCode.COMMAND_MEMORY, missing -> 0);
   }
 
   /** For what a command needs until it ends. */
@@ -48,12 +58,14 @@ public final class MemoryLimit {
     return new MemoryLimit(
         database.limits().maxMemory(),
         database.prices().heap().gatheredItem(),
-        RefusalCode.COMMAND_MEMORY);
+        RefusalCode.COMMAND_MEMORY,
+        lender(database));
   }
 
   /** Counts an item, and returns true. */
   public boolean add(int size) {
     left -= overhead + size;
+    left += left < 0 ? lender.applyAsLong(-left) : 0;
     if (left < 0) {
       throw code.error(most);
     }

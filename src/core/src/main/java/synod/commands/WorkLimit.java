@@ -9,12 +9,19 @@ import synod.base.Prices;
  */
 public final class WorkLimit {
   private final Database database;
+  private final long most;
   private final long end;
 
   /** Counts from now on. */
   public WorkLimit(Database database) {
+    this(database, database.maxSteps());
+  }
+
+  /** The same with another limit. */
+  public WorkLimit(Database database, long most) {
     this.database = database;
-    this.end = database.work() + database.limits().maxSteps();
+    this.most = most;
+    this.end = database.work() + most;
   }
 
   public Prices prices() {
@@ -24,7 +31,7 @@ public final class WorkLimit {
   /** Pays for work that the database does not see, before it is done. Returns true. */
   public boolean spend(long steps) {
     if (steps > end - database.work()) {
-      throw RefusalCode.COMMAND_STEPS.error(database.limits().maxSteps());
+      throw RefusalCode.COMMAND_STEPS.error(most);
     }
     database.addWork(steps);
     return true;

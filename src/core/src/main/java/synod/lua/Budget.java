@@ -1,6 +1,7 @@
 package synod.lua;
 
 import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Prices;
@@ -26,8 +27,8 @@ public class Budget {
   /** The steps between two reports. */
   private static final long LAP = 1 << 18;
 
-  private final long limit;
-  private final long maxSteps;
+  private long limit;
+  private long maxSteps;
 
   /** The rules of the log by which the script runs. */
   public final Rules rules;
@@ -37,6 +38,7 @@ public class Budget {
 
   private long laterSteps;
   private LongConsumer listener = taken -> {};
+  private LongUnaryOperator lender = missing -> 0;
   private long memory;
   private int depth;
   private int numbers;
@@ -89,6 +91,17 @@ public class Budget {
     listener.accept(steps());
   }
 
+  /** The run may take so many steps more. */
+  public final void grant(long more) {
+    maxSteps += more;
+    laterSteps += more;
+  }
+
+  /** The lender gets the bytes that the run lacks. It returns as many or more, or else 0. */
+  public final void borrowFrom(LongUnaryOperator other) {
+    lender = other;
+  }
+
   /** During a long run, the listener gets the steps so far from time to time. */
   public final void reportTo(LongConsumer other) {
     listener = other;
@@ -125,10 +138,19 @@ public class Budget {
    */
   public final void allocate(long bytes) {
     if (bytes > Math.min(memory, LARGEST)) {
+      borrow(bytes);
+    }
+    memory -= bytes;
+  }
+
+  private void borrow(long needed) {
+    long loan = needed > LARGEST ? 0 : lender.applyAsLong(needed - memory);
+    if (loan == 0) {
       memory = 0;
       throw BudgetExceeded.ofMemory();
     }
-    memory -= bytes;
+    limit += loan;
+    memory += loan;
   }
 
   /** Gives back memory that nothing can refer to any more. */

@@ -10,6 +10,7 @@ import synod.paxos.CommandResult;
 import synod.store.KvStateMachine.Follower;
 import synod.store.KvStateMachine.Meter;
 import synod.store.keys.CallTrace;
+import synod.store.keys.Keyspace;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
 
@@ -23,6 +24,24 @@ final class Hooks {
   volatile UnaryOperator<CommandResult> handOver = UnaryOperator.identity();
   volatile Optional<CallTrace> trace = Optional.empty();
   private volatile Follower[] followers = {};
+
+  final Keyspace.ReadingScripts ofReads =
+      new Keyspace.ReadingScripts() {
+        @Override
+        public void called(CalledCommands called) {
+          scriptsCalled(OptionalLong.empty(), called);
+        }
+
+        @Override
+        public void takesLong() {
+          Hooks.this.takesLong();
+        }
+
+        @Override
+        public void goesOn() {
+          takesLong();
+        }
+      };
 
   synchronized void follow(Follower follower) {
     followers = Stream.concat(Stream.of(followers), Stream.of(follower)).toArray(Follower[]::new);

@@ -145,7 +145,10 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     /** Called for each slot that has events. */
     default void applied(SlotEvents events) {}
 
-    /** The slot that is being applied may take long. Called at most once for it. */
+    /**
+     * The slot that is being applied may take long, or a script that only reads. Called again about
+     * twice a second while it lasts.
+     */
     default void takesLong() {}
 
     /** Scripts have called commands: for the gateway of this session, or in a read without one. */

@@ -2,7 +2,6 @@ package synod.store;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import synod.base.Rules;
 import synod.commands.CompiledScripts;
 import synod.commands.Database.Cursors;
@@ -178,7 +177,6 @@ final class SlotRunner {
   }
 
   Keyspace.Helpers helpers(Cursors ofScans) {
-    return new Keyspace.Helpers(
-        expiry, compiled, ofScans, called -> hooks.scriptsCalled(OptionalLong.empty(), called));
+    return new Keyspace.Helpers(expiry, compiled, ofScans, hooks.ofReads);
   }
 }

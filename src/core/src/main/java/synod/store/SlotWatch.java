@@ -14,7 +14,8 @@ final class SlotWatch implements SlotBudget.Watcher {
   private final KvStateMachine.Storage storage;
   private final long agreedHeap;
   private final Hooks hooks;
-  private boolean mayTell;
+  private final boolean mayTell;
+  private boolean hasTold;
 
   /** The rules and the agreed heap are those before the slot. */
   SlotWatch(KvStateMachine.Storage storage, long agreedHeap, Rules rules, Hooks hooks) {
@@ -34,8 +35,15 @@ final class SlotWatch implements SlotBudget.Watcher {
 
   @Override
   public void takesLong() {
+    if (!hasTold) {
+      goesOn();
+    }
+  }
+
+  @Override
+  public void goesOn() {
+    hasTold = true;
     if (mayTell) {
-      mayTell = false;
       hooks.takesLong();
     }
   }

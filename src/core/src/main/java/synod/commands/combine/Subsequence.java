@@ -80,7 +80,9 @@ public final class Subsequence {
       throw CommandError.of("If you want both the length and indexes, please just use IDX.");
     }
     long pairs = (first.length + 1L) * (second.length + 1L);
-    new WorkLimit(database).spend(pairs / database.prices().steps().pairsPerStep());
+    // A script gets no more: the replica is silent while it compares, and Valkey refuses as soon.
+    new WorkLimit(database, database.limits().maxSteps())
+        .spend(pairs / database.prices().steps().pairsPerStep());
     if (pairs > Integer.MAX_VALUE) {
       throw CommandError.of("String too long for LCS");
     }

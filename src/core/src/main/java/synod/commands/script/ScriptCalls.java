@@ -71,6 +71,7 @@ public class ScriptCalls {
     Reply reply = database.call(arguments.all(), isReadOnly);
     long work = database.work() - before;
     steps += work;
+    run.grant(database.credit().earn(work));
     run.step(work);
     return reply;
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.CompiledLibraries;
@@ -12,6 +13,7 @@ import synod.commands.Database;
 import synod.commands.Libraries;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.ScriptCredit;
 import synod.lua.BudgetExceeded;
 import synod.lua.Lua;
 import synod.lua.LuaException;
@@ -25,7 +27,7 @@ import synod.lua.library.Library;
  *
  * <p>As in Redis, an error ends the script and keeps what it has changed so far. A script that
  * exceeds its limits changes nothing. The limits count steps and bytes and not time, so the script
- * ends at the same step on every replica.
+ * ends at the same step on every replica. They grow with its {@link ScriptCredit}.
  */
 final class ScriptRun {
   private static final int DEPTH = 1000;
@@ -86,6 +88,7 @@ final class ScriptRun {
     return reply(
         script.hash(),
         "@user_script",
+        input,
         () -> {
           run.global("KEYS", values.list(input.keys()));
           run.global("ARGV", values.list(input.argv()));
@@ -102,6 +105,7 @@ final class ScriptRun {
     return reply(
         callable.function().name(),
         CompiledLibraries.CHUNK,
+        input,
         () -> {
           List<LuaFunction> callbacks = new ArrayList<>();
           redis.runLibrary(
@@ -136,7 +140,11 @@ final class ScriptRun {
   }
 
   /** {@code name} and {@code chunk} tell in an error where it has happened. */
-  private Reply reply(Bytes name, String chunk, Supplier<Object> result) {
+  private Reply reply(Bytes name, String chunk, Input input, Supplier<Object> result) {
+    ScriptCredit credit = database.credit();
+    credit.begin();
+    run.borrowFrom(credit::lendForValues);
+    run.grant(credit.earn(workOf(input.keys()) + workOf(input.argv())));
     try {
       return values.toReply(result.get());
     } catch (LuaException error) {
@@ -146,8 +154,19 @@ final class ScriptRun {
       throw (limit.isOfMemory() ? RefusalCode.SCRIPT_MEMORY : RefusalCode.SCRIPT_STEPS)
           .error(name.utf8());
     } finally {
+      credit.end();
       database.addWork(run.steps() - calls.steps());
     }
+  }
+
+  /** Arguments earn as much as the same items in the reply of a command. */
+  private long workOf(List<Bytes> arguments) {
+    Prices.Steps prices = run.prices().steps();
+    long work = 0;
+    for (Bytes argument : arguments) {
+      work += prices.visit() + argument.size() / prices.copiedBytesPerStep();
+    }
+    return work;
   }
 
   private String text(LuaException error) {

@@ -12,6 +12,7 @@ import synod.commands.Reals;
 import synod.commands.Refusal;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.ScriptCredit;
 import synod.lua.Lua;
 import synod.lua.LuaException;
 import synod.lua.LuaRun;
@@ -27,7 +28,8 @@ public class ScriptValues {
 
   private final LuaRun run;
   private final Dialect dialect;
-  private final long maxReplyBytes;
+  private final ScriptCredit credit;
+  private long maxReplyBytes;
   private boolean isResp3;
   private long replyBytes;
 
@@ -37,6 +39,7 @@ public class ScriptValues {
   protected ScriptValues(LuaRun run, Database database) {
     this.dialect = database.dialect();
     this.maxReplyBytes = database.limits().maxReply();
+    this.credit = database.credit();
     this.run = run;
   }
 
@@ -236,6 +239,9 @@ public class ScriptValues {
 
   private void count(int bytes) {
     replyBytes += run.prices().scripts().replyBytes() + bytes;
+    if (replyBytes > maxReplyBytes) {
+      maxReplyBytes += credit.lendForReply(replyBytes - maxReplyBytes);
+    }
     if (replyBytes > maxReplyBytes) {
       throw RefusalCode.SCRIPT_REPLY.error(maxReplyBytes);
     }

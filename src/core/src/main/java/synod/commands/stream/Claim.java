@@ -36,7 +36,7 @@ public class Claim {
     this.database = database;
     this.portion = Portion.ofGroup(database);
     long quota = database.prices().quotas().stepsOfClaim();
-    this.mostWork = database.work() + Math.max(quota, database.limits().maxSteps());
+    this.mostWork = database.work() + Math.max(quota, database.maxSteps());
     this.consumer = arguments.get(3);
     this.leastIdle =
         arguments.integer(4, "Invalid min-idle-time argument for " + arguments.keyword(0));

@@ -121,7 +121,7 @@ public final class PendingEntryCommands {
     EntryId end = EntryId.parseEnd(arguments.get(at + 1));
     ConsumerGroup group = group(arguments, database);
     MemoryLimit limit = MemoryLimit.ofEntries(database);
-    long mostWork = database.work() + database.limits().maxSteps();
+    long mostWork = database.work() + database.maxSteps();
     List<Reply> found = new ArrayList<>();
     Predicate<Pending> gather =
         pending -> {

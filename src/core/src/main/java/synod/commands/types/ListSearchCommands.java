@@ -76,12 +76,13 @@ public final class ListSearchCommands {
     }
 
     Search run(Items list, End from, Database database) {
-      list.scan(from, 0, (place, item) -> visit(place, item, database));
+      long limit = database.maxSteps() / database.prices().steps().limitPerSearched();
+      list.scan(from, 0, (place, item) -> visit(place, item, limit));
       return this;
     }
 
-    private boolean visit(long place, Bytes item, Database database) {
-      if (searched == database.limits().maxSteps() / database.prices().steps().limitPerSearched()) {
+    private boolean visit(long place, Bytes item, long limit) {
+      if (searched == limit) {
         throw RefusalCode.LONG_SEARCH.error(searched);
       }
       if (item.equals(wanted) && skipped-- <= 0) {

@@ -63,9 +63,19 @@ public final class AgreedLimit {
     long heap = agreed().heap();
     budget.limitTo(rules.prices().heap().roomOfSlot(heap, usedBefore));
     budget.reserveForRemovals(heap / 10);
+    limitUndo();
+  }
+
+  /** A script may have raised the limit for its request. */
+  private void limitUndo() {
     if (rules.takesLargeCommands()) {
       undo.limitTo(commands().maxMemory());
     }
+  }
+
+  /** Whether a member has announced its heap. Until then a slot has unlimited room. */
+  boolean isHeapKnown() {
+    return agreed().heap() != Capacity.UNLIMITED.heap();
   }
 
   /** The limits of each command. */
@@ -97,8 +107,9 @@ public final class AgreedLimit {
     hasFlushed = rules.freesFlushedKeysAtOnce();
   }
 
-  /** Counts the state anew after such a command. */
+  /** A command has ended. After one that has deleted all keys, it counts the state anew. */
   void endCommand(Keyspace keys) {
+    limitUndo();
     if (hasFlushed) {
       hasFlushed = false;
       keys.writeKeys();

@@ -115,6 +115,7 @@ public final class Calls {
       return keys.undoable(
           () -> {
             Bytes answer = AnswerCodec.encode(effect.get());
+            keys.side().endCredit();
             keys.limit().check(used, keys.rights().adds());
             keys.memory().takeAnswer(answer);
             return answer;
@@ -124,6 +125,8 @@ public final class Calls {
     } catch (RuntimeException fault) {
       keys.log("a fault of Synod, please report it: " + describe(fault));
       throw CommandError.of("a fault of Synod, see its log file; nothing has changed");
+    } finally {
+      keys.side().endCredit();
     }
   }
 
@@ -253,10 +256,11 @@ public final class Calls {
         return Reply.NIL;
       }
       bytes += sizeOf(reply);
-      if (bytes > mostBytes) {
+      EarnedCredit credit = keys.side().usedCredit();
+      if (bytes > mostBytes + (credit == null ? 0 : credit.lentForReplies())) {
         throw RefusalCode.TRANSACTION_REPLIES.error(mostBytes);
       }
-      if (keys.work() > mostWork) {
+      if (keys.work() > mostWork + (credit == null ? 0 : credit.earnedSteps())) {
         throw RefusalCode.TRANSACTION_STEPS.error();
       }
       replies.add(reply);
@@ -276,6 +280,11 @@ public final class Calls {
       return keys.atomically(() -> runNested(arguments, readOnly, keys));
     } catch (CommandError error) {
       return error.reply(keys.dialect());
+    } finally {
+      EarnedCredit credit = keys.side().usedCredit();
+      if (credit != null) {
+        credit.endCall();
+      }
     }
   }
 
@@ -299,8 +308,10 @@ public final class Calls {
             ? runScript(command, parsed, keys)
             : run(command, parsed, keys);
     keys.rights().called(usage, keys.rules());
+    EarnedCredit credit = keys.side().usedCredit();
     boolean isFree =
         usage.kind() == Kind.READ
+            || (credit != null && credit.isInScript()) // it pays for the reply as a value
             || (!keys.rules().logsArguments() && OldCommands.NAMES.contains(usage.name()));
     return isFree ? reply : paidFor(reply, keys);
   }

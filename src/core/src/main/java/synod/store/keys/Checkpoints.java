@@ -14,6 +14,7 @@ import synod.store.tables.Undo;
  *   <li>The log of commands alone decides where the checkpoints are.
  *   <li>The frozen trees keep the leaves that change. Without room for that there is no checkpoint,
  *       and the command runs as any other.
+ *   <li>A long script has none either: each of its commands would keep frozen trees of its own.
  * </ol>
  */
 final class Checkpoints {
@@ -28,8 +29,10 @@ final class Checkpoints {
   }
 
   static long run(Keyspace slot, int count, int step, Database.Part part) {
+    EarnedCredit credit = slot.side().usedCredit();
     boolean mayFreeze =
         count > step
+            && (credit == null || !credit.isInLongScript())
             && slot.rules().takesLargeCommands()
             && slot.limit().hasRoomForCopies(count * slot.prices().heap().copiedPerItem());
     return mayFreeze ? new Checkpoints(slot).run(count, step, part) : part.run(0, count);

@@ -3,7 +3,6 @@ package synod.store.keys;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +17,10 @@ import synod.commands.Database;
 import synod.commands.Database.Names;
 import synod.commands.Imports;
 import synod.commands.Reply;
+import synod.commands.ScriptCredit;
 import synod.commands.StringParts;
 import synod.commands.usage.RedisCommand;
+import synod.commands.usage.Trait;
 import synod.paxos.Batch;
 import synod.store.caches.Caches;
 import synod.store.caches.StagedCaches;
@@ -30,6 +31,7 @@ import synod.store.log.Command.CallLimits;
 import synod.store.members.StoredSubscribers;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
+import synod.store.tables.SlotBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
@@ -49,18 +51,26 @@ public final class Keyspace extends SlotContext {
   private final SideTables side;
   private final CallRights rights = new CallRights(this);
 
+  /** For a read between two commands: the memory that their slot holds. */
+  long takenBySlot;
+
   private long random;
   private long work;
 
   /** What outlives the slot. It saves work and decides nothing. */
   public record Helpers(
-      ExpiryIndex expiry,
-      CompiledScripts compiled,
-      Cursors cursors,
-      Consumer<CalledCommands> ofReads) {
+      ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors, ReadingScripts ofReads) {
     public Helpers(ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors) {
-      this(expiry, compiled, cursors, called -> {});
+      this(expiry, compiled, cursors, new ReadingScripts() {});
     }
+  }
+
+  /** Follows the scripts that only read. They run on the thread that applies slots. */
+  public interface ReadingScripts extends SlotBudget.Watcher {
+    default void called(CalledCommands called) {}
+
+    @Override
+    default void grown(SlotBudget read) {}
   }
 
   /** The keys for the commands of a batch. */
@@ -135,6 +145,7 @@ public final class Keyspace extends SlotContext {
     Batch none = new Batch(batch.level(), time.now(), time.ofDay(), Bytes.EMPTY);
     Keyspace reader = new Keyspace(state, ofReads, before.withLastTime(time.last()), none, () -> 0);
     reader.limit.begin(limit.capacities());
+    reader.takenBySlot = takenBySlot + budget().needed();
     return reader;
   }
 
@@ -149,6 +160,9 @@ public final class Keyspace extends SlotContext {
   @Override
   void beginCall(RedisCommand command) {
     rights.runs(command.usage());
+    if (isReadOnly() && command.usage().has(Trait.RUNS_SCRIPT) && rules.givesScriptsCredit()) {
+      budget().watchWith(helpers.ofReads());
+    }
     super.beginCall(command);
   }
 
@@ -158,6 +172,17 @@ public final class Keyspace extends SlotContext {
       cached.called(command.usage(), arguments);
     }
     addToTrace(arguments, databases.selected());
+  }
+
+  @Override
+  public ScriptCredit credit() {
+    return side.credit();
+  }
+
+  @Override
+  public long maxSteps() {
+    EarnedCredit credit = side.usedCredit();
+    return credit == null ? limits().maxSteps() : credit.stepsOfCall();
   }
 
   @Override
@@ -356,7 +381,7 @@ public final class Keyspace extends SlotContext {
   void endRead() {
     CalledCommands called = takeCalled();
     if (called != null) {
-      helpers.ofReads().accept(called);
+      helpers.ofReads().called(called);
     }
   }
 

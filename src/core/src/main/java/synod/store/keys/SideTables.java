@@ -26,6 +26,7 @@ final class SideTables {
   private @Nullable StoredCursors cursors;
   private @Nullable StoredPops pops;
   private @Nullable CalledCommands called;
+  private @Nullable EarnedCredit credit;
 
   /** The stored tables are known to have no import. Each write asks. */
   private boolean isWithoutImports;
@@ -57,6 +58,26 @@ final class SideTables {
     CalledCommands taken = called;
     called = null;
     return taken;
+  }
+
+  EarnedCredit credit() {
+    if (credit == null) {
+      credit = new EarnedCredit(keys);
+    }
+    return credit;
+  }
+
+  /** Null unless the present request has run a script, or has reached a limit. */
+  @Nullable EarnedCredit usedCredit() {
+    return credit;
+  }
+
+  /** See {@link EarnedCredit#repay}. */
+  void endCredit() {
+    if (credit != null) {
+      credit.repay();
+      credit = null;
+    }
   }
 
   LoggedTable users() {

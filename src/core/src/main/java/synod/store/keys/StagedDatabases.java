@@ -225,11 +225,15 @@ final class StagedDatabases implements Databases {
     Content last = content;
     if (slot.undo().isActive()) {
       Runnable restore = tables().mark(Table::isOfKeys);
-      ifUndone(
-          () -> {
-            restore.run();
-            content = last;
-          });
+      slot.undo()
+          .addCharged(
+              slot.prices().heap().flush(),
+              0,
+              () -> {
+                restore.run();
+                content = last;
+                current = null;
+              });
     }
     tables().clearKeys();
     slot.limit().flushes();

@@ -59,6 +59,11 @@ final class StagedKey extends CachedRecord implements Database.Key {
     return space.owner().database();
   }
 
+  /** Whether a command of this slot has changed the key, and could have been undone. */
+  boolean isInUndoLog() {
+    return logged >= 0;
+  }
+
   int lastChange() {
     return lastChange;
   }
@@ -160,7 +165,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     }
   }
 
-  /** A transaction that replaces a large value again and again keeps only the first one. */
+  /** A transaction that changes a key again and again keeps only its first record. */
   private void log(Optional<Bytes> last, @Nullable Draft lastDraft, long kept) {
     Runnable restore =
         () -> {
@@ -172,7 +177,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     Undo undo = keys.undo();
     Prices.Heap prices = keys.prices().heap();
     if (keys.rules().changesStringsInPlace()
-        && kept >= prices.largeString()
+        && (kept >= prices.largeString() || keys.rules().forgetsAfterCalls())
         && lastDraft == null // the undo of its writes would keep it anyway
         && undo.isOfOuterEffect(logged)) {
       undo.addPassing(prices.change(), kept, restore);

@@ -143,13 +143,31 @@ final class StagedSpace {
     long bytes = budget.load(key.name(), key.header());
     Undo undo = slot.undo();
     if (budget.needed() > SMALL_SLOT && undo.isActive() && slot.rules().boundsSlots()) {
-      undo.add(
-          0,
-          () -> {
-            write(key);
-            keys.remove(key.name());
-            budget.unload(bytes);
-          });
+      undo.add(0, new Unload(key, bytes));
+    }
+  }
+
+  /** Takes a key out of the slot again. */
+  private final class Unload implements Undo.Release {
+    private final StagedKey key;
+    private final long bytes;
+
+    Unload(StagedKey key, long bytes) {
+      this.key = key;
+      this.bytes = bytes;
+    }
+
+    /** A large record stays, or each further call would copy it. */
+    @Override
+    public boolean isDue() {
+      return !key.isInUndoLog() && key.bulkyBytes() == 0;
+    }
+
+    @Override
+    public void run() {
+      write(key);
+      keys.remove(key.name());
+      slot.budget().unload(bytes);
     }
   }
 

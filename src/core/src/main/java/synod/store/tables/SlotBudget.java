@@ -19,6 +19,9 @@ public final class SlotBudget {
   /** A slot that has taken so many steps may take long. */
   private static final long LONG_WORK = Database.MAX_WORK / 4;
 
+  /** After so many further steps the watcher hears again that it does. */
+  private static final long MORE_WORK = 4 * Database.MAX_WORK;
+
   private final Prices prices;
   private long room = Long.MAX_VALUE;
   private long reserve;
@@ -30,11 +33,19 @@ public final class SlotBudget {
 
   private long held;
   private long growth;
+
+  /** What the present script has borrowed. */
+  private long lent;
+
   private long beforeCommand;
   private long mostNeeded;
 
   /** The steps so far, paid or not. Some count twice, and they may differ between replicas. */
   private long steps;
+
+  private long expected;
+  private boolean hasReported;
+  private long sinceReminder;
 
   SlotBudget(Prices prices) {
     this.prices = prices;
@@ -45,6 +56,9 @@ public final class SlotBudget {
     void grown(SlotBudget slot);
 
     default void takesLong() {}
+
+    /** The slot has worked for a while since it said so, or since the last call. */
+    default void goesOn() {}
   }
 
   /** From now on a command is refused if the slot needs more bytes. */
@@ -81,19 +95,32 @@ public final class SlotBudget {
 
   /** Tells the watcher that the slot takes long. */
   public void report() {
-    watcher.takesLong();
+    if (!hasReported) {
+      hasReported = true;
+      watcher.takesLong();
+    }
   }
 
   /** The slot takes so many steps now. The watcher hears of much work while it is done. */
   public void worked(long more) {
     steps += more;
-    expect(0);
+    progress(steps, more);
   }
 
-  /** The same for steps that {@link #worked} gets later. */
-  public void expect(long more) {
-    if (steps + more > LONG_WORK) {
+  /** The same for all steps so far that {@link #worked} gets later. */
+  public void expect(long all) {
+    progress(steps + all, Math.max(0, all - expected));
+    expected = all;
+  }
+
+  private void progress(long total, long more) {
+    if (total > LONG_WORK) {
       report();
+      sinceReminder += more;
+      if (sinceReminder > MORE_WORK) {
+        sinceReminder = 0;
+        watcher.goesOn();
+      }
     }
   }
 
@@ -123,6 +150,11 @@ public final class SlotBudget {
   /** The slot keeps so many bytes more, or fewer, until it ends. */
   public void hold(long bytes) {
     held += bytes;
+  }
+
+  /** From now on a script holds so many bytes beyond its limits. A failure does not reset them. */
+  public void setLent(long bytes) {
+    lent = bytes;
   }
 
   /** A record of a key with this length changes from one value to another. */
@@ -171,7 +203,7 @@ public final class SlotBudget {
 
   /** Throws {@link LimitExceeded} if the slot and so many bytes for undoing are too much. */
   void check(long undoBytes) {
-    long all = needed() + undoBytes;
+    long all = needed() + lent + undoBytes;
     mostNeeded = Math.max(mostNeeded, all);
     long own = all - beforeCommand;
     long beyond =

@@ -93,13 +93,20 @@ public final class Undo {
     }
   }
 
+  /** An action that only frees memory. It runs as soon as a call ends, if it is due then. */
+  public interface Release extends Runnable {
+    boolean isDue();
+  }
+
   private final class Passing implements Runnable {
     private final int ofDepth = depth;
+    private final int price;
     private final long size;
     private Runnable action;
     private boolean isDropped;
 
-    Passing(long size, Runnable action) {
+    Passing(int price, long size, Runnable action) {
+      this.price = price;
       this.size = size;
       this.action = action;
     }
@@ -113,6 +120,7 @@ public final class Undo {
       action = () -> {};
       isDropped = true;
       bytes -= size;
+      charged -= rules.forgetsAfterCalls() ? price : 0;
     }
   }
 
@@ -177,6 +185,11 @@ public final class Undo {
     if (bytes > maxBytes) {
       throw tooLarge();
     }
+    checkBudget();
+  }
+
+  /** Throws {@link LimitExceeded} if the slot has no room for itself and this log. */
+  public void checkBudget() {
     budget.check(bytes + charged + (long) prices().heap().undoAction() * actions.size());
   }
 
@@ -207,7 +220,7 @@ public final class Undo {
    * sooner.
    */
   public void addPassing(int price, long size, Runnable action) {
-    Passing entry = new Passing(size, action);
+    Passing entry = new Passing(price, size, action);
     passing.add(entry);
     addCharged(price, size, entry);
   }
@@ -215,6 +228,24 @@ public final class Undo {
   private void dropPassing() {
     while (!passing.isEmpty() && passing.get(passing.size() - 1).ofDepth == depth) {
       passing.remove(passing.size() - 1).drop();
+    }
+  }
+
+  /**
+   * Removes the actions from this place on that the effect around the present one does not need.
+   */
+  private void compactFrom(int first) {
+    int kept = first;
+    for (int place = first; place < actions.size(); place++) {
+      Runnable action = actions.get(place);
+      if (action instanceof Release release && release.isDue()) {
+        release.run();
+      } else if (!(action instanceof Passing entry && entry.isDropped)) {
+        actions.set(kept++, action);
+      }
+    }
+    while (actions.size() > kept) {
+      actions.remove(actions.size() - 1);
     }
   }
 
@@ -262,6 +293,9 @@ public final class Undo {
     try {
       T result = effect.get();
       dropPassing();
+      if (isNested() && rules.forgetsAfterCalls()) {
+        compactFrom(before);
+      }
       return result;
     } catch (RuntimeException failure) {
       while (actions.size() > before) {
