@@ -49,7 +49,8 @@ import synod.store.log.Outcome.NotDone;
  * chooses the session.
  *
  * <p><b>Timeouts.</b> After its timeout the client learns that the outcome is unknown. The gateway
- * continues until the log has settled and saved the outcome.
+ * continues until the log has settled and saved the outcome. While a replica applies a long slot,
+ * timeouts run {@link #SLOWER_WHILE_BUSY} times slower: the outcomes are late, and not in doubt.
  *
  * <p><b>Reads.</b> If no slot arrives for a read, the gateway sends an empty command in its place
  * and answers the read once that command is applied. It does the same for a read that has met a key
@@ -78,6 +79,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   private static final int MAX_DOUBLINGS = 3;
   private static final int READ_BYTES = 256;
+  private static final int SLOWER_WHILE_BUSY = 10;
 
   /** At a replica that is no member, a command ends after this many times the retry time. */
   private static final int LAST_RETRIES = 2;
@@ -97,6 +99,9 @@ public final class Gateway implements Role<Message.ToGateway> {
   private Ballot leader = Ballot.NONE;
   private long applied;
   private long now;
+
+  /** So much of the time has not counted for timeouts. */
+  private long excusedMs;
 
   /** The time of the last answer to a command, or the present time while no command is pending. */
   private long lastAnswer;
@@ -208,15 +213,14 @@ public final class Gateway implements Role<Message.ToGateway> {
       then.accept(NotDone.of(Cause.OVERLOAD, commands.largeBytes()));
       return;
     }
-    commands.add(command, size, now + settings.timing().timeoutMs(), then, riders);
+    commands.add(command, size, deadline(), then, riders);
   }
 
   /** Only the log can refuse a numbered command: another replica may have sent a copy. */
   private void refuse(Command command, NotDone reason, Consumer<Outcome> then) {
     SessionRequest.Refuse.inPlaceOf(command, reason)
         .ifPresentOrElse(
-            refusal -> commands.add(refusal, now + settings.timing().timeoutMs(), then),
-            () -> then.accept(reason));
+            refusal -> commands.add(refusal, deadline(), then), () -> then.accept(reason));
   }
 
   /**
@@ -232,7 +236,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       then.accept(overload());
       return;
     }
-    reads.add(now + settings.timing().timeoutMs(), then);
+    reads.add(deadline(), then);
   }
 
   /**
@@ -244,7 +248,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       then.accept(overload());
       return;
     }
-    reads.addForSlot(now + settings.timing().timeoutMs(), then);
+    reads.addForSlot(deadline(), then);
   }
 
   /**
@@ -286,7 +290,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
     awaitsRoom =
         commands.hasUnsent()
-            && commands.nextEndsAfter(now + settings.timing().timeoutMs() / 2)
+            && commands.nextEndsAfter(deadline() - settings.timing().timeoutMs() / 2)
             && lacksRoomForAnswers.getAsBoolean();
     while (!awaitsRoom && commands.hasUnsent() && window.maySend()) {
       out.send(leader.replica(), new Message.Submit(commands.takeUnsent(settings.submitBytes())));
@@ -301,17 +305,15 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (due.isPresent()) {
       nextAnnouncement = Long.MAX_VALUE;
       commands.addFirst(
-          due.get(),
-          now + settings.timing().timeoutMs(),
-          outcome -> nextAnnouncement = now + settings.timing().retryMs());
+          due.get(), deadline(), outcome -> nextAnnouncement = now + settings.timing().retryMs());
     }
     return due.isPresent();
   }
 
   /** Ends every pending command and read as its timeout would. None of them is sent again. */
   public void giveUpAll() {
-    commands.giveUp(now + settings.timing().timeoutMs(), false);
-    reads.giveUp(now + settings.timing().timeoutMs());
+    commands.giveUp(deadline(), false);
+    reads.giveUp(deadline());
   }
 
   /** Gives every pending command and read the outcome that is known now. */
@@ -400,6 +402,9 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   @Override
   public void tick(long time, Outbox out) {
+    if (busy.holdUpSlots()) {
+      excusedMs += (time - now) - (time - now) / SLOWER_WHILE_BUSY;
+    }
     now = time;
     members.tick(now, leader, out);
     boolean wasHeld = commands.isHeld();
@@ -456,8 +461,13 @@ public final class Gateway implements Role<Message.ToGateway> {
   private void giveUp(boolean isMember) {
     Settings.Timing timing = settings.timing();
     long sooner = isMember ? 0 : Math.max(0, timing.timeoutMs() - LAST_RETRIES * timing.retryMs());
-    commands.giveUp(now + sooner, !leader.equals(Ballot.NONE));
-    reads.giveUp(now + sooner);
+    commands.giveUp(now - excusedMs + sooner, !leader.equals(Ballot.NONE));
+    reads.giveUp(now - excusedMs + sooner);
+  }
+
+  /** Of a request that begins now. */
+  private long deadline() {
+    return now - excusedMs + settings.timing().timeoutMs();
   }
 
   private boolean isOverdue(long since) {
@@ -470,7 +480,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   private void addEmptyCommand(Consumer<Outcome> then) {
-    commands.add(PendingCommands.EMPTY, now + settings.timing().timeoutMs(), then);
+    commands.add(PendingCommands.EMPTY, deadline(), then);
   }
 
   private void sendAgain(Outbox out) {

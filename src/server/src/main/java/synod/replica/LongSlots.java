@@ -8,8 +8,8 @@ import synod.paxos.ReplicaId;
 import synod.paxos.proposer.BusyReplicas;
 
 /**
- * Knows which replicas apply a long slot. Each sends a {@link #NOTICE} from within that slot, and
- * is busy until its next message arrives. Safe for use by several threads.
+ * Knows which replicas apply a long slot. Each sends a {@link #NOTICE} from within that slot, again
+ * and again, and is busy until another message arrives. Safe for use by several threads.
  */
 final class LongSlots implements BusyReplicas {
   /** No elector sends a ping with this time. Only replicas at level 8 know it. */
@@ -72,11 +72,22 @@ final class LongSlots implements BusyReplicas {
     return recovers() || busyUntil.keySet().stream().anyMatch(this::excuse);
   }
 
+  @Override
+  public boolean holdUpSlots() {
+    return hasJustBeenBusy()
+        || (!busyUntil.isEmpty()
+            && busyUntil.values().stream().anyMatch(until -> clock.getAsLong() < until));
+  }
+
   private boolean recovers() {
+    return hasJustBeenBusy() || clock.getAsLong() < transfersUntil;
+  }
+
+  private boolean hasJustBeenBusy() {
     if (hasBegun) {
       hasBegun = false;
       recoversUntil = clock.getAsLong() + RECOVERY_MS;
     }
-    return clock.getAsLong() < Math.max(recoversUntil, transfersUntil);
+    return clock.getAsLong() < recoversUntil;
   }
 }

@@ -33,6 +33,20 @@ final class LongSlotsTest {
   }
 
   @Test
+  void slotsAreHeldUpByABusyPeerOrReplicaButNotByALargeMessage() {
+    slots.transfers(60_000);
+    assertFalse(slots.holdUpSlots());
+
+    slots.heard(PEER, LongSlots.NOTICE);
+    assertTrue(slots.holdUpSlots());
+    now += LongSlots.PATIENCE_MS;
+    assertFalse(slots.holdUpSlots());
+
+    slots.begin();
+    assertTrue(slots.holdUpSlots());
+  }
+
+  @Test
   void aReplicaSuspectsNobodyRightAfterItsOwnSlot() {
     slots.begin();
     now += 60_000;

@@ -25,4 +25,9 @@ public interface BusyReplicas {
 
   /** Whether that holds for any replica. */
   boolean excuseAny();
+
+  /** Whether a peer has said that it is busy, or this replica has just been. */
+  default boolean holdUpSlots() {
+    return false;
+  }
 }
