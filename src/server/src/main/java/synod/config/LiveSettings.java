@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import synod.commands.CommandLimits;
 import synod.heap.HeapPlan;
 
 /**
@@ -21,6 +22,7 @@ import synod.heap.HeapPlan;
  */
 public record LiveSettings(
     Memory maxMemory,
+    Commands commands,
     int maxConnections,
     Duration idleTimeout,
     Duration slowerThan,
@@ -41,6 +43,9 @@ public record LiveSettings(
   public static final Duration NEVER = Duration.ofNanos(Long.MAX_VALUE);
 
   public static final LiveSettings DEFAULTS = read(reader(ConfigFactory.empty(), problems()));
+
+  /** The {@link CommandLimits} that a script can reach. */
+  public record Commands(long maxSteps, long maxReply, long maxMemory) {}
 
   /** The levels of Redis, from the most lines to the fewest. */
   public enum LogLevel {
@@ -95,6 +100,10 @@ public record LiveSettings(
   static LiveSettings read(ConfigKeys keys) {
     return new LiveSettings(
         memory(keys),
+        new Commands(
+            keys.count(CommandLimits.STEPS, 25_000_000, 1_000_000, 1_000_000_000),
+            keys.size(CommandLimits.REPLY, "64 MiB", "1 MiB", "1 GiB"),
+            keys.size(CommandLimits.MEMORY, "256 MiB", "16 MiB", "4 GiB")),
         keys.count(MAX_CONNECTIONS, 4096, 1, 1_000_000),
         keys.duration(IDLE_TIMEOUT, "0 s", "0 s", "24 d"),
         threshold(keys),
@@ -156,6 +165,9 @@ public record LiveSettings(
   public Map<String, String> values() {
     Map<String, String> values = new LinkedHashMap<>();
     values.put(MAX_MEMORY, maxMemory.toString());
+    values.put(CommandLimits.STEPS, String.valueOf(commands.maxSteps()));
+    values.put(CommandLimits.REPLY, Quantities.show(commands.maxReply()));
+    values.put(CommandLimits.MEMORY, Quantities.show(commands.maxMemory()));
     values.put(MAX_CONNECTIONS, String.valueOf(maxConnections));
     values.put(IDLE_TIMEOUT, Quantities.show(idleTimeout));
     values.put(SLOWER_THAN, text(slowerThan));

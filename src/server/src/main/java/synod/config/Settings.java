@@ -237,22 +237,13 @@ public record Settings(
   }
 
   /**
-   * What one command may take.
+   * What commands may keep. {@link LiveSettings.Commands} has what one of them may take.
    *
-   * @param maxSteps the work of a script or a search
-   * @param maxReply the bytes of a reply that is in memory as a whole
-   * @param maxMemory the bytes that a command gathers, or keeps to undo its changes
    * @param maxCode the bytes of all compiled libraries of functions
    * @param maxAnswer the bytes of an answer that a session keeps
    * @param maxHistory the bytes of past changes that a replica keeps for watches
    */
-  public record Commands(
-      long maxSteps,
-      long maxReply,
-      long maxMemory,
-      long maxCode,
-      long maxAnswer,
-      long maxHistory) {}
+  public record Commands(long maxCode, long maxAnswer, long maxHistory) {}
 
   /** A password. No text shows it. */
   public record Secret(String value) {

@@ -300,9 +300,6 @@ final class SettingsReader {
 
   private Settings.Commands commands() {
     return new Settings.Commands(
-        keys.count("commands.max-steps", 25_000_000, 1_000_000, 1_000_000_000),
-        keys.size("commands.max-reply", "64 MiB", "1 MiB", "1 GiB"),
-        keys.size("commands.max-memory", "256 MiB", "16 MiB", "4 GiB"),
         keys.size("commands.max-code", "32 MiB", "1 MiB", "1 GiB"),
         keys.size("commands.max-answer", "16 KiB", "16 KiB", "16 MiB"),
         keys.size("commands.max-history", "16 MiB", "1 MiB", "4 GiB"));

@@ -14,21 +14,24 @@ final class OwnCapacity {
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
   private final long oldMaxCommand;
+  private final long maxCommand;
+  private final Settings.Commands kept;
   private volatile Capacity capacity;
 
   OwnCapacity(Settings settings) {
-    Settings.Commands most = settings.commands();
-    var commands =
-        new CommandLimits(
-            most.maxSteps(), most.maxReply(), most.maxMemory(), most.maxCode(), most.maxAnswer());
     long message = settings.links().maxMessage();
     this.oldMaxCommand = Math.min(message, Math.max(8 << 20, settings.server().maxInFlight()));
-    this.capacity =
-        new Capacity(
-            bytes(settings.live().maxMemory()),
-            HEAP,
-            Math.min(message, Math.max(oldMaxCommand, HeapPlan.largestRequest(HEAP))),
-            commands.within(HEAP));
+    this.maxCommand = Math.min(message, Math.max(oldMaxCommand, HeapPlan.largestRequest(HEAP)));
+    this.kept = settings.commands();
+    this.capacity = with(settings.live());
+  }
+
+  private Capacity with(LiveSettings live) {
+    LiveSettings.Commands most = live.commands();
+    var commands =
+        new CommandLimits(
+            most.maxSteps(), most.maxReply(), most.maxMemory(), kept.maxCode(), kept.maxAnswer());
+    return new Capacity(bytes(live.maxMemory()), HEAP, maxCommand, commands.within(HEAP));
   }
 
   private static long bytes(LiveSettings.Memory limit) {
@@ -45,9 +48,9 @@ final class OwnCapacity {
   }
 
   /** Returns whether that is a change. */
-  synchronized boolean limitMemory(LiveSettings.Memory limit) {
+  synchronized boolean apply(LiveSettings live) {
     Capacity before = capacity;
-    capacity = new Capacity(bytes(limit), HEAP, before.maxCommand(), before.commands());
+    capacity = with(live);
     return !capacity.equals(before);
   }
 }

@@ -186,13 +186,12 @@ public final class RunningReplica implements AutoCloseable {
   }
 
   /**
-   * Takes other settings. The result completes when the log has a new limit of memory, or cannot
-   * take it now. The gateway then announces it as soon as it can.
+   * Takes other settings. The result completes when the log has the new limits, or cannot take them
+   * now. The gateway then announces them as soon as it can.
    */
   public CompletableFuture<?> apply(LiveSettings settings) {
     recorder.setSlow(settings.slowerThan());
-    if (!parts.capacity().limitMemory(settings.maxMemory())
-        || service.level() < Level.APPLIED_LIMITS) {
+    if (!parts.capacity().apply(settings) || service.level() < Level.APPLIED_LIMITS) {
       return CompletableFuture.completedFuture(settings);
     }
     CompletableFuture<Outcome> announced = new CompletableFuture<>();

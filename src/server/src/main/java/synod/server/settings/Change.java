@@ -21,6 +21,10 @@ public record Change(
     return !before.maxMemory().equals(after.maxMemory());
   }
 
+  boolean changesCommands() {
+    return !before.commands().equals(after.commands());
+  }
+
   /** The same with one more line at its end. */
   Change with(String line) {
     List<String> more = new ArrayList<>(warnings);

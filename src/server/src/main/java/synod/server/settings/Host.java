@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import synod.commands.CommandLimits;
 import synod.config.LiveSettings;
 import synod.config.SettingsFile;
 
@@ -29,6 +30,12 @@ public record Host(
       new Host(
           LiveSettings.DEFAULTS,
           Optional.empty(),
-          Set.of(LiveSettings.MAX_MEMORY, LiveSettings.LOG_LEVEL, LiveSettings.LOG_FORMAT),
+          Set.of(
+              LiveSettings.MAX_MEMORY,
+              CommandLimits.STEPS,
+              CommandLimits.REPLY,
+              CommandLimits.MEMORY,
+              LiveSettings.LOG_LEVEL,
+              LiveSettings.LOG_FORMAT),
           settings -> CompletableFuture.completedFuture(settings));
 }

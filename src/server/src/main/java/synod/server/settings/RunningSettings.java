@@ -62,6 +62,7 @@ public final class RunningSettings {
     this.now =
         new LiveSettings(
             fitted(others.maxMemory(), warnings),
+            others.commands(),
             server.limits().maxConnections(),
             server.limits().idleLimit(),
             server.monitoring().slow(),
@@ -167,6 +168,7 @@ public final class RunningSettings {
     ofFile =
         new LiveSettings(
             fitted(wanted.maxMemory(), warnings),
+            wanted.commands(),
             Math.min(wanted.maxConnections(), mostClients),
             wanted.idleTimeout(),
             wanted.slowerThan(),
@@ -188,6 +190,9 @@ public final class RunningSettings {
     List<String> lines = new ArrayList<>(change.lines());
     if (change.changesMemory()) {
       lines.add(Memory.ofCluster(memoryOfCluster()));
+    }
+    if (change.changesCommands()) {
+      lines.add("the smallest limit of all members applies to a command");
     }
     return "at this replica, " + UserText.inLine(String.join("; ", lines));
   }
