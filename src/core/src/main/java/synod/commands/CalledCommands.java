@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 
 /**
  * The commands that the scripts of one request have called, for {@code MONITOR} and {@code INFO
- * commandstats}. They decide nothing, so they count as neither work nor memory.
+ * commandstats}, and the first limit that one of the scripts has met. They decide nothing, so they
+ * count as neither work nor memory.
  */
 public final class CalledCommands {
   /** Later calls are only counted. */
@@ -23,6 +26,16 @@ public final class CalledCommands {
   private final Map<String, Count> counts = new LinkedHashMap<>();
   private long listedBytes;
   private long unlisted;
+  private @Nullable Bytes script;
+  private Optional<MetLimit> limit = Optional.empty();
+
+  /**
+   * A script has met a limit.
+   *
+   * @param script its hash, or the name of a function
+   * @param setting see {@link RefusalCode#limit}
+   */
+  public record MetLimit(String script, String setting) {}
 
   /** A call, and the database that was selected. */
   public record Call(int database, List<Bytes> arguments) {}
@@ -39,6 +52,27 @@ public final class CalledCommands {
     public long failed() {
       return failed;
     }
+  }
+
+  /** A script begins, with this hash or name. */
+  public void begin(Bytes name) {
+    script = name;
+  }
+
+  /** The next command of a transaction begins, so a refusal no longer concerns the last script. */
+  public void forgetScript() {
+    script = null;
+  }
+
+  /** The last script was refused, or one of its commands. */
+  public void refused(Refusal refusal) {
+    if (script != null && limit.isEmpty() && !refusal.code().limit().isEmpty()) {
+      limit = Optional.of(new MetLimit(script.utf8(), refusal.code().limit()));
+    }
+  }
+
+  public Optional<MetLimit> limit() {
+    return limit;
   }
 
   public void add(String name, Call call, boolean hasFailed) {

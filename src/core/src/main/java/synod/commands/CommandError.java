@@ -74,6 +74,10 @@ public final class CommandError extends RuntimeException {
     return refusal.map(dialect::reply).orElseGet(() -> new Reply.Failure(text));
   }
 
+  public Optional<Refusal> refusal() {
+    return refusal;
+  }
+
   public boolean is(RefusalCode code) {
     return refusal.isPresent() && refusal.get().code() == code;
   }

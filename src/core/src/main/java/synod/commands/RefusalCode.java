@@ -93,6 +93,9 @@ public enum RefusalCode {
   DUMP_VERSION("ERR DUMP payload version or checksum are wrong"),
   BAD_FORMAT("ERR Bad data format");
 
+  /** The option of Java that sets the heap. */
+  public static final String HEAP = "-Xmx";
+
   final String sentence;
 
   /** Empty if no setting gives the limit. */
@@ -117,6 +120,15 @@ public enum RefusalCode {
     return this == TRANSACTION_REPLIES
         ? ": send the commands without MULTI, as with pipeline(transaction=False) in redis-py"
         : "";
+  }
+
+  /** What an operator raises against this refusal: a setting, or {@link #HEAP}. Else empty. */
+  public String limit() {
+    return switch (this) {
+      case SMALL_HEAP -> HEAP;
+      case MUCH_GROWTH -> "store.max-memory";
+      default -> setting;
+    };
   }
 
   /** Takes one field for each placeholder. */

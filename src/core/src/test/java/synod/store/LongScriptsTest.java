@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.LIMITS;
+import static synod.store.StateMachineFixture.argumentsOf;
 import static synod.store.StateMachineFixture.command;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,9 +18,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
+import synod.commands.CalledCommands;
+import synod.commands.CalledCommands.MetLimit;
 import synod.commands.CommandLimits;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.Sha1;
 import synod.paxos.ReplicaId;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -238,7 +243,55 @@ final class LongScriptsTest {
     assertInstanceOf(Answer.Refused.class, answers.get(1));
   }
 
-  // ---------------------------------------------------------------- peers
+  // ---------------------------------------------------------------- followers
+
+  private List<MetLimit> followLimits() {
+    List<MetLimit> met = new ArrayList<>();
+    state
+        .machine()
+        .follow(
+            new KvStateMachine.Follower() {
+              @Override
+              public void scriptsCalled(OptionalLong session, CalledCommands called) {
+                called.limit().ifPresent(met::add);
+              }
+
+              @Override
+              public void skipped() {}
+            });
+    return met;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          eval    | while true do end                                     | commands.max-steps
+          eval_ro | while true do end                                     | commands.max-steps
+          eval    | return ('x'):rep(1e6)                                 | commands.max-memory
+          eval    | return ('x'):rep(3e5)                                 | commands.max-reply
+          eval    | redis.pcall('set', 'k', ('x'):rep(2e5))               | clients.max-value
+          eval    | while true do redis.call('flushall') end              | -Xmx
+          """)
+  void aReplicaHearsWhichScriptHasMetWhichLimit(String name, String script, String setting) {
+    announce(SMALL_HEAP, TINY);
+    List<MetLimit> met = followLimits();
+
+    state.call(eval(name, script));
+
+    assertEquals(List.of(new MetLimit(Sha1.hex(Bytes.utf8(script)).utf8(), setting)), met);
+  }
+
+  @Test
+  void aScriptIsNotBlamedForTheNextCommandOfItsTransaction() {
+    addJobs();
+    List<MetLimit> met = followLimits();
+
+    transaction(List.of(eval("eval", "return 1"), argumentsOf("zunionstore copy 1 due")));
+
+    assertEquals(List.of(), met);
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"eval", "eval_ro"})

@@ -143,6 +143,7 @@ final class ScriptRun {
   private Reply reply(Bytes name, String chunk, Input input, Supplier<Object> result) {
     ScriptCredit credit = database.credit();
     credit.begin();
+    database.scripts().called().begin(name);
     run.borrowFrom(credit::lendForValues);
     run.grant(credit.earn(workOf(input.keys()) + workOf(input.argv())));
     try {

@@ -160,8 +160,12 @@ public final class Calls {
       keys.endRead();
       return reply;
     } catch (CommandError error) {
+      error.refusal().ifPresent(keys.side()::refused);
+      keys.endRead();
       return new Reply.Failure(error.reply(keys.dialect()).text());
     } catch (LimitExceeded limit) {
+      keys.side().refused(limit.refusal());
+      keys.endRead();
       return new Reply.Failure(keys.dialect().reply(limit.refusal()).text());
     } catch (SlotNeeded due) {
       return Reply.NEEDS_SLOT;
@@ -242,6 +246,7 @@ public final class Calls {
             && !calls.isEmpty()
             && ImportCommands.isStep(new Arguments(calls.get(0)));
     for (List<Bytes> call : calls) {
+      keys.side().forgetScript();
       mostWork += workOf(call, keys.prices()) + (long) allowed * call.size();
       Reply reply =
           keys.rights().refusalOfQueued(call, keys.rules()).orElseGet(() -> keys.call(call, false));
@@ -279,6 +284,7 @@ public final class Calls {
     try {
       return keys.atomically(() -> runNested(arguments, readOnly, keys));
     } catch (CommandError error) {
+      error.refusal().ifPresent(keys.side()::refused);
       return error.reply(keys.dialect());
     } finally {
       EarnedCredit credit = keys.side().usedCredit();

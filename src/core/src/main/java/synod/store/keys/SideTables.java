@@ -5,6 +5,7 @@ import synod.commands.CalledCommands;
 import synod.commands.CompiledScripts;
 import synod.commands.Database.Cursors;
 import synod.store.held.StoredPops;
+import synod.commands.Refusal;
 import synod.store.imports.StoredImports;
 import synod.store.members.StoredSubscribers;
 import synod.store.tables.LoggedTable;
@@ -53,7 +54,21 @@ final class SideTables {
     return called;
   }
 
-  /** Null if no script has called a command since the last time. */
+  /** See {@link CalledCommands#refused}. */
+  void refused(Refusal refusal) {
+    if (called != null) {
+      called.refused(refusal);
+    }
+  }
+
+  /** See {@link CalledCommands#forgetScript}. */
+  void forgetScript() {
+    if (called != null) {
+      called.forgetScript();
+    }
+  }
+
+  /** Null if no script has run since the last time. */
   @Nullable CalledCommands takeCalled() {
     CalledCommands taken = called;
     called = null;

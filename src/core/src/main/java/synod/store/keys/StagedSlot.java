@@ -163,12 +163,14 @@ public final class StagedSlot {
     try {
       return Calls.apply(session, command, keys);
     } catch (CommandError error) {
+      error.refusal().ifPresent(keys.side()::refused);
       wasCrowdedOut =
           error.is(RefusalCode.SCRIPT_MEMORY)
               && keys.workingMemory() < keys.limits().maxMemory()
               && cachesGiveWay(RefusalCode.SMALL_HEAP);
       return AnswerCodec.refused(error.reply(keys.dialect()));
     } catch (LimitExceeded limit) {
+      keys.side().refused(limit.refusal());
       wasCrowdedOut =
           (limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory())
               || cachesGiveWay(limit.refusal().code());

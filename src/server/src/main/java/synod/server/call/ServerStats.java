@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.slf4j.LoggerFactory;
 import synod.base.UserText;
 
 /** Counters of a server since its start or reset, and rates of some of them. */
@@ -27,6 +28,8 @@ public final class ServerStats {
   public final Count orphansReturned = new Count();
 
   public final Count orphansDropped = new Count();
+  public final ScriptLimits scriptLimits =
+      new ScriptLimits(LoggerFactory.getLogger(ScriptLimits.class)::warn);
   public final Rate commandRate = new Rate(commands::sum);
   public final Rate inputRate = new Rate(bytesIn::sum);
   public final Rate outputRate = new Rate(bytesOut::sum);
@@ -65,6 +68,7 @@ public final class ServerStats {
     evictedKeys.reset();
     orphansReturned.reset();
     orphansDropped.reset();
+    scriptLimits.reset();
     errors.clear();
     peakHeap = 0;
   }

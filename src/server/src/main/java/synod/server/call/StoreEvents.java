@@ -132,6 +132,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
   @Override
   public void scriptsCalled(OptionalLong session, CalledCommands called) {
+    called.limit().ifPresent(met -> stats.scriptLimits.add(met, System.nanoTime()));
     if (any(listener -> listener.wantsScripts(session))) {
       if (queuedBytes + called.memory() > MAX_VALUE_BYTES) {
         called.unlist();

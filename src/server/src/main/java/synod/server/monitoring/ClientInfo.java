@@ -10,6 +10,7 @@ import synod.heap.Accounts;
 import synod.server.auth.AccessLog;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
+import synod.server.call.ScriptLimits;
 import synod.server.call.ServerStats;
 import synod.server.data.BlockedClients;
 import synod.server.pubsub.PubSub;
@@ -93,6 +94,14 @@ public final class ClientInfo {
     lines.put("pubsub_patterns", pubSub.count(Topic.Kind.PATTERN));
     lines.put("pubsubshard_channels", pubSub.count(Topic.Kind.SHARD));
     lines.put("total_error_replies", stats.errors().values().stream().mapToLong(n -> n).sum());
+    ScriptLimits scripts = stats.scriptLimits;
+    lines.put("script_limits_met", scripts.counts().values().stream().mapToLong(n -> n).sum());
+    lines.put(
+        "last_script_limit",
+        scripts
+            .last()
+            .map(met -> "script=" + met.script() + ",setting=" + met.setting())
+            .orElse(""));
     lines.put("protocol_errors", stats.protocolErrors);
     lines.put("monitor_dropped", stats.monitorDropped);
     lines.put("events_dropped", stats.eventsDropped);

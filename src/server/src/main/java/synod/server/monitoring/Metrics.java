@@ -217,6 +217,11 @@ public final class Metrics {
                   + " the replica was short of something",
               (now, to) ->
                   now.of.stats.errors().forEach((code, count) -> to.sample(count, "code", code))),
+          new Metric(
+              "synod_script_limits_total",
+              COUNTER,
+              "Scripts that have met a limit, by their hash or function and the setting to raise",
+              (now, to) -> now.of.scriptLimits(to)),
           gauge(
               "synod_clients",
               "Clients that are connected",
@@ -405,6 +410,14 @@ public final class Metrics {
               to.sample(failed, "kind", kind, "outcome", "failed");
               to.sample(sum(all, CommandStats::rejected), "kind", kind, "outcome", "refused");
             });
+  }
+
+  private void scriptLimits(MetricsText to) {
+    stats
+        .scriptLimits
+        .counts()
+        .forEach(
+            (met, count) -> to.sample(count, "script", met.script(), "setting", met.setting()));
   }
 
   private static long sum(List<CommandStats> all, ToLongFunction<CommandStats> count) {

@@ -1,0 +1,69 @@
+package synod.server.call;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import synod.commands.CalledCommands.MetLimit;
+import synod.commands.CommandLimits;
+import synod.commands.RefusalCode;
+
+/**
+ * Counts the scripts that have met a limit, and tells the log. A library may hide the error and try
+ * again without a pause, so each script and setting gets one line a minute.
+ */
+public final class ScriptLimits {
+  /** Clients can make up scripts. Those beyond this number are counted together. */
+  private static final int MOST_NAMED = 32;
+
+  private static final String OTHERS = "other";
+  private static final long REPEAT_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final Consumer<String> log;
+  private final Map<MetLimit, Long> counts = new LinkedHashMap<>();
+  private final Map<MetLimit, Long> toldAt = new LinkedHashMap<>();
+  private Optional<MetLimit> last = Optional.empty();
+
+  ScriptLimits(Consumer<String> log) {
+    this.log = log;
+  }
+
+  void add(MetLimit met, long nanos) {
+    last = Optional.of(met);
+    boolean isNamed = counts.size() < MOST_NAMED || counts.containsKey(met);
+    MetLimit counted = isNamed ? met : new MetLimit(OTHERS, met.setting());
+    counts.merge(counted, 1L, Long::sum);
+    Long told = toldAt.get(counted);
+    if (told == null || nanos - told >= REPEAT_AFTER_NANOS) {
+      toldAt.put(counted, nanos);
+      log.accept(
+          "the script %s has met the limit %s: unless it has no end, %s"
+              .formatted(met.script(), met.setting(), advice(met.setting())));
+    }
+  }
+
+  private static String advice(String setting) {
+    return switch (setting) {
+      case CommandLimits.STEPS, CommandLimits.REPLY, CommandLimits.MEMORY ->
+          "raise that with 'config set " + setting + " VALUE' in the console";
+      case RefusalCode.HEAP -> "restart one replica after the other with a larger heap";
+      default -> "raise that at all replicas";
+    };
+  }
+
+  /** How often each script has met each limit. */
+  public Map<MetLimit, Long> counts() {
+    return new LinkedHashMap<>(counts);
+  }
+
+  public Optional<MetLimit> last() {
+    return last;
+  }
+
+  void reset() {
+    counts.clear();
+    toldAt.clear();
+    last = Optional.empty();
+  }
+}
