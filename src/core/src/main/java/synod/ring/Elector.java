@@ -106,7 +106,7 @@ public final class Elector implements Role<Message.ToElector> {
   @Override
   public void tick(long now, Outbox outbox) {
     this.now = now;
-    if (state.leadership.leader().filter(busy::excuse).isPresent()) {
+    if (state.leadership.leader().filter(this::isExcused).isPresent()) {
       state.timer.excuse(leaderBallot().replica(), now);
     }
     state.reach.tick(now, outbox);
@@ -118,6 +118,11 @@ public final class Elector implements Role<Message.ToElector> {
     election.tick(now, outbox);
     request.tick(now, outbox);
     suspectIfDue(outbox);
+  }
+
+  /** A leader hears itself only through a quorum, and its followers apply a long slot after it. */
+  private boolean isExcused(ReplicaId leader) {
+    return leader.equals(state.self) ? busy.excuseAny() : busy.excuse(leader);
   }
 
   /**

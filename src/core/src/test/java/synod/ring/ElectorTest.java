@@ -68,8 +68,8 @@ class ElectorTest extends ElectorFixture {
     assertEquals(6, said(Message.Token.class).get(0).round());
   }
 
-  @Test
-  void aBusyLeaderIsSuspectedOnlyAfterItsExcuseHasEnded() {
+  /** Replica 3 is busy until the result is set to false. */
+  private boolean[] makeThreeBusy() {
     boolean[] isBusy = {true};
     elector.excusing(
         new BusyReplicas() {
@@ -83,6 +83,24 @@ class ElectorTest extends ElectorFixture {
             return isBusy[0];
           }
         });
+    return isBusy;
+  }
+
+  @Test
+  void aLeaderDoesNotSuspectItselfWhileAFollowerIsBusy() {
+    boolean[] isBusy = makeThreeBusy();
+    hear(new Ballot(THEIRS.round(), SELF));
+
+    run(0, 5_000);
+    assertEquals(List.of(), said(Message.Token.class));
+    isBusy[0] = false;
+    run(5_010, 7_100);
+    assertFalse(said(Message.Token.class).isEmpty());
+  }
+
+  @Test
+  void aBusyLeaderIsSuspectedOnlyAfterItsExcuseHasEnded() {
+    boolean[] isBusy = makeThreeBusy();
     hear(THEIRS);
 
     run(0, 5_000);

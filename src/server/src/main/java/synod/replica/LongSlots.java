@@ -21,11 +21,18 @@ final class LongSlots implements BusyReplicas {
   /** After its own slot, a replica needs this time to hear the others again. */
   static final long RECOVERY_MS = 500;
 
+  /**
+   * A longer pause between two questions counts as so long. Otherwise the garbage collection after
+   * a long slot could use up the recovery before the elector has asked.
+   */
+  static final long LONGEST_PAUSE_MS = 100;
+
   private final LongSupplier clock;
   private final Map<ReplicaId, Long> busyUntil = new ConcurrentHashMap<>();
   private volatile boolean hasBegun;
   private volatile long transfersUntil = Long.MIN_VALUE;
-  private volatile long recoversUntil = Long.MIN_VALUE;
+  private long recoveryLeftMs;
+  private long askedAt;
 
   /** {@code clock} tells the elapsed time in ms. */
   LongSlots(LongSupplier clock) {
@@ -83,11 +90,15 @@ final class LongSlots implements BusyReplicas {
     return hasJustBeenBusy() || clock.getAsLong() < transfersUntil;
   }
 
-  private boolean hasJustBeenBusy() {
+  private synchronized boolean hasJustBeenBusy() {
+    long now = clock.getAsLong();
     if (hasBegun) {
       hasBegun = false;
-      recoversUntil = clock.getAsLong() + RECOVERY_MS;
+      recoveryLeftMs = RECOVERY_MS;
+    } else if (recoveryLeftMs > 0) {
+      recoveryLeftMs -= Math.min(now - askedAt, LONGEST_PAUSE_MS);
     }
-    return clock.getAsLong() < recoversUntil;
+    askedAt = now;
+    return recoveryLeftMs > 0;
   }
 }

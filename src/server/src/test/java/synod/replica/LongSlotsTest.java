@@ -50,9 +50,20 @@ final class LongSlotsTest {
   void aReplicaSuspectsNobodyRightAfterItsOwnSlot() {
     slots.begin();
     now += 60_000;
-    assertTrue(slots.excuse(PEER));
 
-    now += LongSlots.RECOVERY_MS;
+    for (long end = now + LongSlots.RECOVERY_MS; now < end; now += 50) {
+      assertTrue(slots.excuse(PEER));
+    }
     assertFalse(slots.excuse(PEER));
+  }
+
+  @Test
+  void aPauseAfterItsOwnSlotDoesNotUseUpThatTime() {
+    slots.begin();
+    slots.excuseAny();
+
+    now += 10 * LongSlots.RECOVERY_MS;
+
+    assertTrue(slots.excuse(PEER));
   }
 }
