@@ -38,8 +38,8 @@ final class Hooks {
         }
 
         @Override
-        public void goesOn() {
-          takesLong();
+        public void works(boolean isFirst) {
+          Hooks.this.works(isFirst);
         }
       };
 
@@ -92,6 +92,12 @@ final class Hooks {
 
   void takesLong() {
     List.of(followers).forEach(Follower::takesLong);
+  }
+
+  void works(boolean isFirst) {
+    for (Follower follower : followers) {
+      follower.works(isFirst);
+    }
   }
 
   void skipped() {

@@ -146,10 +146,13 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     default void applied(SlotEvents events) {}
 
     /**
-     * The slot that is being applied may take long, or a script that only reads. Called again about
-     * twice a second while it lasts.
+     * The slot that is being applied may take long, or a script that only reads. Called at most
+     * once for it.
      */
     default void takesLong() {}
+
+    /** Such a slot or script has worked for about a millisecond, for the first time or again. */
+    default void works(boolean isFirst) {}
 
     /** Scripts have called commands: for the gateway of this session, or in a read without one. */
     default void scriptsCalled(OptionalLong session, CalledCommands called) {}

@@ -35,16 +35,16 @@ final class SlotWatch implements SlotBudget.Watcher {
 
   @Override
   public void takesLong() {
-    if (!hasTold) {
-      goesOn();
+    if (mayTell && !hasTold) {
+      hasTold = true;
+      hooks.takesLong();
     }
   }
 
   @Override
-  public void goesOn() {
-    hasTold = true;
+  public void works(boolean isFirst) {
     if (mayTell) {
-      hooks.takesLong();
+      hooks.works(isFirst);
     }
   }
 

@@ -295,16 +295,16 @@ final class LongScriptsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"eval", "eval_ro"})
-  void aReplicaSaysAgainAndAgainThatItIsBusy(String name) {
-    announce(1 << 30, new CommandLimits(500_000, 1 << 20, 1 << 20));
-    List<String> notices = new ArrayList<>();
+  void aReplicaHearsOfAScriptForAsLongAsItWorks(String name) {
+    announce(1 << 30, TINY);
+    List<Boolean> notices = new ArrayList<>();
     state
         .machine()
         .follow(
             new KvStateMachine.Follower() {
               @Override
-              public void takesLong() {
-                notices.add("busy");
+              public void works(boolean isFirst) {
+                notices.add(isFirst);
               }
 
               @Override
@@ -313,6 +313,7 @@ final class LongScriptsTest {
 
     state.call(eval(name, "for i = 1, 100 do redis.call('get', 'k') end while true do end"));
 
-    assertTrue(notices.size() >= 3, notices::toString);
+    assertEquals(0, notices.lastIndexOf(true));
+    assertTrue(notices.size() > 50, notices::toString);
   }
 }

@@ -36,7 +36,6 @@ import synod.replica.remote.AkkaCluster;
 import synod.replica.remote.ArteryTls;
 import synod.replica.remote.ElectionWarmUp;
 import synod.replica.remote.WireCodec;
-import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.tls.PemFiles;
@@ -233,17 +232,7 @@ public final class RunningReplica implements AutoCloseable {
 
   /** The action runs on the event loop, inside the slot. */
   private static void onLongSlot(ReplicaParts parts, Runnable action) {
-    KvStateMachine machine = parts.storage().machine();
-    machine.follow(
-        new KvStateMachine.Follower() {
-          @Override
-          public void takesLong() {
-            action.run();
-          }
-
-          @Override
-          public void skipped() {}
-        });
+    parts.storage().machine().follow(new BusyNotices(RunningReplica::millis, action));
   }
 
   private static Outages outages(ReplicaParts parts) {

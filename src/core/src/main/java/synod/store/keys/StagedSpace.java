@@ -148,7 +148,7 @@ final class StagedSpace {
   }
 
   /** Takes a key out of the slot again. */
-  private final class Unload implements Undo.Release {
+  private final class Unload extends Undo.Release {
     private final StagedKey key;
     private final long bytes;
 
@@ -159,7 +159,7 @@ final class StagedSpace {
 
     /** A large record stays, or each further call would copy it. */
     @Override
-    public boolean isDue() {
+    protected boolean isDue() {
       return !key.isInUndoLog() && key.bulkyBytes() == 0;
     }
 
@@ -282,6 +282,7 @@ final class StagedSpace {
     long expiring = 0;
     for (StagedKey key : keys.values()) {
       digest += key.finish();
+      slot.budget().wrote();
       expiring += space.isFirst() ? 0 : key.addedToExpiryIndex();
     }
     added = 0;

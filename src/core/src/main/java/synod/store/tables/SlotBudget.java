@@ -19,8 +19,8 @@ public final class SlotBudget {
   /** A slot that has taken so many steps may take long. */
   private static final long LONG_WORK = Database.MAX_WORK / 4;
 
-  /** After so many further steps the watcher hears again that it does. */
-  private static final long MORE_WORK = 4 * Database.MAX_WORK;
+  /** The watcher hears of each further so many steps: about a millisecond. */
+  private static final long SOME_WORK = Database.MAX_WORK / 100;
 
   private final Prices prices;
   private long room = Long.MAX_VALUE;
@@ -45,7 +45,8 @@ public final class SlotBudget {
 
   private long expected;
   private boolean hasReported;
-  private long sinceReminder;
+  private boolean hasWorked;
+  private long untoldSteps;
 
   SlotBudget(Prices prices) {
     this.prices = prices;
@@ -57,8 +58,8 @@ public final class SlotBudget {
 
     default void takesLong() {}
 
-    /** The slot has worked for a while since it said so, or since the last call. */
-    default void goesOn() {}
+    /** The slot has done some work since it began, or since the last call. */
+    default void works(boolean isFirst) {}
   }
 
   /** From now on a command is refused if the slot needs more bytes. */
@@ -116,12 +117,18 @@ public final class SlotBudget {
   private void progress(long total, long more) {
     if (total > LONG_WORK) {
       report();
-      sinceReminder += more;
-      if (sinceReminder > MORE_WORK) {
-        sinceReminder = 0;
-        watcher.goesOn();
-      }
     }
+    untoldSteps += more;
+    if (untoldSteps > SOME_WORK) {
+      untoldSteps = 0;
+      watcher.works(!hasWorked);
+      hasWorked = true;
+    }
+  }
+
+  /** The slot writes a key, or takes back a change. Nobody pays for that, but it takes time. */
+  public void wrote() {
+    progress(steps, prices.steps().search());
   }
 
   /** The most that the slot has needed at any time, with what {@link Undo} kept. */

@@ -93,9 +93,12 @@ public final class Undo {
     }
   }
 
-  /** An action that only frees memory. It runs as soon as a call ends, if it is due then. */
-  public interface Release extends Runnable {
-    boolean isDue();
+  /**
+   * An action that only frees memory. It runs as soon as a call ends, if it is due then. It is a
+   * class because the test for an interface took a tenth of a long script's time.
+   */
+  public abstract static class Release implements Runnable {
+    protected abstract boolean isDue();
   }
 
   private final class Passing implements Runnable {
@@ -241,7 +244,10 @@ public final class Undo {
       if (action instanceof Release release && release.isDue()) {
         release.run();
       } else if (!(action instanceof Passing entry && entry.isDropped)) {
-        actions.set(kept++, action);
+        if (kept < place) {
+          actions.set(kept, action);
+        }
+        kept++;
       }
     }
     while (actions.size() > kept) {
@@ -300,6 +306,7 @@ public final class Undo {
     } catch (RuntimeException failure) {
       while (actions.size() > before) {
         takeLast().run();
+        budget.wrote();
       }
       charged = lastCharged;
       budget.restore(held, growth);
