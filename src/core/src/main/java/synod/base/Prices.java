@@ -329,7 +329,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    * @param heapPerByte the room of the slot that a borrowed byte takes. The objects of small items
    *     are so much larger than their price
    * @param leastLoan it borrows at least so many bytes at once
-   * @param mostReplyBytes borrowing makes no answer larger, since that is one array
+   * @param mostReplyBytes borrowing makes no reply larger, since it may become one array
    */
   public record Credit(
       int steps, int bytes, int times, int heapPerByte, int leastLoan, int mostReplyBytes) {

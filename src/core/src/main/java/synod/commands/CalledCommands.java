@@ -22,6 +22,9 @@ public final class CalledCommands {
 
   private static final int ITEM_BYTES = 64;
 
+  /** Of a function, for the log and the metrics. */
+  private static final int MOST_OF_NAME = 128;
+
   private final List<Call> first = new ArrayList<>();
   private final Map<String, Count> counts = new LinkedHashMap<>();
   private long listedBytes;
@@ -67,7 +70,9 @@ public final class CalledCommands {
   /** The last script was refused, or one of its commands. */
   public void refused(Refusal refusal) {
     if (script != null && limit.isEmpty() && !refusal.code().limit().isEmpty()) {
-      limit = Optional.of(new MetLimit(script.utf8(), refusal.code().limit()));
+      String name = script.utf8();
+      String shown = name.substring(0, Math.min(name.length(), MOST_OF_NAME));
+      limit = Optional.of(new MetLimit(shown, refusal.code().limit()));
     }
   }
 

@@ -20,7 +20,8 @@
  *   <li>A result depends on the script, its globals, the limits and the seed only. There is no
  *       clock, no address of an object, no locale and no order of a hash table.
  *   <li>A run stops with {@link synod.lua.BudgetExceeded} when its steps or its memory are used up,
- *       before it allocates more. Deep recursion is an error in the script at a counted depth.
+ *       before it allocates more. The caller may grant more of both. Deep recursion is an error in
+ *       the script at a counted depth.
  *   <li>A compiled script never changes. Any number of threads may run it, each with its own {@link
  *       synod.lua.LuaRun}.
  * </ol>

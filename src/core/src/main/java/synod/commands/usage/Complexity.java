@@ -20,6 +20,6 @@ public enum Complexity {
   O_SMALLEST,
   /** All elements. */
   O_N,
-  /** The script decides, up to {@link CommandLimits#maxSteps}. */
+  /** The script decides, up to {@link CommandLimits#maxSteps} and the steps that it earns. */
   OF_SCRIPT
 }

@@ -112,8 +112,7 @@ final class EarnedCredit implements ScriptCredit {
 
   @Override
   public long lendForReply(long bytes) {
-    long most = prices.mostReplyBytes() - limits.maxReply() - forReplies;
-    long loan = loan(bytes, Math.min(most, unspentBytes));
+    long loan = loan(bytes, Math.min(mostForReplies() - forReplies, unspentBytes));
     unspentBytes -= loan;
     forReplies += loan;
     return lend(loan);
@@ -121,9 +120,13 @@ final class EarnedCredit implements ScriptCredit {
 
   @Override
   public long lendForCall(long bytes) {
-    long loan = loan(bytes, beyond(limits.maxMemory()) - forCall);
+    long loan = loan(bytes, mostForReplies() - forCall);
     forCall += loan;
     return lend(loan);
+  }
+
+  private long mostForReplies() {
+    return prices.mostReplyBytes() - limits.maxReply();
   }
 
   private long loan(long wanted, long most) {
