@@ -67,10 +67,14 @@ final class ExtremeCommands {
           .map(ExtremeCommands::arguments)
           .toList();
 
+  /**
+   * It could earn 500 million steps. After 8 million it asks for too much memory, and is undone.
+   */
   private static final String LOOP =
       "local n, last = table.remove(ARGV) for i = 1, n + 0 do local words = {}"
           + " for j, word in ipairs(ARGV) do words[j] = word:sub(-1) == '#' and word .. i or word end"
-          + " last = redis.pcall(unpack(words)) end return last";
+          + " last = redis.pcall(unpack(words)) if os.clock() > 0.16 then ('x'):rep(2e9) end"
+          + " end return last";
 
   private final SplittableRandom random;
   private int round;

@@ -1,0 +1,229 @@
+package synod.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.redisson.api.RedissonClient;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+import synod.fixtures.Tools;
+
+/**
+ * Libraries clear a backlog in one script, with the default settings and without an election. A
+ * script of the test writes each backlog: the libraries would take minutes for it.
+ */
+@Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class BacklogsIT {
+  private static final int PATIENCE_MS = 180_000;
+  private static final int FIRST = 1_000_000;
+  private static final int PART = 50_000;
+  private static final Path PROGRAMS =
+      Path.of(System.getProperty("synod.home", "."), "src", "compatibility", "queues");
+
+  private static final Path LARAVEL = Path.of("/usr/share/php/Illuminate/Redis");
+
+  private final Processes processes = new Processes("-Xms2g", "-Xmx2g", "-XX:TieredStopAtLevel=4");
+  private Path directory;
+  private List<String> ballots;
+
+  /** The libraries are at a follower, which hears last of a slot. */
+  private int port;
+
+  private Jedis jedis;
+
+  @BeforeAll
+  void start(@TempDir Path home) {
+    directory = home;
+    processes.startThree(home);
+    int leader = processes.awaitLeader(Processes.THREE);
+    port = processes.clientPort(processes.others(leader).get(0));
+    jedis = new Jedis("127.0.0.1", processes.clientPort(leader), PATIENCE_MS);
+    // On a busy machine the first script loads classes for longer than a leader may be silent.
+    repeat(1000, "redis.call('zadd', 'warm', i, struct.pack('L', i))", "");
+    ballots = ballots();
+  }
+
+  /** Each replica answers once it has applied all slots. */
+  private List<String> ballots() {
+    return processes.ids().stream()
+        .map(
+            id -> {
+              try (Jedis at = new Jedis("127.0.0.1", processes.clientPort(id), PATIENCE_MS)) {
+                at.dbSize();
+              }
+              return processes.fields(id, "STATUS").get("ballot");
+            })
+        .toList();
+  }
+
+  @AfterEach
+  void theBallotHasStayed() {
+    jedis.flushAll();
+    List<String> before = ballots;
+    ballots = ballots();
+    assertEquals(before, ballots, processes::lastLines);
+  }
+
+  @AfterAll
+  void stop() {
+    jedis.close();
+    processes.close();
+  }
+
+  /**
+   * Runs the statements for so many numbers {@code i} of seven digits, and waits for all replicas.
+   * {@code ARGV[3]} is the argument.
+   */
+  private void repeat(int times, String statements, String argument) {
+    String script = "for i = tonumber(ARGV[1]), tonumber(ARGV[2]) do " + statements + " end";
+    for (int from = FIRST; from < FIRST + times; from += PART) {
+      jedis.eval(script, 0, "" + from, "" + (Math.min(FIRST + times, from + PART) - 1), argument);
+    }
+    ballots();
+  }
+
+  private String run(String... command) throws Exception {
+    Path output = directory.resolve("output");
+    Process process =
+        new ProcessBuilder(command)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    boolean hasEnded = process.waitFor(PATIENCE_MS, TimeUnit.MILLISECONDS);
+    process.destroyForcibly();
+    String said = Files.readString(output);
+    assertTrue(hasEnded && process.exitValue() == 0, said);
+    return said;
+  }
+
+  // ---------------------------------------------------------------- libraries
+
+  @ParameterizedTest
+  @ValueSource(ints = {45_000, 1_000_000})
+  void bullMqRemovesItsFinishedJobs(int jobs) throws Exception {
+    Tools.need("npm", "npm");
+    if (!Files.exists(directory.resolve("backlog.mjs"))) {
+      for (String file : List.of("backlog.mjs", "package.json", "package-lock.json")) {
+        Files.copy(PROGRAMS.resolve(file), directory.resolve(file));
+      }
+      run("npm", "ci", "--no-audit", "--no-fund");
+    }
+    repeat(
+        jobs,
+        "redis.call('hset', 'bull:jobs:old' .. i, 'name', 'job') "
+            + "redis.call('zadd', 'bull:jobs:completed', i, 'old' .. i)",
+        "");
+
+    run("node", "backlog.mjs", "" + port);
+
+    assertEquals(1000, jedis.zcard("bull:jobs:completed"));
+    assertEquals(999, jedis.keys("bull:jobs:old*").size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100000, true", "1000000, false"})
+  void laravelQueuesAllJobsThatAreDue(int jobs, boolean haveAllFields) throws Exception {
+    Tools.need("php", "php-cli");
+    assumeTrue(Files.exists(LARAVEL), "Laravel is not installed (Debian: php-illuminate-redis)");
+    String program = PROGRAMS.resolve("backlog.php").toAbsolutePath().toString();
+    run("php", program, "" + port, "later");
+    String job = jedis.zrange("queues:default:delayed", 0, 0).get(0);
+    repeat(
+        jobs,
+        "redis.call('zadd', 'queues:default:delayed', i, '{\"n\":' .. i .. ',' .. ARGV[3])",
+        haveAllFields ? job.substring(1) : "\"job\":\"Mail\",\"attempts\":0}");
+
+    assertEquals("Mail", run("php", program, "" + port, "pop"));
+
+    assertEquals(jobs, jedis.llen("queues:default"));
+    assertEquals(0, jedis.zcard("queues:default:delayed"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {55_000, 1_000_000})
+  @SuppressWarnings("deprecation") // its successor is in no free edition
+  void redissonDeliversTheItemsThatAreDueBehindLaterOnes(int later) {
+    String add =
+        "local id = ARGV[3] .. i local item = struct.pack('Bc0Lc0', #id, id, #id, id) "
+            + "redis.call('zadd', 'redisson_delay_queue_timeout:{items}', %s, item) "
+            + "redis.call('rpush', 'redisson_delay_queue:{items}', item)";
+    repeat(later, add.formatted("9e12"), "later");
+    repeat(100, add.formatted("i"), "due");
+
+    RedissonClient redisson = LibraryClients.redisson(port);
+    try {
+      redisson.getDelayedQueue(redisson.getQueue("items"));
+      Await.until("the items arrive", () -> jedis.llen("items") == 100, processes::lastLines);
+    } finally {
+      redisson.shutdown(0, 5, TimeUnit.SECONDS);
+    }
+
+    assertEquals("due" + FIRST, jedis.lindex("items", 0));
+    assertEquals(later, jedis.llen("redisson_delay_queue:{items}"));
+  }
+
+  // ---------------------------------------------------------------- limits
+
+  @Test
+  void anOperatorLearnsWhichLimitAScriptHasMetAndRaisesIt() {
+    String hash = jedis.scriptLoad("for i = 1, 3e7 do end return 1");
+    assertThrows(JedisDataException.class, () -> jedis.evalsha(hash));
+    ballots();
+
+    for (int id : processes.ids()) {
+      String line = "the script " + hash + " has met the limit commands.max-steps";
+      Await.until(line, () -> !processes.told(id, line).isEmpty(), processes::lastLines);
+      assertHas(
+          "last_script_limit:script=" + hash + ",setting=commands.max-steps\r",
+          processes.call(id, "INFO", "stats"));
+      assertHas(
+          "script=\"" + hash + "\",setting=\"commands.max-steps\"} 1\n",
+          processes.synod(id, "METRICS"));
+    }
+    setSteps(250_000_000);
+    try {
+      assertEquals(1L, jedis.evalsha(hash));
+    } finally {
+      setSteps(25_000_000);
+    }
+  }
+
+  @Test
+  void aLoopThatCallsCommandsWithoutEndIsEndedWithoutAnElection() {
+    String script = "while true do redis.call('exists', 'flag') end";
+
+    String error = assertThrows(JedisDataException.class, () -> jedis.eval(script)).getMessage();
+
+    assertTrue(error.endsWith("(commands.max-steps)"), error);
+  }
+
+  private void setSteps(long steps) {
+    processes
+        .ids()
+        .forEach(id -> processes.call(id, "CONFIG", "SET", "commands.max-steps", "" + steps));
+  }
+
+  private static void assertHas(String part, Object reply) {
+    String text = new String((byte[]) reply, UTF_8);
+    assertTrue(text.contains(part), text);
+  }
+}
