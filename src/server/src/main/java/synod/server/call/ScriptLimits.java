@@ -37,9 +37,8 @@ public final class ScriptLimits {
     Long told = toldAt.get(counted);
     if (told == null || nanos - told >= REPEAT_AFTER_NANOS) {
       toldAt.put(counted, nanos);
-      log.accept(
-          "the script %s has met the limit %s: unless it has no end, %s"
-              .formatted(met.script(), met.setting(), advice(met.setting())));
+      String limit = "the script " + met.script() + " has met the limit " + met.setting();
+      log.accept(limit + ": unless it has no end, " + advice(met.setting()));
     }
   }
 
