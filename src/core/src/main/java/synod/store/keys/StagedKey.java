@@ -40,6 +40,8 @@ final class StagedKey extends CachedRecord implements Database.Key {
   /** The index of the last change in {@link SlotEvents}, or -1. */
   private int lastChange = -1;
 
+  private boolean wasChanged;
+
   StagedKey(StagedSpace space, Bytes name, Optional<Bytes> record, @Nullable Place place) {
     super(space, name, record, place);
   }
@@ -59,9 +61,9 @@ final class StagedKey extends CachedRecord implements Database.Key {
     return space.owner().database();
   }
 
-  /** Whether a command of this slot has changed the key, and could have been undone. */
-  boolean isInUndoLog() {
-    return logged >= 0;
+  /** Whether this slot has changed the key, even if that was undone. */
+  boolean wasChanged() {
+    return wasChanged;
   }
 
   int lastChange() {
@@ -144,6 +146,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
         keys.side().missingKeys().forget(database(), name);
       }
     }
+    wasChanged = true;
     Optional<Bytes> last = record;
     space.changed(this, count(next) - count(last));
     countMemory(last, next);

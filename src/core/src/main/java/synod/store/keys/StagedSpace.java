@@ -160,7 +160,7 @@ final class StagedSpace {
     /** A large record stays, or each further call would copy it. */
     @Override
     protected boolean isDue() {
-      return !key.isInUndoLog() && key.bulkyBytes() == 0;
+      return !key.wasChanged() && key.bulkyBytes() == 0;
     }
 
     @Override
