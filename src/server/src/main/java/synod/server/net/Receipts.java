@@ -17,10 +17,16 @@ import java.util.function.Consumer;
  * Both look the same until they are sent something: one acknowledges it, and the other resets the
  * connection (RFC 9293, 3.6.1). So a reply to such a client counts only once it is acknowledged.
  * The sockets of Java do not show that: it needs epoll.
+ *
+ * <p>Only the kernel knows whether the client has closed its side. The channel learns it by a read,
+ * and a long slot or a pause may have kept the event loop from that.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 final class Receipts {
-  /** The state of a connection whose peer has closed its side, in Linux's tcp_states.h. */
+  /** A state of a connection in Linux's tcp_states.h. */
+  private static final int ESTABLISHED = 1;
+
+  /** The peer has closed its side. */
   private static final int CLOSE_WAIT = 8;
 
   private static final long LOOK_MS = 5;
@@ -49,7 +55,7 @@ final class Receipts {
     return !inBuffer.isEmpty();
   }
 
-  /** That buffer is being written. */
+  /** That buffer is written, and not flushed yet. */
   void follow(ChannelFuture written) {
     List<Consumer<Boolean>> receipts = inBuffer;
     if (receipts.isEmpty()) {
@@ -57,16 +63,26 @@ final class Receipts {
     }
     inBuffer = List.of();
     open++;
+    boolean hadClosed = hasPeerClosed();
     written.addListener(
         done -> {
           if (done.isSuccess()
               && channel instanceof EpollSocketChannel socket
-              && socket.isInputShutdown()) {
+              && (hadClosed || socket.isInputShutdown())) {
             awaitAcknowledgement(socket, receipts);
           } else {
             end(receipts, done.isSuccess());
           }
         });
+  }
+
+  private boolean hasPeerClosed() {
+    try {
+      return channel instanceof EpollSocketChannel socket
+          && socket.tcpInfo().state() != ESTABLISHED;
+    } catch (ChannelException closed) {
+      return true;
+    }
   }
 
   /** {@link ConnectionTimeouts} closes a connection that stays without one. */

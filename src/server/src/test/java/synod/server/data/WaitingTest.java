@@ -1,5 +1,6 @@
 package synod.server.data;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -236,6 +237,25 @@ final class WaitingTest extends WaitingFixture {
 
     awaitUntil("the item is back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a]"));
     assertEquals(":100", ask("TTL", "jobs"));
+  }
+
+  /** The event loop applies the slot, so it cannot see the client go before it writes the reply. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aClientThatClosesDuringTheSlotOfItsPopLeavesTheItem() throws Exception {
+    RawClient client = poppingFrom("a");
+    replica.measureWith(
+        new KvStateMachine.Meter() {
+          @Override
+          public void begins() {
+            assertDoesNotThrow(client::close);
+          }
+        });
+
+    replica.releaseAll();
+
+    awaitUntil("nothing is held", () -> ask("INFO", "clients").contains("held_pops:0"));
+    assertEquals("[a]", ask("LRANGE", "jobs", "0", "-1"));
   }
 
   /** The pop is on its way to the log. */
