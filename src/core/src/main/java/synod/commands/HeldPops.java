@@ -6,7 +6,7 @@ import synod.base.Bytes;
 
 /**
  * The elements that blocking pops have removed, and whose delivery the log has not heard of. They
- * are in no key, so only the commands that delete or copy whole keys concern them.
+ * are in no key, so only the commands that delete, move or expire whole keys concern them.
  */
 public interface HeldPops {
   /** What becomes of elements whose replica ends or falls silent before it reports on them. */
@@ -31,12 +31,13 @@ public interface HeldPops {
   /**
    * One pop.
    *
-   * @param expiry that of the key before the pop
+   * @param expiry the last one that its key had
    * @param takenAt by the time of the log
    */
   record Pop(Id id, int database, Popped elements, Expiry expiry, long takenAt, Orphans orphans) {
-    public Pop in(int other) {
-      return new Pop(id, other, elements, expiry, takenAt, orphans);
+    /** The same pop of another key. */
+    public Pop at(int otherDatabase, Bytes otherKey) {
+      return new Pop(id, otherDatabase, elements.of(otherKey), expiry, takenAt, orphans);
     }
   }
 

@@ -15,6 +15,9 @@ public sealed interface Popped {
 
   int count();
 
+  /** The same elements of another key. */
+  Popped of(Bytes otherKey);
+
   /** Adds the elements to the key where they were. It must be missing, or have the type. */
   void putBack(Database.Key target);
 
@@ -34,6 +37,11 @@ public sealed interface Popped {
     @Override
     public int count() {
       return items.size();
+    }
+
+    @Override
+    public Popped of(Bytes otherKey) {
+      return new OfList(otherKey, end, items);
     }
 
     @Override
@@ -71,6 +79,11 @@ public sealed interface Popped {
     @Override
     public int count() {
       return members.size();
+    }
+
+    @Override
+    public Popped of(Bytes otherKey) {
+      return new OfSortedSet(otherKey, members);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package synod.store.held;
 
 import java.util.List;
+import java.util.function.Function;
 import synod.base.Bytes;
+import synod.base.DatabaseKey;
 import synod.commands.Database.Items.End;
 import synod.commands.Expiry;
 import synod.commands.HeldPops;
@@ -15,11 +17,11 @@ import synod.store.encoding.ByteWriter;
 import synod.store.encoding.MalformedException;
 
 /**
- * The record of a held pop.
+ * The record of a held pop. The expiry of its key may change, so it is a small record of its own:
+ * the time in the log and the time of day, as varints.
  *
  * <pre>
  *   database, time of the pop   varints
- *   expiry of the key           time in the log, time of day (varints)
  *   orphans                     1 byte: 0 return, 1 drop
  *   key
  *   source                      1 byte: 0 the head of a list, 1 its tail, 2 a sorted set
@@ -44,7 +46,6 @@ final class PopCodec {
 
   private static void encode(Pop pop, ByteSink to) {
     to.varint(pop.database()).varint(pop.takenAt());
-    to.varint(pop.expiry().at()).varint(pop.expiry().timeOfDay());
     to.putByte(ORPHANS.indexOf(pop.orphans())).bytes(pop.elements().key());
     if (pop.elements() instanceof Popped.OfList list) {
       to.putByte(list.end() == End.FIRST ? HEAD : TAIL);
@@ -58,13 +59,21 @@ final class PopCodec {
     to.bytes(member.name()).putLong(Double.doubleToLongBits(member.score()));
   }
 
-  static Pop decode(HeldPops.Id id, Bytes record) {
+  static Bytes encode(Expiry expiry) {
+    int size = ByteWriter.varintSize(expiry.at()) + ByteWriter.varintSize(expiry.timeOfDay());
+    return new ByteWriter(size).varint(expiry.at()).varint(expiry.timeOfDay()).done();
+  }
+
+  /** {@code expiries} finds the record of the expiry by the key of the pop. */
+  static Pop decode(HeldPops.Id id, Bytes record, Function<DatabaseKey, Bytes> expiries) {
     ByteReader from = ByteReader.of(record);
     int database = (int) from.readVarint();
     long takenAt = from.readVarint();
-    Expiry expiry = new Expiry(from.readVarint(), from.readVarint());
     Orphans orphans = from.readOneOf(ORPHANS);
-    return new Pop(id, database, elements(from.readBytes(), from), expiry, takenAt, orphans);
+    Popped elements = elements(from.readBytes(), from);
+    ByteReader ofKey = ByteReader.of(expiries.apply(new DatabaseKey(database, elements.key())));
+    Expiry expiry = new Expiry(ofKey.readVarint(), ofKey.readVarint());
+    return new Pop(id, database, elements, expiry, takenAt, orphans);
   }
 
   private static Popped elements(Bytes key, ByteReader from) {

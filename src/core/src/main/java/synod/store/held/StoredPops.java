@@ -7,6 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.base.DatabaseKey;
+import synod.commands.Expiry;
 import synod.commands.HeldPops;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
@@ -20,7 +22,7 @@ import synod.store.tables.Undo;
  *
  * <pre>
  *   'h', session                                   {@link Holder}: until, 1 if it is overdue
- *   'k', database, length, key, session, number    empty
+ *   'k', database, length, key, session, number    the expiry of the key
  *   'p', session, number                           {@link PopCodec}
  * </pre>
  *
@@ -110,12 +112,19 @@ public final class StoredPops implements HeldPops {
 
   public void add(Pop pop) {
     table.put(keyOf(pop.id()), PopCodec.encode(pop));
-    table.put(keyInIndex(pop), Bytes.EMPTY);
+    table.put(keyInIndex(pop), PopCodec.encode(pop.expiry()));
     countWork();
   }
 
   public Optional<Pop> find(Id id) {
-    return table.get(keyOf(id)).map(record -> PopCodec.decode(id, record));
+    return table.get(keyOf(id)).map(record -> decode(id, record));
+  }
+
+  private Pop decode(Id id, Bytes record) {
+    return PopCodec.decode(
+        id,
+        record,
+        key -> table.get(withId(startOf(key.database(), key.name()), id)).orElseThrow());
   }
 
   /** The last pop that a session holds. */
@@ -142,8 +151,7 @@ public final class StoredPops implements HeldPops {
   public void scanBefore(Id id, Predicate<Pop> visitor) {
     table.scanDown(
         keyOf(id),
-        (key, record) ->
-            key.startsWith(POPS) && visitor.test(PopCodec.decode(idAtEndOf(key), record)));
+        (key, record) -> key.startsWith(POPS) && visitor.test(decode(idAtEndOf(key), record)));
     countWork();
   }
 
@@ -155,6 +163,24 @@ public final class StoredPops implements HeldPops {
   @Override
   public void dropOf(int database, Bytes key) {
     forEachOf(database, key, this::remove);
+  }
+
+  /** The key has another expiry now. It may lose its last element before the pops return. */
+  public void setExpiry(int database, Bytes key, Expiry expiry) {
+    Bytes start = startOf(database, key);
+    idsAt(start).forEach(id -> table.put(withId(start, id), PopCodec.encode(expiry)));
+    countWork();
+  }
+
+  /** The pops follow their key to another name. */
+  public void move(DatabaseKey from, DatabaseKey to) {
+    forEachOf(
+        from.database(),
+        from.name(),
+        pop -> {
+          remove(pop);
+          add(pop.at(to.database(), to.name()));
+        });
   }
 
   /** The database is flushed. */
@@ -175,7 +201,7 @@ public final class StoredPops implements HeldPops {
         ids,
         pop -> {
           remove(pop);
-          add(pop.in(pop.database() == one ? other : one));
+          add(pop.at(pop.database() == one ? other : one, pop.elements().key()));
         });
   }
 

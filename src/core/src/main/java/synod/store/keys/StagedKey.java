@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.base.DatabaseKey;
 import synod.base.Prices;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -337,12 +338,19 @@ final class StagedKey extends CachedRecord implements Database.Key {
       changeInPlace(StoredValue.header(keys.nextVersion(), next, token), 0, new byte[0]);
     } else {
       replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), next)));
+      if (mayHaveHeldPops()) {
+        keys.heldPops().setExpiry(database(), name, next);
+      }
     }
+  }
+
+  private boolean mayHaveHeldPops() {
+    return keys.heldPops().mayHaveAny() && !space.isDropped();
   }
 
   /** Its time is over. The elements that are held would have expired with it. */
   void end() {
-    if (keys.heldPops().mayHaveAny() && !space.isDropped()) {
+    if (mayHaveHeldPops()) {
       keys.heldPops().dropOf(database(), name);
     }
     delete();
@@ -372,6 +380,9 @@ final class StagedKey extends CachedRecord implements Database.Key {
   @Override
   public void renameTo(Database.Key target) {
     StagedKey to = (StagedKey) target;
+    if (mayHaveHeldPops()) {
+      moveHeldPopsTo(to);
+    }
     to.discardElements();
     long version = keys.nextVersion();
     if (changesInPlace(0) && bulkyBytes() > 0) {
@@ -381,6 +392,15 @@ final class StagedKey extends CachedRecord implements Database.Key {
       to.replace(live().map(bytes -> StoredValue.renamed(bytes, version)));
       replace(Optional.empty());
     }
+  }
+
+  /** A target that only its pops have emptied was not replaced as far as the client could see. */
+  private void moveHeldPopsTo(StagedKey to) {
+    if (to.exists()) {
+      keys.heldPops().dropOf(to.database(), to.name);
+    }
+    keys.heldPops()
+        .move(new DatabaseKey(database(), name), new DatabaseKey(to.database(), to.name));
   }
 
   @Override

@@ -263,6 +263,53 @@ class TakesTest {
     assertEquals("[a]", call("lrange jobs 0 -1"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "pexpire jobs 100, persist jobs, -1",
+    "pexpire jobs 100, pexpire jobs 3000, 2000",
+    "ping, pexpire jobs 100, -2"
+  })
+  void aKeyThatComesBackHasItsLastTimeToLive(String beforePop, String afterPop, long left) {
+    state.call("rpush jobs a b");
+    state.call(beforePop);
+    take("blpop jobs 0");
+    state.call(afterPop);
+    state.call("lpop jobs");
+    state.advance(1000);
+
+    withhold(1);
+
+    assertEquals(new Reply.Int(left), state.call("pttl jobs"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rename jobs old, 0, old", "move jobs 1, 1, jobs"})
+  void anElementFollowsItsKey(String move, int database, String name) {
+    state.call("rpush jobs a b");
+    take("blpop jobs 0");
+
+    state.call(move);
+    withhold(1);
+
+    assertEquals("[]", call("lrange jobs 0 -1"));
+    assertEquals(
+        Reply.texts(List.of("a", "b")),
+        state.machine().read(argumentsOf("lrange " + name + " 0 -1"), LIMITS.in(database)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a b, [new]", "a, [a new]"})
+  void aRenameReplacesTheHeldElementsOnlyWithTheirKey(String jobs, String afterwards) {
+    state.call("rpush jobs " + jobs);
+    state.call("rpush next new");
+    take("blpop jobs 0");
+
+    state.call("rename next jobs");
+    withhold(1);
+
+    assertEquals(afterwards, call("lrange jobs 0 -1"));
+  }
+
   @Test
   void aDeletionThatIsUndoneLosesNothing() {
     state.call("rpush jobs a");
