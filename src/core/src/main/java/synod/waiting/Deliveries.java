@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import synod.base.Level;
 import synod.commands.Popped;
+import synod.commands.Reply;
 import synod.store.held.Holder;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -115,8 +116,22 @@ final class Deliveries {
       reportWithin(GATHER_MS);
     } else if (elements.isPresent()) {
       CallLimits limits = CallLimits.NONE.in(take.database());
-      write(new Command.Call(elements.get().command(), limits), outcome -> {});
+      pushBack(new Command.Call(elements.get().command(), limits));
     }
+  }
+
+  /** Other workers make room in a full store, and a later slot has room of its own. */
+  private void pushBack(Command.Call push) {
+    write(
+        push,
+        outcome -> {
+          boolean foundNoRoom =
+              host.replyOf(outcome) instanceof Reply.Failure failure
+                  && (failure.hasCode("OOM") || failure.hasCode("TRYAGAIN"));
+          if (foundNoRoom || outcome instanceof Outcome.NotDone) {
+            timers.after(RETRY_MS, () -> pushBack(push));
+          }
+        });
   }
 
   // ---------------------------------------------------------------- reports

@@ -151,6 +151,21 @@ final class WaitersTest {
   }
 
   @Test
+  void anOlderLevelPushesAJobBackUntilTheLogTakesIt() {
+    replica.stayAt(Level.HELD_POPS - 1);
+    push("a");
+    Worker worker = waiting("brpop", "jobs", "0");
+    refusals.add(Outcome.NotDone.of(Outcome.Cause.NO_MEMORY));
+
+    role.sent(worker, false);
+    finishSteps();
+    assertEquals(Reply.texts(List.of()), queue());
+    pass(2 * Deliveries.RETRY_MS);
+
+    assertEquals(Reply.texts(List.of("a")), queue());
+  }
+
+  @Test
   void aReportThatIsRefusedIsSentAgain() {
     Worker worker = waiting("brpop", "jobs", "0");
     push("a");
