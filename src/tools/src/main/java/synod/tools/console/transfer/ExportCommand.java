@@ -238,6 +238,7 @@ public final class ExportCommand {
       List<KeyReader.Entry> small = new ArrayList<>();
       long bytes = 0;
       for (KeyReader.Entry key : reader.describe(names)) {
+        held.computeIfPresent(key.name(), (name, some) -> some.fits(key.type()) ? some : null);
         if (key.isLarge() && !key.type().equals("list")) {
           addLarge(key);
         } else {

@@ -26,9 +26,14 @@ final class HeldElements {
    * What is held of one key.
    *
    * @param commands put the elements back
-   * @param expiry of the key before the last pop, in ms since 1970; not positive if it had none
+   * @param expiry of the key, in ms since 1970; not positive if it had none
    */
-  record OfKey(List<List<String>> commands, long expiry) {}
+  record OfKey(List<List<String>> commands, long expiry) {
+    /** Whether the elements can go back into a key of this type. */
+    boolean fits(String type) {
+      return type.equals(commands.get(0).get(0).equals("zadd") ? "zset" : "list");
+    }
+  }
 
   private HeldElements() {}
 

@@ -125,6 +125,21 @@ final class KeyCopierTest extends ConsoleFixture {
         .strip();
   }
 
+  @Test
+  void exportsNoHeldJobWhoseKeyHasBecomeAString(@TempDir Path directory) throws Exception {
+    RespReply one = new RespReply.Whole(1);
+    RespReply pop = items(one, one, new RespReply.Whole(0), NEVER, texts("lpush", "jobs", "job"));
+    Server store =
+        store()
+            .withKey("jobs", "string", 4)
+            .with("SYNOD HELD", items(pop))
+            .with("SYNOD HELD 1 1", items())
+            .with("DUMP jobs", dumped("text"))
+            .with("PEXPIRETIME jobs", NEVER);
+
+    assertEquals("SET jobs text", exported(store, directory));
+  }
+
   private static Server withLargeHash() {
     return server()
         .withKey("h", "hash", 1500)
