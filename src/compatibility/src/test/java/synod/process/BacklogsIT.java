@@ -17,9 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.api.RedissonClient;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -27,7 +24,8 @@ import synod.fixtures.Tools;
 
 /**
  * Libraries clear a backlog in one script, with the default settings and without an election. A
- * script of the test writes each backlog: the libraries would take minutes for it.
+ * script of the test writes each backlog: the libraries would take minutes for it. {@code
+ * -Dbacklog.entries=1000000} gives all backlogs that size.
  */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -117,18 +115,19 @@ final class BacklogsIT {
 
   // ---------------------------------------------------------------- libraries
 
-  @ParameterizedTest
-  @ValueSource(ints = {45_000, 1_000_000})
-  void bullMqRemovesItsFinishedJobs(int jobs) throws Exception {
+  private static int entries(int usual) {
+    return Integer.getInteger("backlog.entries", usual);
+  }
+
+  @Test
+  void bullMqRemovesItsFinishedJobs() throws Exception {
     Tools.need("npm", "npm");
-    if (!Files.exists(directory.resolve("backlog.mjs"))) {
-      for (String file : List.of("backlog.mjs", "package.json", "package-lock.json")) {
-        Files.copy(PROGRAMS.resolve(file), directory.resolve(file));
-      }
-      run("npm", "ci", "--no-audit", "--no-fund");
+    for (String file : List.of("backlog.mjs", "package.json", "package-lock.json")) {
+      Files.copy(PROGRAMS.resolve(file), directory.resolve(file));
     }
+    run("npm", "ci", "--prefer-offline", "--no-audit", "--no-fund");
     repeat(
-        jobs,
+        entries(45_000),
         "redis.call('hset', 'bull:jobs:old' .. i, 'name', 'job') "
             + "redis.call('zadd', 'bull:jobs:completed', i, 'old' .. i)",
         "");
@@ -139,9 +138,10 @@ final class BacklogsIT {
     assertEquals(999, jedis.keys("bull:jobs:old*").size());
   }
 
-  @ParameterizedTest
-  @CsvSource({"100000, true", "1000000, false"})
-  void laravelQueuesAllJobsThatAreDue(int jobs, boolean haveAllFields) throws Exception {
+  @Test
+  void laravelQueuesAllJobsThatAreDue() throws Exception {
+    int jobs = entries(100_000);
+    boolean haveAllFields = jobs <= 100_000; // a million of these need a larger heap
     Tools.need("php", "php-cli");
     assumeTrue(Files.exists(LARAVEL), "Laravel is not installed (Debian: php-illuminate-redis)");
     String program = PROGRAMS.resolve("backlog.php").toAbsolutePath().toString();
@@ -158,10 +158,10 @@ final class BacklogsIT {
     assertEquals(0, jedis.zcard("queues:default:delayed"));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {55_000, 1_000_000})
+  @Test
   @SuppressWarnings("deprecation") // its successor is in no free edition
-  void redissonDeliversTheItemsThatAreDueBehindLaterOnes(int later) {
+  void redissonDeliversTheItemsThatAreDueBehindLaterOnes() {
+    int later = entries(55_000);
     String add =
         "local id = ARGV[3] .. i local item = struct.pack('Bc0Lc0', #id, id, #id, id) "
             + "redis.call('zadd', 'redisson_delay_queue_timeout:{items}', %s, item) "
@@ -211,9 +211,14 @@ final class BacklogsIT {
   void aLoopThatCallsCommandsWithoutEndIsEndedWithoutAnElection() {
     String script = "while true do redis.call('exists', 'flag') end";
 
-    String error = assertThrows(JedisDataException.class, () -> jedis.eval(script)).getMessage();
+    setSteps(2_500_000); // it runs a hundred times as many
+    try {
+      String error = assertThrows(JedisDataException.class, () -> jedis.eval(script)).getMessage();
 
-    assertTrue(error.endsWith("(commands.max-steps)"), error);
+      assertTrue(error.endsWith("(commands.max-steps)"), error);
+    } finally {
+      setSteps(25_000_000);
+    }
   }
 
   private void setSteps(long steps) {
