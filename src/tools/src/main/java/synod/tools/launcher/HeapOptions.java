@@ -2,6 +2,7 @@ package synod.tools.launcher;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,8 @@ record HeapOptions(String given, LongSupplier machine) {
   /** References of 32 bits reach a little less than 32 GiB. */
   private static final long LARGEST_COMPRESSED = (32L << 30) - (64 << 20);
 
+  private static final long SMALL_START = 96 << 20;
+
   private static final Pattern LAYOUT =
       Pattern.compile("-XX:[+-]Use(CompressedOops|CompactObjectHeaders)\\b");
   private static final Pattern FIXED_GENERATIONS = Pattern.compile("-XX:\\+Use(Serial|Parallel)GC");
@@ -39,6 +42,7 @@ record HeapOptions(String given, LongSupplier machine) {
   private static final String SIZE = "(\\d{1,15})([kKmMgGtT]?)\\b";
   private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
   private static final Pattern HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)" + SIZE);
+  private static final Pattern FIRST_HEAP = Pattern.compile("(?:-Xms|-XX:InitialHeapSize=)" + SIZE);
   private static final Pattern MEMORY = Pattern.compile("-XX:MaxRAM=" + SIZE);
   private static final Pattern PERCENT = Pattern.compile("-XX:MaxRAMPercentage=(\\d+(?:\\.\\d+)?)");
 
@@ -67,11 +71,12 @@ record HeapOptions(String given, LongSupplier machine) {
   }
 
   static HeapOptions onThisMachine(String given) {
-    return new HeapOptions(
-        given,
-        () ->
-            ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
-                .getTotalMemorySize());
+    return new HeapOptions(given, HeapOptions::memoryOfThisMachine);
+  }
+
+  private static long memoryOfThisMachine() {
+    var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+    return Math.min(system.getTotalMemorySize(), new CgroupLimit(Path.of("/")).bytes());
   }
 
   List<String> options(Share share) {
@@ -101,16 +106,20 @@ record HeapOptions(String given, LongSupplier machine) {
     return options;
   }
 
-  /** The heap begins small, and grows as the keys need it. Returns how far. */
+  /**
+   * The heap begins small, and grows as the keys need it. Returns how far. The JVM gets bytes: with
+   * a percentage it would look for the size of the machine again, and may find another.
+   */
   private long addSize(Share share, List<String> options) {
     long memory = size(MEMORY).orElseGet(machine::getAsLong);
-    double percent =
+    long part =
         last(PERCENT)
-            .map(found -> Double.valueOf(found.group(1)))
-            .orElseGet(() -> 100.0 * share.of(memory) / memory);
-    options.add("-Xms96m");
-    options.add(String.format(Locale.ROOT, "-XX:MaxRAMPercentage=%.2f", percent));
-    return (long) (memory * percent / 100);
+            .map(found -> (long) (memory * Double.parseDouble(found.group(1)) / 100))
+            .orElseGet(() -> share.of(memory));
+    long heap = Math.max(part, size(FIRST_HEAP).orElse(SMALL_START));
+    options.add("-Xms" + (SMALL_START >> 20) + "m");
+    options.add("-Xmx" + (Math.max(heap, SMALL_START) >> 10) + "k");
+    return heap;
   }
 
   /** The young generation has room, since what a command leaves behind is garbage at once. */

@@ -29,21 +29,22 @@ class HeapOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2048, '', -XX:MaxRAMPercentage=77.50 -XX:+UseSerialGC",
-    "4096, '', -XX:MaxRAMPercentage=83.75 -XX:+UseG1GC",
+    "2048, '', -Xmx1625292k -XX:+UseSerialGC",
+    "4096, '', -Xmx3512729k -XX:+UseG1GC",
     "65536, -Xmx2g, -XX:+UseSerialGC",
     "1024, -Xmx1g -Xmx2049M, -XX:+UseG1GC",
     "1024, -XX:MaxHeapSize=5000000000, -XX:+UseG1GC",
-    "65536, -XX:MaxRAM=2g, -XX:MaxRAMPercentage=77.50 -XX:+UseSerialGC",
-    "65536, -XX:MaxRAMPercentage=2.5, -XX:MaxRAMPercentage=2.50 -XX:+UseSerialGC",
-    "4096, -XX:+UseZGC, -XX:MaxRAMPercentage=83.75"
+    "65536, -XX:MaxRAM=2g, -Xmx1625292k -XX:+UseSerialGC",
+    "65536, -XX:MaxRAMPercentage=2.5, -Xmx1677721k -XX:+UseSerialGC",
+    "2048, -Xms1900m, -Xmx1945600k -XX:+UseSerialGC",
+    "4096, -XX:+UseZGC, -Xmx3512729k"
   })
   void choosesTheCollectorByTheSizeOfTheHeap(long machine, String given, String chosen) {
     List<String> options = new HeapOptions(given, () -> machine << 20).options(Share.ALONE);
 
     assertEquals(
         List.of(chosen.split(" ", -1)),
-        options.stream().filter(one -> one.matches(".*(RAM.*|GC)")).toList());
+        options.stream().filter(one -> one.matches("-Xmx.*|.*GC")).toList());
   }
 
   @ParameterizedTest
