@@ -2,26 +2,32 @@ package synod.store.tables;
 
 import java.nio.ByteBuffer;
 import java.util.ConcurrentModificationException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.store.tables.Tables.Found;
+import synod.store.tables.Tables.Part;
 
 /**
  * An ordered map from bytes to bytes for millions of small, long-lived records. A {@link LeafNode}
  * packs its records into one array. The garbage collector therefore sees one object for dozens of
  * keys, and a changed value leaves no garbage in the old generation.
  *
- * <p>An empty node is removed, and two thin neighbours become one. Otherwise the few keys that
- * eviction leaves of each leaf would take far more memory than their {@link Footprint}.
+ * <p>After any history, the tree takes at most a quarter more memory than the {@link Footprint} of
+ * its records (rule 35). Three invariants see to that:
+ *
+ * <ol>
+ *   <li>No node is empty, and no two neighbours under one parent {@linkplain InnerNode#areThin are
+ *       thin}. So the objects of a node are a small part of what it holds.
+ *   <li>The arrays of a {@link LeafNode} shrink with its records, and a long value is in pages.
+ *   <li>A long separator is a part of a key that the tree still has.
+ * </ol>
  *
  * <p>Not safe for use by several threads.
  */
 final class BPlusTree {
-  /** Two neighbours become one if that has at most this {@link Node#fill}. It splits not soon. */
-  private static final int MERGED_FILL = Node.FULL * 3 / 4;
-
   private final Consumer<LeafNode> beforeChange;
   private Node root = LeafNode.empty();
   private long size;
@@ -30,6 +36,7 @@ final class BPlusTree {
   private long regionWaste;
   private long footprint;
   private long steps;
+  private long merges;
 
   /** Counts the changes that may move records, so that a scan notices them. */
   private int edits;
@@ -54,16 +61,11 @@ final class BPlusTree {
 
   /** A leaf or an inner node. */
   sealed interface Node permits LeafNode, InnerNode {
-    int FULL = 64;
-
     /** The number of records in this node, or below it. */
     long size();
 
     /** The sum of their {@link Footprint}s. */
     long footprint();
-
-    /** How full it is, from 0 to {@link #FULL}. A leaf with one large record has more. */
-    int fill();
   }
 
   /** Sees the records from one position to before another, before they leave their leaf. */
@@ -72,9 +74,6 @@ final class BPlusTree {
 
     void accept(LeafNode leaf, int first, int end);
   }
-
-  /** The result of a split: the new right neighbour and the lowest key that it may contain. */
-  record Split(Bytes lowest, Node upper) {}
 
   /**
    * Returns the present records as a tree that nobody may change. It shares all nodes, and this
@@ -200,17 +199,19 @@ final class BPlusTree {
     return memory;
   }
 
-  /** See {@link LeafNode#regionWaste}. */
+  /** See {@link Tables#regionWaste}. */
   long regionWaste() {
     return regionWaste;
   }
 
   private void count(LeafNode leaf) {
+    bytes += leaf.recordBytes() - (long) LeafNode.HEADER * leaf.count();
     memory += leaf.memory();
     regionWaste += leaf.regionWaste();
   }
 
   private void discount(LeafNode leaf) {
+    bytes -= leaf.recordBytes() - (long) LeafNode.HEADER * leaf.count();
     memory -= leaf.memory();
     regionWaste -= leaf.regionWaste();
   }
@@ -255,12 +256,14 @@ final class BPlusTree {
     return record < 0 ? Optional.empty() : Optional.of(Bytes.of(leaf.value(record)));
   }
 
-  /** The value in its leaf, which is valid until the tree changes. */
-  Optional<ByteBuffer> view(Bytes key) {
+  /** See {@link Tables#part}. */
+  Optional<Part> part(Bytes key, int from, int to) {
     steps++;
     LeafNode leaf = leafOf(key.array());
     int record = leaf.find(key.array());
-    return record < 0 ? Optional.empty() : Optional.of(leaf.view(record));
+    return record < 0
+        ? Optional.empty()
+        : Optional.of(new Part(leaf.part(record, from, to), leaf.valueBytes(record)));
   }
 
   /** Finds a record for a slot that may change it later. */
@@ -306,7 +309,7 @@ final class BPlusTree {
 
   void put(Bytes key, Bytes value, Removal gone) {
     steps++;
-    grow(put(ownRoot(), key.array(), value.array(), gone));
+    change(key.array(), leaf -> put(leaf, key.array(), value.array(), gone));
   }
 
   /**
@@ -326,35 +329,24 @@ final class BPlusTree {
     return true;
   }
 
-  /** See {@link Tables#patch}. It splits no leaf: a later {@link #put} of the record does. */
+  /** See {@link Tables#patch}. */
   void patch(Bytes key, int offset, ByteBuffer part) {
     steps++;
-    patch(ownRoot(), key, offset, part);
+    change(key.array(), leaf -> patch(leaf, key.array(), offset, part));
   }
 
-  private void patch(Node node, Bytes key, int offset, ByteBuffer part) {
-    if (node instanceof InnerNode inner) {
-      int child = inner.childOf(key.array());
-      long oldFootprint = footprint;
-      patch(ownChild(inner, child), key, offset, part);
-      inner.addToFootprint(child, footprint - oldFootprint);
-      return;
+  private List<LeafNode> patch(LeafNode leaf, byte[] key, int offset, ByteBuffer part) {
+    int record = leaf.find(key);
+    int end = offset + part.remaining();
+    if (!leaf.canPatch(record, end)) {
+      byte[] longer = leaf.part(record, 0, end);
+      part.get(longer, offset, part.remaining());
+      return put(leaf, key, longer, Removal.UNSEEN);
     }
-    LeafNode leaf = (LeafNode) node;
-    int record = leaf.find(key.array());
-    bytes -= leaf.bytes();
-    discount(leaf);
     footprint -= leaf.footprint(record, record + 1);
     leaf.patch(record, offset, part);
-    bytes += leaf.bytes();
-    count(leaf);
     footprint += leaf.footprint(record, record + 1);
-  }
-
-  private void grow(@Nullable Split split) {
-    if (split != null) {
-      root = InnerNode.above(root, split);
-    }
+    return List.of();
   }
 
   /**
@@ -371,69 +363,71 @@ final class BPlusTree {
     if (!isAtAnEnd || leafOf(last) != neighbour || neighbour.find(last) != place) {
       return false;
     }
-    size += more.count();
-    long added = more.footprint();
-    footprint += added;
-    bytes += more.bytes() - (long) LeafNode.HEADER * more.count();
-    grow(adopt(ownRoot(), first, more, added));
+    change(first, leaf -> adopt(leaf, more));
     return true;
   }
 
-  private @Nullable Split adopt(Node node, byte[] first, LeafNode more, long added) {
-    if (node instanceof InnerNode inner) {
-      int child = inner.childOf(first);
-      inner.addToSize(child, more.count());
-      inner.addToFootprint(child, added);
-      return inner.insertAfter(child, adopt(ownChild(inner, child), first, more, added));
-    }
-    LeafNode leaf = (LeafNode) node;
-    discount(leaf);
+  private List<LeafNode> adopt(LeafNode leaf, LeafNode more) {
+    size += more.count();
+    footprint += more.footprint();
     leaf.join(more);
-    count(leaf);
-    if (more.count() == 0) {
-      return null;
-    }
-    count(more);
-    return new Split(Bytes.of(more.key(0)), more);
+    return more.count() == 0 ? List.of() : List.of(more);
   }
 
-  private @Nullable Split put(Node node, byte[] key, byte[] value, Removal gone) {
-    if (node instanceof LeafNode leaf) {
-      return put(leaf, key, value, gone);
-    }
-    InnerNode inner = (InnerNode) node;
-    int child = inner.childOf(key);
-    long before = size;
-    long oldFootprint = footprint;
-    Split split = put(ownChild(inner, child), key, value, gone);
-    inner.addToFootprint(child, footprint - oldFootprint);
-    inner.addToSize(child, size - before);
-    return inner.insertAfter(child, split);
-  }
-
-  private @Nullable Split put(LeafNode leaf, byte[] key, byte[] value, Removal gone) {
-    int before = leaf.bytes();
-    discount(leaf);
+  private List<LeafNode> put(LeafNode leaf, byte[] key, byte[] value, Removal gone) {
     int record = leaf.find(key);
     footprint += Footprint.of(key.length, value.length);
     if (record >= 0) {
       gone.accept(leaf, record, record + 1);
       footprint -= leaf.footprint(record, record + 1);
-      leaf.replace(record, value);
-      bytes += leaf.bytes() - before;
     } else {
-      leaf.insert(-1 - record, key, value);
-      bytes += key.length + value.length;
       size++;
     }
-    if (leaf.bytes() <= LeafNode.MAX_BYTES || leaf.count() == 1) {
-      count(leaf);
-      return null;
+    return leaf.put(record, key, value);
+  }
+
+  /** Changes a leaf and the size and footprint of the tree. Returns the new leaves after it. */
+  private interface Change {
+    List<LeafNode> apply(LeafNode leaf);
+  }
+
+  /** Changes the leaf of a key, and restores the invariants on the way back to the root. */
+  private void change(byte[] key, Change change) {
+    List<? extends Node> uppers = change(ownRoot(), key, change);
+    if (!uppers.isEmpty()) {
+      InnerNode above = InnerNode.above(root, uppers).in(generation);
+      mergeThin(above, 0, uppers.size());
+      root = above;
     }
-    LeafNode upper = leaf.split(-1 - record == leaf.count() - 1);
-    count(leaf);
-    count(upper);
-    return new Split(Bytes.of(upper.key(0)), upper);
+    shortenRoot();
+  }
+
+  /** Returns the new nodes that follow this one. */
+  private List<? extends Node> change(Node node, byte[] key, Change change) {
+    if (node instanceof LeafNode leaf) {
+      discount(leaf);
+      List<LeafNode> uppers = change.apply(leaf);
+      count(leaf);
+      for (int i = 0; i < uppers.size(); i++) {
+        count(uppers.get(i));
+      }
+      return uppers;
+    }
+    InnerNode inner = (InnerNode) node;
+    int child = inner.childOf(key);
+    boolean isLast = child == inner.count() - 1;
+    long before = size;
+    long oldFootprint = footprint;
+    long oldMerges = merges;
+    List<? extends Node> uppers = change(ownChild(inner, child), key, change);
+    inner.addToFootprint(child, footprint - oldFootprint);
+    inner.addToSize(child, size - before);
+    inner.insertAfter(child, uppers);
+    inner.renewSeparator(child);
+    if (!uppers.isEmpty() || footprint < oldFootprint || merges != oldMerges) {
+      mergeThin(inner, child, child + uppers.size());
+    }
+    return inner.splitIfFull(isLast);
   }
 
   /** Removes the records from one key to another, with both. It changes each leaf once. */
@@ -442,6 +436,10 @@ final class BPlusTree {
       root = root instanceof LeafNode ? root : LeafNode.empty();
       memory = ((LeafNode) root).memory();
     }
+    shortenRoot();
+  }
+
+  private void shortenRoot() {
     while (root instanceof InnerNode inner && inner.count() == 1) {
       root = inner.child(0);
     }
@@ -468,32 +466,42 @@ final class BPlusTree {
         inner.remove(child);
       }
     }
-    if (lowest < inner.count() && inner.child(lowest).fill() <= MERGED_FILL / 2) {
-      mergeWithNeighbour(inner, lowest);
-    }
+    inner.renewSeparator(lowest);
+    inner.renewSeparator(lowest + 1);
+    mergeThin(inner, lowest, first == last ? lowest : lowest + 1);
     return inner.count() == 0;
   }
 
-  private void mergeWithNeighbour(InnerNode inner, int child) {
-    int room = MERGED_FILL - inner.child(child).fill();
-    if (child > 0 && inner.child(child - 1).fill() <= room) {
-      merge(inner, child - 1);
-    } else if (child + 1 < inner.count() && inner.child(child + 1).fill() <= room) {
-      merge(inner, child);
+  /** The children from one position to another have changed, and may be thin beside a neighbour. */
+  private void mergeThin(InnerNode inner, int first, int last) {
+    int at = Math.max(0, first - 1);
+    for (int end = last; at <= end && at + 1 < inner.count(); ) {
+      if (inner.areThin(at)) {
+        merge(inner, at);
+        end = Math.max(at, end - 1);
+        at = Math.max(0, at - 1);
+      } else {
+        at++;
+      }
     }
   }
 
   /** A child takes all that the next one has. */
   private void merge(InnerNode inner, int child) {
+    merges++;
     Node lower = ownChild(inner, child);
     Node upper = ownChild(inner, child + 1);
-    if (lower instanceof LeafNode leaf && upper instanceof LeafNode next) {
+    if (lower instanceof InnerNode both) {
+      int seam = both.count() - 1;
+      inner.mergeWithNext(child);
+      mergeThin(both, seam, seam);
+    } else if (lower instanceof LeafNode leaf && upper instanceof LeafNode next) {
       discount(leaf);
       discount(next);
       leaf.append(next);
       count(leaf);
+      inner.mergeWithNext(child);
     }
-    inner.mergeWithNext(child);
   }
 
   private boolean remove(LeafNode leaf, byte[] first, byte[] last, Removal gone) {
@@ -503,12 +511,10 @@ final class BPlusTree {
     int from = first == last ? (found < 0 ? end : found) : leaf.rank(first);
     if (from < end) {
       gone.accept(leaf, from, end);
-      int before = leaf.bytes();
       discount(leaf);
       footprint -= leaf.footprint(from, end);
       leaf.remove(from, end);
       count(leaf);
-      bytes -= before - leaf.bytes() - (long) LeafNode.HEADER * (end - from);
       size -= end - from;
     }
     return leaf.count() == 0;

@@ -6,6 +6,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import synod.base.Bytes;
 
 /**
  * Frozen {@link Tables} for a reader that needs each leaf once, in any order: a snapshot or an
@@ -18,10 +20,12 @@ import java.util.function.Consumer;
 public final class FrozenLeaves implements AutoCloseable {
   private final Tables tables;
   private final Map<Table, BPlusTree> unread = new EnumMap<>(Table.class);
-  private final Deque<Records> copied = new ArrayDeque<>();
+  private final Deque<Copy> copied = new ArrayDeque<>();
   private final long maxBacklog;
   private volatile long backlog;
   private boolean isOvertaken;
+
+  private record Copy(Table table, Supplier<Bytes> records, int bytes) {}
 
   /** The copies have outgrown their bound, and were dropped. */
   public static final class Overtaken extends RuntimeException {
@@ -54,7 +58,11 @@ public final class FrozenLeaves implements AutoCloseable {
    *
    * @throws Overtaken if the reader was too slow
    */
-  public synchronized Optional<Records> next() {
+  public Optional<Records> next() {
+    return take().map(copy -> new Records(copy.table(), copy.records().get()));
+  }
+
+  private synchronized Optional<Copy> take() {
     if (isOvertaken) {
       throw new Overtaken();
     }
@@ -62,8 +70,8 @@ public final class FrozenLeaves implements AutoCloseable {
       Map.Entry<Table, BPlusTree> first = unread.entrySet().iterator().next();
       copy(first.getKey(), first.getValue().firstLeaf());
     }
-    Optional<Records> next = Optional.ofNullable(copied.poll());
-    next.ifPresent(records -> count(-records.packed().size()));
+    Optional<Copy> next = Optional.ofNullable(copied.poll());
+    next.ifPresent(copy -> count(-copy.bytes()));
     return next;
   }
 
@@ -81,8 +89,8 @@ public final class FrozenLeaves implements AutoCloseable {
       unread.clear();
       copied.clear();
     } else {
-      copied.add(new Records(table, leaf.records()));
-      count(leaf.bytes());
+      copied.add(new Copy(table, leaf.recordsForLater(), leaf.recordBytes()));
+      count(leaf.recordBytes());
     }
   }
 

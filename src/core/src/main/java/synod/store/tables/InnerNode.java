@@ -1,32 +1,44 @@
 package synod.store.tables;
 
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
-import synod.base.Bytes;
+import java.util.List;
 import synod.store.tables.BPlusTree.Node;
-import synod.store.tables.BPlusTree.Split;
 
 /**
  * An inner node of a {@link BPlusTree}: its children in order, and for each child but the first the
- * lowest key that it may contain. Unused array elements refer to the node itself, so they keep no
- * garbage alive.
+ * lowest key that it may contain, its <em>separator</em>. Unused array elements keep no garbage
+ * alive.
  *
  * <p>A search compares the {@link Heads} of these keys.
  */
 final class InnerNode implements Node {
   private static final int MAX_CHILDREN = 64;
 
-  private final Node[] children = new Node[MAX_CHILDREN + 1];
-  private final byte[][] lowest = new byte[MAX_CHILDREN + 1][];
-  private final long[] heads = new long[MAX_CHILDREN + 1];
+  /** One put can make three leaves of one. */
+  private static final int CAPACITY = MAX_CHILDREN + 2;
+
+  /** Two leaves with at most this {@link Footprint} become one. It does not split soon. */
+  private static final int MERGED_FOOTPRINT = LeafNode.MAX_BYTES;
+
+  /** The same for the children of two inner nodes. */
+  private static final int MERGED_CHILDREN = MAX_CHILDREN * 3 / 4;
+
+  /** A separator of up to so many bytes may outlive its key. */
+  private static final int SHORT_SEPARATOR = 64;
+
+  private static final byte[] NO_KEY = {};
+
+  private final Node[] children = new Node[CAPACITY];
+  private final byte[][] lowest = new byte[CAPACITY][];
+  private final long[] heads = new long[CAPACITY];
 
   /** The number of records below each child. A rank is their sum, and reads no other child. */
-  private final long[] sizes = new long[MAX_CHILDREN + 1];
+  private final long[] sizes = new long[CAPACITY];
 
   /** The same for their {@link Footprint}s. */
-  private final long[] footprints = new long[MAX_CHILDREN + 1];
+  private final long[] footprints = new long[CAPACITY];
 
-  private byte[] prefix = new byte[0];
+  private byte[] prefix = NO_KEY;
   private int count;
   private long size;
 
@@ -58,13 +70,12 @@ final class InnerNode implements Node {
     children[at] = copy;
   }
 
-  /** The new root, after the old one was split. */
-  static InnerNode above(Node lower, Split split) {
+  /** The new root, after the old one has got these neighbours. */
+  static InnerNode above(Node lower, List<? extends Node> uppers) {
     InnerNode root = new InnerNode();
     root.children[0] = lower;
     root.count = 1;
-    root.footprints[0] = lower.footprint() + split.upper().footprint();
-    root.insert(1, split);
+    root.insertAfter(0, uppers);
     root.countRecords();
     return root;
   }
@@ -83,9 +94,11 @@ final class InnerNode implements Node {
     return size;
   }
 
-  @Override
-  public int fill() {
-    return count * FULL / MAX_CHILDREN;
+  /** Whether a child and the next one have to become one. */
+  boolean areThin(int at) {
+    return children[at] instanceof InnerNode lower
+        ? lower.count + ((InnerNode) children[at + 1]).count <= MERGED_CHILDREN
+        : footprints[at] + footprints[at + 1] <= MERGED_FOOTPRINT;
   }
 
   /** A child has got more records, or fewer. */
@@ -172,6 +185,7 @@ final class InnerNode implements Node {
 
   /** The keys are in order, so all share what the first and the last one share. */
   private void makeHeads() {
+    prefix = NO_KEY;
     if (count > 1) {
       int shared = Arrays.mismatch(lowest[1], lowest[count - 1]);
       prefix = shared < 0 ? lowest[1] : Arrays.copyOf(lowest[1], shared);
@@ -183,26 +197,25 @@ final class InnerNode implements Node {
 
   // ---------------------------------------------------------------- changes
 
-  /** Adds the new neighbour of a child, if it was split. Returns the split of this node, if any. */
-  @Nullable Split insertAfter(int child, @Nullable Split split) {
-    if (split == null) {
-      return null;
+  /** A child has given some of its records to these new nodes, which follow it. */
+  void insertAfter(int child, List<? extends Node> uppers) {
+    for (int i = 0; i < uppers.size(); i++) {
+      insert(child + 1 + i, uppers.get(i));
     }
-    boolean isLast = child == count - 1;
-    insert(child + 1, split);
-    return count > MAX_CHILDREN ? split(isLast) : null;
+    if (!uppers.isEmpty()) {
+      sizes[child] = children[child].size();
+      footprints[child] = children[child].footprint();
+    }
   }
 
-  private void insert(int at, Split split) {
-    byte[] key = split.lowest().array();
+  private void insert(int at, Node child) {
+    byte[] key = separator(children[at - 1], child);
     move(at, at + 1);
-    children[at] = split.upper();
+    children[at] = child;
     lowest[at] = key;
     heads[at] = head(key);
-    sizes[at - 1] = children[at - 1].size();
-    sizes[at] = children[at].size();
-    footprints[at] = children[at].footprint();
-    footprints[at - 1] -= footprints[at];
+    sizes[at] = child.size();
+    footprints[at] = child.footprint();
     count++;
     boolean isOnlyKey = count == 2;
     if (isOnlyKey || compareToPrefix(key) != 0) {
@@ -210,10 +223,35 @@ final class InnerNode implements Node {
     }
   }
 
+  private static byte[] separator(Node lower, Node upper) {
+    if (lower instanceof InnerNode inner) {
+      return separator(inner.children[inner.count - 1], ((InnerNode) upper).children[0]);
+    }
+    return ((LeafNode) lower).separatorTo((LeafNode) upper);
+  }
+
+  /**
+   * The keys of a child have changed. A long separator must not outlive the key that it is from.
+   */
+  void renewSeparator(int at) {
+    if (at > 0 && at < count && lowest[at].length > SHORT_SEPARATOR) {
+      byte[] key = separator(children[at - 1], children[at]);
+      if (!Arrays.equals(key, lowest[at])) {
+        lowest[at] = key;
+        makeHeads();
+      }
+    }
+  }
+
   void remove(int at) {
     move(at + 1, at);
     count--;
     children[count] = this;
+    lowest[count] = NO_KEY;
+    lowest[0] = NO_KEY;
+    if (prefix.length > SHORT_SEPARATOR) {
+      makeHeads();
+    }
   }
 
   /**
@@ -247,20 +285,29 @@ final class InnerNode implements Node {
     System.arraycopy(footprints, from, footprints, to, count - from);
   }
 
-  private Split split(boolean lastIsNew) {
-    int first = lastIsNew ? count - 1 : count / 2;
+  /**
+   * Returns a new neighbour if this node has too many children.
+   *
+   * @param lastIsNew this node then stays full, as a leaf does
+   */
+  List<InnerNode> splitIfFull(boolean lastIsNew) {
+    if (count <= MAX_CHILDREN) {
+      return List.of();
+    }
+    int first = lastIsNew ? MAX_CHILDREN : count / 2;
     InnerNode upper = new InnerNode();
     upper.generation = generation;
     upper.count = count - first;
     System.arraycopy(children, first, upper.children, 0, upper.count);
-    System.arraycopy(lowest, first, upper.lowest, 0, upper.count);
+    System.arraycopy(lowest, first + 1, upper.lowest, 1, upper.count - 1);
     System.arraycopy(footprints, first, upper.footprints, 0, upper.count);
     Arrays.fill(children, first, count, this);
+    Arrays.fill(lowest, first, count, NO_KEY);
     count = first;
     for (InnerNode half : new InnerNode[] {this, upper}) {
       half.countRecords();
       half.makeHeads();
     }
-    return new Split(Bytes.of(upper.lowest[0]), upper);
+    return List.of(upper);
   }
 }

@@ -5,13 +5,23 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.heap.HeapPlan;
 
 /**
  * A leaf of a {@link BPlusTree}. One array contains all records, in the order of their keys. A new
  * value of the same length overwrites the old one in place.
+ *
+ * <ol>
+ *   <li>A leaf has at most {@link #MAX_BYTES}, or only one record.
+ *   <li>The value of such a record is a {@link LongValue} if it has more than a page. The array
+ *       then ends with the key.
+ *   <li>Neither array is much more than a quarter larger than its content.
+ * </ol>
  *
  * <pre>
  *   record   length of the key (4 bytes), length of the value (4), key, value
@@ -28,7 +38,7 @@ final class LeafNode implements BPlusTree.Node {
   /** A smaller record wastes next to nothing of a region. */
   private static final int LARGE_RECORD = 2 * MAX_BYTES;
 
-  /** A page shrinks when it could hold its content, or a full leaf, and this many bytes more. */
+  /** A page shrinks when it could hold its content, a quarter more, and this many bytes. */
   private static final int SLACK = 128;
 
   /** The part of an entry that is the head. */
@@ -46,6 +56,7 @@ final class LeafNode implements BPlusTree.Node {
   private long[] entries = new long[lengthFor(0)];
 
   private int count;
+  private @Nullable LongValue longValue;
 
   /** All keys begin with the same so many bytes. Their heads follow. */
   private int prefix;
@@ -82,6 +93,12 @@ final class LeafNode implements BPlusTree.Node {
     }
     leaf.entries = Arrays.copyOf(leaf.entries, lengthFor(leaf.count));
     leaf.makeHeads();
+    if (leaf.count == 1 && leaf.valueBytes(0) > LongValue.PAGE) {
+      int value = leaf.valueAt(0);
+      leaf.longValue = LongValue.of(packed, value, null);
+      leaf.page = Arrays.copyOf(packed, value);
+      leaf.entries[1] = value;
+    }
     boolean isOne = leaf.count == 1 || (leaf.count > 1 && packed.length <= MAX_BYTES);
     return isOne ? Optional.of(leaf) : Optional.empty();
   }
@@ -130,14 +147,11 @@ final class LeafNode implements BPlusTree.Node {
 
   /**
    * Becomes the neighbour of a new leaf, whose records all precede or all follow its own. This leaf
-   * then has the lower records, and the other one the higher. If both are small, it has all.
+   * then has the lower records, and the other one the higher or none.
    */
   void join(LeafNode other) {
     if (count == 0 || compare(0, other.key(0)) > 0) {
       swap(other);
-    }
-    if (other.count > 0 && bytes() + other.bytes() <= MAX_BYTES / 2) {
-      append(other);
     }
   }
 
@@ -159,6 +173,9 @@ final class LeafNode implements BPlusTree.Node {
     long[] ownEntries = entries;
     int ownPrefix = prefix;
     int ownCount = count;
+    LongValue ownValue = longValue;
+    longValue = other.longValue;
+    other.longValue = ownValue;
     page = other.page;
     entries = other.entries;
     prefix = other.prefix;
@@ -185,6 +202,7 @@ final class LeafNode implements BPlusTree.Node {
     copy.entries = entries.clone();
     copy.prefix = prefix;
     copy.count = count;
+    copy.longValue = longValue;
     return copy;
   }
 
@@ -210,32 +228,26 @@ final class LeafNode implements BPlusTree.Node {
     return count;
   }
 
-  @Override
-  public int fill() {
-    return bytes() / (MAX_BYTES / FULL);
-  }
-
-  int bytes() {
+  /** The size of the page's content. */
+  private int bytes() {
     return start(count);
   }
 
-  /** The heap memory that the leaf takes, with the copy of its first key in the parent. */
-  int memory() {
-    int separator = count == 0 ? 0 : keyLength(0);
-    return LEAF_OVERHEAD + separator + page.length + entries.length * Long.BYTES;
+  /** The size of all records, in the layout of {@link Records}. */
+  int recordBytes() {
+    return bytes() + (longValue == null ? 0 : longValue.length());
   }
 
-  /**
-   * What its large records take in addition in a heap of regions. Eviction depends on it, so it
-   * follows from their lengths alone, and not from that of the page.
-   */
+  /** The heap memory that the leaf takes, with room for its first key in the parent. */
+  long memory() {
+    int separator = count == 0 ? 0 : keyLength(0);
+    long arrays = page.length + (long) entries.length * Long.BYTES;
+    return LEAF_OVERHEAD + separator + arrays + (longValue == null ? 0 : longValue.memory());
+  }
+
+  /** See {@link Tables#regionWaste}. */
   long regionWaste() {
-    long sum = 0;
-    for (int record = 0; bytes() > LARGE_RECORD && record < count; record++) {
-      int bytes = start(record + 1) - start(record);
-      sum += bytes > LARGE_RECORD ? HeapPlan.wasteInRegions(bytes) : 0;
-    }
-    return sum;
+    return recordBytes() > LARGE_RECORD ? HeapPlan.wasteInRegions(recordBytes()) : 0;
   }
 
   @Override
@@ -247,19 +259,29 @@ final class LeafNode implements BPlusTree.Node {
   long footprint(int first, int end) {
     long sum = 0;
     for (int record = first; record < end; record++) {
-      sum += Footprint.of(keyLength(record), start(record + 1) - valueAt(record));
+      sum += Footprint.of(keyLength(record), valueBytes(record));
     }
     return sum;
   }
 
-  /** Copies all records, in the layout of {@link Records}. */
-  Bytes records() {
-    return records(0, count);
+  /** Copies the records from one position to before another, in the layout of {@link Records}. */
+  Bytes records(int first, int end) {
+    return longValue == null
+        ? Bytes.of(Arrays.copyOfRange(page, start(first), start(end)))
+        : joined(page, bytes(), longValue);
   }
 
-  /** The same for those from one position to before another. */
-  Bytes records(int first, int end) {
-    return Bytes.of(Arrays.copyOfRange(page, start(first), start(end)));
+  /** Keeps the present records. A long value is copied only when they are asked for. */
+  Supplier<Bytes> recordsForLater() {
+    LongValue value = longValue;
+    byte[] head = Arrays.copyOf(page, bytes());
+    return () -> value == null ? Bytes.of(head) : joined(head, head.length, value);
+  }
+
+  private static Bytes joined(byte[] head, int length, LongValue value) {
+    byte[] record = Arrays.copyOf(head, length + value.length());
+    value.copy(0, value.length(), record, length);
+    return Bytes.of(record);
   }
 
   /** Returns the position of the key, or {@code -1 - n} if it is missing and belongs at n. */
@@ -302,9 +324,7 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Whether there is such a record, with this key and a value of this length. */
   boolean holds(int record, byte[] key, int valueBytes) {
-    return record < count
-        && start(record + 1) - valueAt(record) == valueBytes
-        && compare(record, key) == 0;
+    return record < count && valueBytes(record) == valueBytes && compare(record, key) == 0;
   }
 
   byte[] key(int record) {
@@ -312,12 +332,25 @@ final class LeafNode implements BPlusTree.Node {
   }
 
   byte[] value(int record) {
-    return Arrays.copyOfRange(page, valueAt(record), start(record + 1));
+    return longValue == null
+        ? Arrays.copyOfRange(page, valueAt(record), start(record + 1))
+        : part(record, 0, longValue.length());
   }
 
-  /** The value without a copy. */
-  ByteBuffer view(int record) {
-    return ByteBuffer.wrap(page).slice(valueAt(record), start(record + 1) - valueAt(record));
+  /** Copies the bytes of a value from one index to before another. Zeros follow its end. */
+  byte[] part(int record, int from, int to) {
+    byte[] part = new byte[to - from];
+    int end = Math.min(to, valueBytes(record));
+    if (longValue != null) {
+      longValue.copy(from, end, part, 0);
+    } else if (from < end) {
+      System.arraycopy(page, valueAt(record) + from, part, 0, end - from);
+    }
+    return part;
+  }
+
+  int valueBytes(int record) {
+    return longValue == null ? start(record + 1) - valueAt(record) : longValue.length();
   }
 
   private int keyLength(int record) {
@@ -332,41 +365,82 @@ final class LeafNode implements BPlusTree.Node {
     return keyAt(record) + keyLength(record);
   }
 
-  void replace(int record, byte[] value) {
+  // ---------------------------------------------------------------- changes
+
+  /**
+   * Adds a record, or replaces its value.
+   *
+   * @param found what {@link #find} has returned for the key
+   * @return the new leaves that follow this one: up to two, if the records no longer fit
+   */
+  List<LeafNode> put(int found, byte[] key, byte[] value) {
+    int at = found < 0 ? -1 - found : found;
+    int others = found < 0 ? count : count - 1;
+    long size = (long) HEADER + key.length + value.length;
+    long last = found < 0 ? 0 : (long) HEADER + key.length + valueBytes(at);
+    boolean fits = others == 0 || recordBytes() - last + size <= MAX_BYTES;
+    if (!fits && (size > MAX_BYTES / 2 || recordBytes() > MAX_BYTES)) {
+      return putApart(found, key, value);
+    }
+    if (found < 0) {
+      insert(at, key, value.length > LongValue.PAGE ? new byte[0] : value);
+    }
+    if (found >= 0 || value.length > LongValue.PAGE) {
+      replace(at, value);
+    }
+    boolean isLastAndNew = found < 0 && at == count - 1;
+    return fits ? List.of() : List.of(split(isLastAndNew ? at : middle()));
+  }
+
+  /** Gives the record a leaf of its own, between the lower records and the higher ones. */
+  private List<LeafNode> putApart(int found, byte[] key, byte[] value) {
+    int at = found < 0 ? -1 - found : found;
+    if (found >= 0) {
+      remove(at, at + 1);
+    }
+    LeafNode own = new LeafNode();
+    own.generation = generation;
+    own.put(-1, key, value);
+    if (at == 0) {
+      swap(own);
+    }
+    return at == 0 || at == count ? List.of(own) : List.of(own, split(at));
+  }
+
+  private void replace(int record, byte[] value) {
+    longValue = value.length > LongValue.PAGE ? LongValue.of(value, 0, longValue) : null;
+    int inPage = longValue == null ? value.length : 0;
     int at = valueAt(record);
-    move(record + 1, at + value.length - start(record + 1));
+    move(record + 1, at + inPage - start(record + 1));
     INT.set(page, start(record) + Integer.BYTES, value.length);
-    System.arraycopy(value, 0, page, at, value.length);
+    System.arraycopy(value, 0, page, at, inPage);
   }
 
   /** The same for a value of the same length. The page stays. */
   void overwrite(int record, byte[] value) {
-    System.arraycopy(value, 0, page, valueAt(record), value.length);
-  }
-
-  /**
-   * See {@link Tables#patch}. A page that grows gets up to an eighth more, until its next change.
-   */
-  void patch(int record, int offset, ByteBuffer part) {
-    int at = valueAt(record);
-    int end = start(record + 1);
-    int by = at + offset + part.remaining() - end;
-    if (by > 0) {
-      int needed = bytes() + by;
-      move(record + 1, by, needed <= page.length ? page : new byte[needed + spareFor(needed)]);
-      Arrays.fill(page, end, end + by, (byte) 0);
-      INT.set(page, start(record) + Integer.BYTES, end + by - at);
+    if (longValue == null) {
+      System.arraycopy(value, 0, page, valueAt(record), value.length);
+    } else {
+      longValue = LongValue.of(value, 0, longValue);
     }
-    part.get(page, at + offset, part.remaining());
   }
 
-  /** A large page grows only into what its region would waste, which is counted already. */
-  private static int spareFor(int bytes) {
-    boolean isLarge = bytes > HeapPlan.REGION / 8;
-    return (int) Math.min(bytes / 8, isLarge ? HeapPlan.wasteInRegions(bytes) : bytes);
+  /** Whether {@link #patch} can write up to this index of the value. */
+  boolean canPatch(int record, int end) {
+    return longValue != null || end <= valueBytes(record);
   }
 
-  void insert(int record, byte[] key, byte[] value) {
+  /** See {@link Tables#patch}. */
+  void patch(int record, int offset, ByteBuffer part) {
+    if (longValue == null) {
+      part.get(page, valueAt(record) + offset, part.remaining());
+    } else {
+      longValue = longValue.with(offset, part);
+      INT.set(page, Integer.BYTES, longValue.length());
+    }
+  }
+
+  private void insert(int record, byte[] key, byte[] value) {
     boolean isAtAnEnd = record == 0 || record == count;
     boolean keepsPrefix = !isAtAnEnd || (count > 0 && compareToPrefix(key) == 0);
     if (count + 2 > entries.length) {
@@ -389,16 +463,11 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Removes the records from one position to before another. */
   void remove(int first, int end) {
-    boolean isInside = first > 0 && end < count;
     move(end, start(first) - start(end));
     System.arraycopy(entries, end, entries, first, count + 1 - end);
     count -= end - first;
-    // A queue empties its leaf from one end. A leaf that loses other records may stay for long.
-    boolean shrinks = isInside && page.length > bytes() + bytes() / 4 + SLACK;
-    if (shrinks) {
-      page = Arrays.copyOf(page, bytes() + Math.min(bytes(), MAX_BYTES) / 16);
-    }
-    if (shrinks || entries.length > 2 * lengthFor(count)) {
+    longValue = null;
+    if (entries.length > lengthFor(count) + count / 8 + 2) {
       entries = Arrays.copyOf(entries, lengthFor(count));
     }
   }
@@ -426,20 +495,18 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Returns the present page if its size is adequate, else a new one. */
   private byte[] pageFor(int bytes) {
-    boolean wasteful = page.length > bytes + Math.min(bytes, MAX_BYTES) + SLACK;
-    if (bytes <= page.length && !wasteful) {
+    if (bytes <= page.length && page.length <= bytes + Math.min(bytes, MAX_BYTES) / 4 + SLACK) {
       return page;
     }
-    int spare = bytes < MAX_BYTES ? Math.min(bytes / 4, MAX_BYTES - bytes) : 0;
-    return new byte[bytes + spare];
+    int spare = bytes < MAX_BYTES && page.length > 0 ? Math.min(bytes / 4, MAX_BYTES - bytes) : 0;
+    return new byte[bytes + (bytes > page.length ? spare : spare / 4)];
   }
 
   /**
-   * Moves the upper half of the records into a new leaf and returns it. If the last record is new,
-   * it moves alone: keys that arrive in ascending order then leave full leaves behind.
+   * Moves this record and all later ones into a new leaf, and returns it. A new last record moves
+   * alone: keys that arrive in ascending order then leave full leaves behind.
    */
-  LeafNode split(boolean lastIsNew) {
-    int first = lastIsNew ? count - 1 : middle();
+  private LeafNode split(int first) {
     LeafNode upper = copy(first, count);
     count = first;
     page = Arrays.copyOf(page, bytes());
@@ -448,11 +515,20 @@ final class LeafNode implements BPlusTree.Node {
     return upper;
   }
 
+  /** The record that begins nearest to the middle. It is not the first. */
   private int middle() {
     int record = 1;
-    while (record < count - 1 && start(record) < bytes() / 2) {
+    while (record < count - 1 && start(record) + start(record + 1) < bytes()) {
       record++;
     }
     return record;
+  }
+
+  /** The shortest key above all of this leaf, and not above the first of a later one. */
+  byte[] separatorTo(LeafNode upper) {
+    int last = count - 1;
+    int shared =
+        Arrays.mismatch(page, keyAt(last), valueAt(last), upper.page, HEADER, upper.valueAt(0));
+    return Arrays.copyOfRange(upper.page, HEADER, HEADER + shared + 1);
   }
 }

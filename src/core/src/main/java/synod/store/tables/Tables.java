@@ -151,7 +151,7 @@ public final class Tables {
 
   /** Like {@link #get}, and copies only the bytes from one index of the value to before another. */
   public synchronized Optional<Part> part(Table table, Bytes key, int from, int to) {
-    return tree(table).view(key).map(value -> Part.of(value, from, to));
+    return tree(table).part(key, from, to);
   }
 
   /**
@@ -320,8 +320,9 @@ public final class Tables {
   }
 
   /**
-   * What large records take in addition in a heap of {@linkplain synod.heap.HeapPlan#REGION
-   * regions}. It is the same for equal states.
+   * What large records would take in addition in a heap of {@linkplain synod.heap.HeapPlan#REGION
+   * regions}, if each were one array. It is the same for equal states. Version 0.3 kept them so,
+   * and the eviction of level 9 gives way for it.
    */
   public long regionWaste() {
     return sizes.regionWaste;

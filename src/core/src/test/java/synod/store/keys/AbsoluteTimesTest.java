@@ -121,7 +121,7 @@ class AbsoluteTimesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"set k v, 0", "hset k f v, 0", "set k v ex 5, 9", "hsetex k ex 5 fields 1 f v, 7"})
+  @CsvSource({"set k v, 0", "hset k f v, 0", "set k v ex 5, 7", "hsetex k ex 5 fields 1 f v, 7"})
   void onlyATimeToLiveTakesMoreMemory(String request, long bytes) {
     assertEquals(bytes, memoryAfter(request, Level.NEWEST) - memoryAfter(request, 8));
   }
