@@ -134,6 +134,9 @@ public final class Level {
   /** A script earns steps and memory by its data, and pays only for the memory that it keeps. */
   public static final int LONG_SCRIPTS = 10;
 
+  /** A cache has a policy, and the memory of a key includes that of its elements. */
+  public static final int COUNTED_MEMORY = 10;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;
 

@@ -160,6 +160,19 @@ public record Rules(int level, Prices prices) {
     return level >= Level.HELD_POPS;
   }
 
+  /**
+   * Nothing is added to the counted memory for large values, and {@code MEMORY USAGE} tells the
+   * share of a key in it.
+   */
+  public boolean trustsCountedMemory() {
+    return level >= Level.COUNTED_MEMORY;
+  }
+
+  /** A cache can have any policy, and its default weighs uses against idle time. */
+  public boolean hasCachePolicies() {
+    return level >= Level.COUNTED_MEMORY;
+  }
+
   /** There are caches, and the record of a lock says that it is one. */
   public boolean evicts() {
     return level >= Level.CACHES;

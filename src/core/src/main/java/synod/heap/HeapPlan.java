@@ -15,9 +15,6 @@ public record HeapPlan(long heap, long state) {
   /** The collector of a large heap divides it into regions of so many bytes. */
   public static final long REGION = 8 << 20;
 
-  /** The system property by which the launcher tells a replica that it has that collector. */
-  public static final String HAS_REGIONS = "synod.heap.regions";
-
   private static final long ARRAY_HEADER = 16;
   private static final long PROCESS = 30 << 20;
 

@@ -446,7 +446,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   /**
    * The heap memory that the state takes, in bytes: as all replicas count it, unless this one needs
-   * more, for its compiled scripts or for leaves that deletions have thinned out.
+   * more, for its compiled scripts or for free space in its leaves.
    */
   @Override
   public long memory() {
@@ -454,20 +454,14 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return Math.max(tables.footprint(), tables.memory() + runner.memoryOfScripts());
   }
 
-  /** The part of {@link #memory} that eviction cannot free. Only this makes a store full. */
+  /** The part of {@link #footprint} that eviction cannot free. Only this makes a store full. */
   public long fixedMemory() {
-    long spare = caches().spareBytes();
-    return spare == 0 ? memory() : Math.max(0, storage.tables().footprint() - spare);
+    return Math.max(0, footprint() - caches().spareBytes());
   }
 
-  /** The memory of the state as all replicas count it. */
+  @Override
   public long footprint() {
     return storage.tables().footprint();
-  }
-
-  /** See {@link Tables#regionWaste}. */
-  public long regionWaste() {
-    return storage.tables().regionWaste();
   }
 
   /** What the members have announced that they can hold. */

@@ -63,6 +63,9 @@ public interface StoreReader {
   /** The heap memory that the state takes, in bytes. */
   long memory();
 
+  /** The memory of the state as all replicas count it. The limit applies to this. */
+  long footprint();
+
   /** What all members have announced that they can hold. */
   Capacity capacity();
 

@@ -179,6 +179,11 @@ final class TableReader implements StoreReader {
   }
 
   @Override
+  public long footprint() {
+    return machine.footprint();
+  }
+
+  @Override
   public Capacity capacity() {
     return machine.capacities().agreed();
   }

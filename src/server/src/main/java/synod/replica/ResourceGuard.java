@@ -19,9 +19,9 @@ import synod.store.log.Outcome.NotDone;
  *
  * <p>Each replica checks its own disk, and refuses only the commands of its own clients. The limit
  * of memory is decided where a command is applied ({@link synod.store.keys.AgreedLimit}). The state
- * here may lack a delete that precedes the command. So this guard refuses for memory only where the
- * replica needs more than the log counts, or in a flood of large writes. For a numbered command,
- * the log has the last word: see {@link SessionRequest.Refuse}.
+ * here may lack a delete that precedes the command. So this guard anticipates that refusal only in
+ * a flood of large writes, and while the log lacks the limit, as that of version 0.1 does. For a
+ * numbered command, the log has the last word: see {@link SessionRequest.Refuse}.
  */
 final class ResourceGuard {
   /** Space for the log. The next snapshot needs as much again as the state. */
@@ -62,13 +62,13 @@ final class ResourceGuard {
   interface Memory {
     long used();
 
-    /** The part that eviction cannot free. */
+    /** What the log counts, without the part that eviction can free. */
     long fixed();
 
     long limit();
 
-    /** Whether the log counts the state as full too, and as nearly as large as it is here. */
-    boolean isFullInLog();
+    /** Whether the log enforces that limit. */
+    boolean isLimitInLog();
   }
 
   ResourceGuard(Memory memory, ReplicaParts.Disk disk) {
@@ -208,7 +208,7 @@ final class ResourceGuard {
   }
 
   private Optional<NotDone> refusal() {
-    return fixed() > limit() && !memory.isFullInLog()
+    return fixed() > limit() && !memory.isLimitInLog()
         ? Optional.of(NotDone.of(Cause.NO_MEMORY))
         : refusalOfDisk();
   }

@@ -22,7 +22,7 @@ class ResourceGuardTest {
   private long free = 10 * ResourceGuard.LOG_RESERVE;
   private long reclaimable = 50;
   private int rooms;
-  private boolean isFullInLog;
+  private boolean isLimitInLog;
   private final ResourceGuard guard =
       new ResourceGuard(
           new ResourceGuard.Memory() {
@@ -42,8 +42,8 @@ class ResourceGuardTest {
             }
 
             @Override
-            public boolean isFullInLog() {
-              return isFullInLog;
+            public boolean isLimitInLog() {
+              return isLimitInLog;
             }
           },
           new ReplicaParts.Disk() {
@@ -104,9 +104,9 @@ class ResourceGuardTest {
   }
 
   @Test
-  void leavesTheRefusalToALogThatCountsTheMemoryAsFull() {
+  void leavesTheRefusalToALogThatHasTheLimit() {
     used = 101;
-    isFullInLog = true;
+    isLimitInLog = true;
 
     assertEquals(Optional.empty(), refusal(PUT));
     assertEquals("memory", guard.full());
@@ -119,7 +119,7 @@ class ResourceGuardTest {
     String value = "x".repeat(5 << 20);
     Command large = Command.Call.of("set", "k", value);
     used = 101;
-    isFullInLog = true;
+    isLimitInLog = true;
 
     assertEquals(Optional.empty(), refusal(large));
     assertEquals(Optional.empty(), refusal(large));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import synod.base.Bytes;
+import synod.base.Rules;
 import synod.commands.Lifetime;
 
 /** What the caches need of the keys in a slot. They use it only between commands. */
@@ -18,6 +19,8 @@ public interface SlotKeys {
    */
   record Key(long recordBytes, long elementBytes, long expiresAt, boolean mustStay) {}
 
+  Rules rules();
+
   /** The time in the log. */
   long now();
 
@@ -29,7 +32,8 @@ public interface SlotKeys {
 
   /**
    * What the large values of the state before the slot take in addition, in a cache or not. It is 0
-   * unless the heaps of the members are so large that they may consist of regions.
+   * unless the heaps of the members are so large that they may consist of regions, and always from
+   * {@link synod.base.Level#COUNTED_MEMORY} on.
    */
   long waste();
 

@@ -99,7 +99,8 @@ public final class AgreedLimit {
 
   /** See {@link synod.store.caches.SlotKeys#waste}. */
   long waste() {
-    return agreed().heap() > rules.prices().heap().smallHeap() ? wasteBefore : 0;
+    boolean mayHaveRegions = agreed().heap() > rules.prices().heap().smallHeap();
+    return mayHaveRegions && !rules.trustsCountedMemory() ? wasteBefore : 0;
   }
 
   /** The present command deletes all keys. The undo log keeps them until it ends. */

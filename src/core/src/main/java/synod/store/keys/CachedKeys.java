@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import synod.base.Bytes;
+import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.Imports;
 import synod.commands.Lifetime;
@@ -148,6 +149,11 @@ final class CachedKeys implements SlotKeys {
   }
 
   // ---------------------------------------------------------------- for the caches
+
+  @Override
+  public Rules rules() {
+    return keys.rules();
+  }
 
   @Override
   public long now() {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.memory.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -33,6 +34,7 @@ public final class CacheFixture {
   final List<SlotEvents.KeyChange> evictions = new ArrayList<>();
   final List<SlotEvents.Notification> notifications = new ArrayList<>();
   private final KvStateMachine machine = KvStateMachine.open(store);
+  private final int level;
   private long number = 1;
   private long now = StateMachineFixture.NOW;
   int deferrals;
@@ -40,6 +42,11 @@ public final class CacheFixture {
   long mostMemory;
 
   public CacheFixture(long limit) {
+    this(limit, Level.NEWEST);
+  }
+
+  CacheFixture(long limit, int level) {
+    this.level = level;
     limitTo(limit);
     machine.follow(
         new KvStateMachine.Follower() {
@@ -158,7 +165,7 @@ public final class CacheFixture {
       CommandId id = new CommandId(StateMachineFixture.SESSION, number + i, number);
       payload.writeBytes(CommandCodec.encode(id, commands.get(i)).array());
     }
-    Batch batch = new Batch(++now, Bytes.of(payload.toByteArray()));
+    Batch batch = new Batch(level, ++now, now, Bytes.of(payload.toByteArray()));
     log.add(batch);
     List<CommandResult> results = machine.apply(machine.applied() + 1, batch);
     mostMemory = Math.max(mostMemory, footprint());

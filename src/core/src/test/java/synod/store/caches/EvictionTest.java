@@ -38,7 +38,7 @@ class EvictionTest {
   /** Of the records of the session, which a slot adds after its last eviction. */
   private static final long SLACK = 16 << 10;
 
-  private final CacheFixture state = new CacheFixture(LIMIT);
+  private CacheFixture state = new CacheFixture(LIMIT);
 
   @AfterEach
   void theStateIsConsistent() {
@@ -149,21 +149,25 @@ class EvictionTest {
     assertTrue(state.footprint() > 88 * LIMIT);
   }
 
-  /** Such a value takes a region of 8 MiB. */
-  @Test
-  void aLargeHeapHoldsOnlyAsManyLargeValuesAsItsRegionsDo() {
+  /** Version 0.3 gave such a value a region of 8 MiB. */
+  @ParameterizedTest
+  @CsvSource({"9, 3", "10, 6"})
+  void onlyLevel9CountsTheRegionsOfLargeValues(int level, String keys) {
+    state = new CacheFixture(LIMIT, level);
     state.limitTo(26 * LIMIT, 4096 * LIMIT);
     state.addCache(1, "", 0);
 
     IntStream.range(0, 6).forEach(i -> state.write(1, "setrange page:" + i + " 4200000 x"));
     state.finishBacklog();
 
-    assertEquals("3", state.read(1, "dbsize"));
+    assertEquals(keys, state.read(1, "dbsize"));
   }
 
   @ParameterizedTest
   @CsvSource({"1, hset large:# field, 24", "1, rpush large:#, 24", "0, set large:#, 7"})
-  void theCacheGivesWayToTheRegionsOfAnyLargeValue(int database, String request, int count) {
+  void atLevel9TheCacheGivesWayToTheRegionsOfAnyLargeValue(
+      int database, String request, int count) {
+    state = new CacheFixture(LIMIT, Level.CACHES);
     long limit = 64 * LIMIT;
     state.limitTo(limit, 4096 * LIMIT);
     state.addCache(1, "", 0);
@@ -174,11 +178,11 @@ class EvictionTest {
       String reply = state.write(database, request.replace("#", "" + i) + value);
 
       assertTrue(reply.matches("OK|1"), reply);
-      long taken = state.footprint() + state.machine().regionWaste();
+      long taken = state.footprint() + state.store.tables().regionWaste();
       assertTrue(taken < limit + 3 * HeapPlan.REGION, () -> taken + " bytes");
     }
     state.finishBacklog();
-    assertTrue(state.footprint() + state.machine().regionWaste() <= limit);
+    assertTrue(state.footprint() + state.store.tables().regionWaste() <= limit);
   }
 
   /** The first names are no sample of the others. */

@@ -134,7 +134,6 @@ record HeapOptions(String given, LongSupplier machine) {
         "-Xmn64m",
         "-XX:MaxGCPauseMillis=40",
         "-XX:G1HeapRegionSize=" + HeapPlan.REGION,
-        "-D" + HeapPlan.HAS_REGIONS + "=true",
         // With the default of 45 %, G1 would search a full state for garbage without a break.
         "-XX:-G1UseAdaptiveIHOP",
         "-XX:InitiatingHeapOccupancyPercent=80",
