@@ -112,7 +112,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    * @param event a message, or the notice of a changed key, until the slot ends
    * @param replyItem an item of a reply
    * @param gatheredItem an item that a command holds while it works
-   * @param element a small element that it copies, or that {@code MEMORY USAGE} counts
+   * @param element a small element that it copies, or that {@code MEMORY USAGE} counts below level
+   *     10
    * @param longName the removal of an element with a longer name pays for copies of it
    * @param copiesOfName so many
    * @param smallCommand a command up to this size may use an eighth more than the room of the slot

@@ -72,6 +72,7 @@ import synod.server.settings.Host;
 import synod.server.settings.RunningSettings;
 import synod.server.tracking.Tracking;
 import synod.server.tracking.TrackingCommands;
+import synod.store.StoreReader;
 import synod.transport.EventLoopThread;
 import synod.transport.Turns;
 
@@ -82,6 +83,7 @@ import synod.transport.Turns;
 final class ServerParts implements AutoCloseable {
   private final ServerSettings settings;
   private final ServerStats stats = new ServerStats();
+  private final StoreReader state;
   private final Accounts memory;
   private final Connections connections;
   private final Holds holds = new Holds();
@@ -111,6 +113,7 @@ final class ServerParts implements AutoCloseable {
             host,
             OpenFiles.mostClients(settings.ofSentinelPort().isPresent() ? 2 : 1),
             () -> replica.status().resources().maxMemory());
+    this.state = replica.state();
     this.memory = replica.accounts();
     loop.await(() -> memory.serve(loop::post, settings.limits().maxMemoryBytes()));
     this.connections = new Connections(settings.limits(), stats);
@@ -251,6 +254,7 @@ final class ServerParts implements AutoCloseable {
   /** Does all that depends on time. {@code now}: by {@link System#nanoTime}. */
   void sweep(long now) {
     stats.sampleRates(now);
+    stats.peakMemory(state.footprint());
     audit.sweep(now);
     tracking.sweep(now);
     subscribers.sweep(now);

@@ -76,7 +76,7 @@ class OverloadIT {
         () -> replica.info("clients_memory") < MIB,
         replica::lastLines);
     replica.awaitServing();
-    System.out.println("heap in use: " + replica.info("used_memory") / MIB + " MiB");
+    System.out.println("heap in use: " + replica.info("used_memory_heap") / MIB + " MiB");
   }
 
   private Socket socket() throws IOException {

@@ -10,7 +10,6 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.Imports;
-import synod.commands.Lifetime;
 import synod.commands.RefusalCode;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
@@ -20,9 +19,7 @@ import synod.store.caches.SlotKeys;
 import synod.store.caches.StagedCaches;
 import synod.store.elements.ElementTables;
 import synod.store.keys.SlotEvents.KeyChange;
-import synod.store.tables.Footprint;
 import synod.store.tables.LoggedTable;
-import synod.store.tables.Space;
 import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
@@ -189,7 +186,7 @@ final class CachedKeys implements SlotKeys {
   public Optional<Key> find(int database, Bytes name) {
     StagedSpace space = keys.databases().of(database);
     StagedKey key = space.key(name);
-    return key.header().map(header -> describe(space.space(), name, header, key.draftBytes()));
+    return key.header().map(header -> describe(space, name, header, key.draftBytes()));
   }
 
   @Override
@@ -200,17 +197,14 @@ final class CachedKeys implements SlotKeys {
         .scan(
             from,
             (name, record) ->
-                visitor.test(name, describe(space.space(), name, record, space.draftBytes(name))));
+                visitor.test(name, describe(space, name, record, space.draftBytes(name))));
   }
 
-  private Key describe(Space space, Bytes name, Bytes header, int draftBytes) {
-    int nameBytes = space.prefix() + name.size();
-    long expiresAt = StoredValue.expiresAt(header);
-    long ofExpiry = expiresAt == Lifetime.NEVER ? 0 : Footprint.of(Long.BYTES + nameBytes, 0);
+  private static Key describe(StagedSpace space, Bytes name, Bytes header, int draftBytes) {
     return new Key(
-        Footprint.of(nameBytes, header.size() + draftBytes) + ofExpiry,
-        StoredValue.elements(header).map(all -> keys.elements().footprint(all.id())).orElse(0L),
-        expiresAt,
+        space.footprintOfRecords(name, header, draftBytes),
+        space.footprintOfElements(header),
+        StoredValue.expiresAt(header),
         StoredValue.isLock(header) || name.startsWith(UNFINISHED_IMPORT));
   }
 

@@ -450,10 +450,13 @@ final class StagedKey extends CachedRecord implements Database.Key {
     return sinceSwap(StoredValue.token(record.orElseThrow()));
   }
 
-  /** An estimate for a value with elements: they count as small ones. */
   @Override
   public long memory() {
     Bytes bytes = record.orElseThrow();
+    if (keys.rules().trustsCountedMemory()) {
+      return space.footprintOfRecords(name, bytes, draftBytes()) + space.footprintOfElements(bytes);
+    }
+    // Earlier levels count all elements as small ones.
     long elements =
         StoredValue.elements(bytes).map(all -> all.size() + all.times().count()).orElse(0L);
     long ofElements = elements * keys.prices().heap().element();

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Database;
+import synod.commands.Lifetime;
 import synod.commands.StringParts;
+import synod.store.tables.Footprint;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.Space;
@@ -292,5 +294,20 @@ final class StagedSpace {
       directory.setKeysLeft(space, count());
     }
     return digest;
+  }
+
+  /** The counted memory of a key's record, and of its entry among the keys that expire. */
+  long footprintOfRecords(Bytes name, Bytes header, int draftBytes) {
+    int nameBytes = space().prefix() + name.size();
+    boolean expires = StoredValue.expiresAt(header) != Lifetime.NEVER;
+    return Footprint.of(nameBytes, header.size() + draftBytes)
+        + (expires ? Footprint.of(Long.BYTES + nameBytes, 0) : 0);
+  }
+
+  /** The same for its elements. It takes two searches, however many they are. */
+  long footprintOfElements(Bytes header) {
+    return StoredValue.elements(header)
+        .map(all -> slot().elements().footprint(all.id()))
+        .orElse(0L);
   }
 }

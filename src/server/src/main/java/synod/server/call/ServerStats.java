@@ -44,18 +44,12 @@ public final class ServerStats {
 
   private final long startedAt = System.currentTimeMillis();
   private final Map<String, Long> errors = new TreeMap<>();
-  private long peakHeap;
+  private long peakMemory;
 
-  /** The bytes of the Java heap that are in use now. */
-  public long sampleHeap() {
-    long used = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    peakHeap = Math.max(peakHeap, used);
-    return used;
-  }
-
-  /** The greatest of these samples. */
-  public long peakHeap() {
-    return peakHeap;
+  /** Takes a sample of the memory of the state, and returns the greatest one so far. */
+  public long peakMemory(long used) {
+    peakMemory = Math.max(peakMemory, used);
+    return peakMemory;
   }
 
   /** Sets all counters to zero. */
@@ -70,7 +64,7 @@ public final class ServerStats {
     orphansDropped.reset();
     scriptLimits.reset();
     errors.clear();
-    peakHeap = 0;
+    peakMemory = 0;
   }
 
   /** Counts an error reply by its code, the first word. */
@@ -90,7 +84,6 @@ public final class ServerStats {
 
   /** Updates the rates. The server calls this periodically. */
   public void sampleRates(long now) {
-    sampleHeap();
     List.of(commandRate, inputRate, outputRate).forEach(rate -> rate.sample(now));
   }
 

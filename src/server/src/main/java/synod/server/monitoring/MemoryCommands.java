@@ -10,6 +10,7 @@ import synod.commands.usage.Category;
 import synod.diagnostics.Status;
 import synod.heap.Accounts;
 import synod.replica.api.Diagnostics;
+import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.ServerStats;
 
@@ -34,7 +35,14 @@ public final class MemoryCommands {
         spec("stats", "The memory of this replica", this::stats),
         spec("doctor", "How full the store is", this::doctor),
         spec("malloc-stats", "The JVM has none", () -> NO_ALLOCATOR),
-        spec("purge", "Does nothing: the JVM decides when it returns memory", () -> Reply.OK));
+        CommandSpec.local("purge", 2, "Gives free memory back to the system", this::purge)
+            .in(Category.SLOW));
+  }
+
+  /** It waits for its turn among the replies, so that it follows a delete in the same pipeline. */
+  private void purge(Call call) {
+    call.afterAnswer(() -> ProcessHeap.shrinkTo(replica.state().memory()));
+    call.answer(Reply.OK);
   }
 
   private static CommandSpec spec(String name, String summary, Supplier<Reply> answer) {
@@ -43,11 +51,11 @@ public final class MemoryCommands {
 
   private Reply stats() {
     Status status = replica.status();
-    long heap = stats.sampleHeap();
+    long used = replica.state().footprint();
     long data = status.resources().memory();
     Map<String, Long> fields = new LinkedHashMap<>();
-    fields.put("peak.allocated", stats.peakHeap());
-    fields.put("total.allocated", heap);
+    fields.put("peak.allocated", stats.peakMemory(used));
+    fields.put("total.allocated", used);
     fields.put("clients.normal", clients.used());
     fields.put("keys.count", status.keys());
     fields.put("keys.bytes-per-key", status.keys() == 0 ? 0 : data / status.keys());

@@ -81,9 +81,11 @@ public final class ReplicaInfo {
 
   Map<String, Object> memory(Call call) {
     Map<String, Object> lines = new LinkedHashMap<>();
-    putSize(lines, "used_memory", stats.sampleHeap());
+    long used = replica.state().footprint();
+    putSize(lines, "used_memory", used);
     usage.residentBytes().ifPresent(bytes -> putSize(lines, "used_memory_rss", bytes));
-    putSize(lines, "used_memory_peak", stats.peakHeap());
+    putSize(lines, "used_memory_peak", stats.peakMemory(used));
+    putSize(lines, "used_memory_heap", ProcessHeap.used());
     Status.Resources resources = replica.status().resources();
     lines.put("used_memory_dataset", resources.memory());
     usage.bytesOfMachine().ifPresent(bytes -> putSize(lines, "total_system_memory", bytes));

@@ -94,6 +94,24 @@ final class MonitoringTest extends ServerFixture {
     }
   }
 
+  @Test
+  void usedMemoryFallsWithTheKeysAndItsPeakStays() throws IOException {
+    try (RawClient client = new RawClient(server)) {
+      client.call("SETRANGE", "large", "500000", "x").reply();
+      long full = memoryField(client, "used_memory");
+      client.call("FLUSHALL").reply();
+
+      assertEquals(500_000, (double) full, 2000);
+      assertEquals(0, (double) memoryField(client, "used_memory"), 2000);
+      assertEquals(full, memoryField(client, "used_memory_peak"));
+    }
+  }
+
+  private static long memoryField(RawClient client, String name) throws IOException {
+    String info = client.call("INFO", "memory").reply();
+    return Long.parseLong(info.replaceFirst("(?s).*\n" + name + ":(\\d+).*", "$1"));
+  }
+
   /** A read is answered while it is written, so its error comes late. */
   @Test
   void aReadThatFailsIsCountedAsFailed() throws IOException {

@@ -122,9 +122,12 @@ record HeapOptions(String given, LongSupplier machine) {
     return heap;
   }
 
-  /** The young generation has room, since what a command leaves behind is garbage at once. */
+  /**
+   * The young generation has room, since what a command leaves behind is garbage at once. One
+   * collection gives back all that it can, for {@code MEMORY PURGE}.
+   */
   private static List<String> serial() {
-    return List.of("-XX:+UseSerialGC", "-Xmn64m");
+    return List.of("-XX:+UseSerialGC", "-Xmn64m", "-XX:-ShrinkHeapInSteps");
   }
 
   private static List<String> garbageFirst() {
