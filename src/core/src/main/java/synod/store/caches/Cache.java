@@ -14,11 +14,11 @@ public final class Cache {
   private final int database;
   private final Bytes prefix;
   private final boolean isNamed;
-  private final EvictionPolicy policy;
 
   /** The entries of the index begin with it. A cache drops all of them by taking a new one. */
   int id;
 
+  EvictionPolicy policy;
   long maxBytes;
   long evicted;
   private long keys;

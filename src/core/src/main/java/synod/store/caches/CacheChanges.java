@@ -9,9 +9,6 @@ import synod.store.log.EvictionPolicy;
 
 /** Changes which keys belong to which cache. */
 final class CacheChanges {
-  /** Of all named caches. A scan does not displace the keys that are read often. */
-  private static final EvictionPolicy OF_NAMED = EvictionPolicy.ALLKEYS_LFU;
-
   private final Caches caches;
   private final SlotKeys keys;
 
@@ -20,11 +17,16 @@ final class CacheChanges {
     this.keys = keys;
   }
 
-  /** Returns false if the cache was there, and only gets the size. */
+  /** Returns false if the cache was there, and only gets the size and the policy. */
   boolean add(OfCaches.Add add) {
     Optional<Cache> same = caches.find(add.database(), add.prefix());
     if (same.isPresent() && same.get().isNamed()) {
-      same.get().maxBytes = add.maxBytes();
+      Cache cache = same.get();
+      cache.maxBytes = add.maxBytes();
+      if (add.policy().isPresent() && add.policy().get() != cache.policy) {
+        cache.policy = add.policy().get();
+        caches.restart(cache);
+      }
       return false;
     }
     if (caches.all().stream().filter(Cache::isNamed).count() >= Caches.MOST_NAMED) {
@@ -32,7 +34,9 @@ final class CacheChanges {
     }
     same.ifPresent(caches::remove);
     restartAround(add.database(), add.prefix());
-    Cache cache = new Cache(add.database(), add.prefix(), true, OF_NAMED);
+    EvictionPolicy usual =
+        keys.rules().hasCachePolicies() ? EvictionPolicy.HYBRID : EvictionPolicy.ALLKEYS_LFU;
+    Cache cache = new Cache(add.database(), add.prefix(), true, add.policy().orElse(usual));
     cache.maxBytes = add.maxBytes();
     caches.add(cache);
     return true;

@@ -86,6 +86,11 @@ public record CacheEntry(int counter, long time, long recordBytes, long elementB
     return (int) Math.max(0, counter - idleMs(now) / DECAY_MS);
   }
 
+  /** One for a new key, and one more for each step that its counter has above that. */
+  int weight(long now) {
+    return Math.max(1, frequency(now) - NEW + 1);
+  }
+
   /** By how much so many uses raise the counter. {@code seed} decides where chance is needed. */
   int stepsFor(int uses, long now, long seed) {
     int before = frequency(now);

@@ -81,9 +81,9 @@ public final class Caches {
     return policy;
   }
 
-  /** The policy that a client of this database has to expect for any of its keys. */
+  /** The policy that a client of this database has to expect, in the terms of Redis. */
   public EvictionPolicy policyOf(int database) {
-    return find(database, Bytes.EMPTY).map(Cache::policy).orElse(policy);
+    return find(database, Bytes.EMPTY).map(Cache::policy).orElse(policy).inRedis();
   }
 
   /** The memory of all keys that may be evicted. */
@@ -118,7 +118,7 @@ public final class Caches {
     if (cache == null || cache.policy().order() == EvictionPolicy.Order.EXPIRY) {
       return Optional.empty();
     }
-    boolean counts = cache.policy().order() == EvictionPolicy.Order.FREQUENCY;
+    boolean counts = cache.policy().inRedis().order() == EvictionPolicy.Order.FREQUENCY;
     return tables
         .get(Table.CACHES, CacheIndex.key(cache, key.name()))
         .map(CacheEntry::decode)

@@ -27,7 +27,9 @@ final class Entries {
   }
 
   static boolean mayEvict(Cache cache, SlotKeys.Key key) {
-    return !key.mustStay() && (!cache.policy().needsExpiry() || key.expiresAt() != Lifetime.NEVER);
+    return !key.mustStay()
+        && cache.policy() != EvictionPolicy.NOEVICTION
+        && (!cache.policy().needsExpiry() || key.expiresAt() != Lifetime.NEVER);
   }
 
   /** A command has changed the key, which counts as a use. Returns its entry, if it has one. */

@@ -43,9 +43,16 @@ final class Eviction {
     return keys.used() + caches.wasteBytes;
   }
 
-  /** A command has run. It has paid for copies of what it wrote, so it may evict as much. */
+  /**
+   * A command has run. It has paid for copies of what it wrote, so it may evict as much. A large
+   * one has got the heap that {@link #freeHeap} made, and must not cost the caches that twice.
+   */
   void afterCommand() {
-    quota.add(KEYS_PER_COMMAND, Math.max(0, used() - lastUsed));
+    long growth = Math.max(0, used() - lastUsed);
+    quota.add(KEYS_PER_COMMAND, growth);
+    if (growth > keys.room() / 4 && keys.rules().hasCachePolicies()) {
+      caches.lowerUntil = 0;
+    }
   }
 
   /** Evicts as far as it is needed and the quota lasts. */

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import synod.base.Bytes;
 import synod.store.log.Command.OfCaches;
-import synod.store.log.EvictionPolicy;
 import synod.store.tables.Hash64;
 
 /**
@@ -31,6 +30,9 @@ public final class ReadReporter {
 
   /** The same where only the time of a use counts. */
   private static final long STALE_TIME_MS = 1000;
+
+  /** The same for each unit of the weight of a key, while keys are being evicted. */
+  private static final long STALE_MS_PER_WEIGHT = 100;
 
   private final Map<Long, Integer> reads = new LinkedHashMap<>();
   private long seed;
@@ -83,7 +85,8 @@ public final class ReadReporter {
           if (cache.isPresent() && entry.isPresent()) {
             seed = Hash64.mix(seed, place);
             int steps = entry.get().stepsFor(uses, now, seed);
-            if (steps > 0 || entry.get().idleMs(now) >= staleMs(cache.get(), isEvicting)) {
+            long staleMs = staleMs(cache.get(), entry.get().weight(now), isEvicting);
+            if (steps > 0 || entry.get().idleMs(now) >= staleMs) {
               news.add(new OfCaches.Read(place, steps));
             }
           }
@@ -92,10 +95,11 @@ public final class ReadReporter {
     return news.isEmpty() ? Optional.empty() : Optional.of(new OfCaches.Reads(news));
   }
 
-  private static long staleMs(Cache cache, boolean isEvicting) {
-    if (cache.policy().order() == EvictionPolicy.Order.FREQUENCY) {
-      return STALE_MS;
-    }
-    return isEvicting ? 0 : STALE_TIME_MS;
+  private static long staleMs(Cache cache, int weight, boolean isEvicting) {
+    return switch (cache.policy().order()) {
+      case FREQUENCY -> STALE_MS;
+      case USES_PER_IDLE_TIME -> isEvicting ? STALE_MS_PER_WEIGHT * weight : STALE_MS;
+      default -> isEvicting ? 0 : STALE_TIME_MS;
+    };
   }
 }

@@ -7,7 +7,13 @@ import synod.store.caches.CacheIndex.Found;
 import synod.store.log.EvictionPolicy.Order;
 import synod.store.tables.Hash64;
 
-/** Chooses the key to evict: the least valuable one of a random sample. */
+/**
+ * Chooses the key to evict: the least valuable one of a random sample.
+ *
+ * <p>{@link Order#USES_PER_IDLE_TIME} lets a key be idle for longer the more it was used. Like that
+ * of hyperbolic caching (Blankstein, Sen and Freedman, 2017) its value is a ratio, so it has no
+ * period to tune, and needs neither queues nor a record of evicted keys in the state.
+ */
 final class Victims {
   /** The entries that one search in the index yields. */
   private static final int GROUP = 16;
@@ -43,10 +49,16 @@ final class Victims {
     newest = CacheEntry.placeOf(cache, name);
   }
 
-  /** {@code caches} have the same policy, and each has a key. */
-  Victim among(List<Cache> caches) {
-    Order order = caches.get(0).policy().order();
-    int first = randomCache(caches);
+  /**
+   * Each of the caches has a key. The values of two orders cannot be compared, so a random key
+   * decides which caches compete.
+   */
+  Victim among(List<Cache> all) {
+    Cache chosen = all.get(randomCache(all));
+    Order order = chosen.policy().order();
+    List<Cache> caches =
+        all.size() == 1 ? all : all.stream().filter(one -> one.policy().order() == order).toList();
+    int first = caches.indexOf(chosen);
     int least = order == Order.RANDOM ? 1 : Math.min(caches.size(), MOST_CACHES);
     Sample sample = new Sample(order);
     for (int group = 0; group < least || (group < MOST_GROUPS && sample.isAllUsed()); group++) {
@@ -100,6 +112,7 @@ final class Victims {
     private long value(CacheEntry entry) {
       return switch (order) {
         case FREQUENCY -> (long) entry.frequency(now) << TIME_BITS | entry.time();
+        case USES_PER_IDLE_TIME -> -(entry.idleMs(now) + 1) * CacheEntry.MOST / entry.weight(now);
         case LAST_USE, LAST_CHANGE, EXPIRY -> entry.time();
         case RANDOM -> random();
       };

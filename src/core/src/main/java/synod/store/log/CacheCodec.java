@@ -1,5 +1,6 @@
 package synod.store.log;
 
+import java.util.Optional;
 import synod.commands.Databases;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteSink;
@@ -14,6 +15,7 @@ import synod.store.log.Command.OfCaches;
  *   2 remove   database (varint), prefix
  *   3 policy   {@link EvictionPolicy#code} (1 byte)
  *   4 reads    count (varint), then of each key: place (8 bytes), steps (1 byte)
+ *   5 add      as 1, then {@link EvictionPolicy#code} (1 byte)
  * </pre>
  */
 final class CacheCodec {
@@ -21,12 +23,15 @@ final class CacheCodec {
   private static final int REMOVE = 2;
   private static final int POLICY = 3;
   private static final int READS = 4;
+  private static final int ADD_WITH_POLICY = 5;
 
   private CacheCodec() {}
 
   static void encode(OfCaches command, ByteSink to) {
     if (command instanceof OfCaches.Add add) {
-      to.putByte(ADD).varint(add.database()).bytes(add.prefix()).varint(add.maxBytes());
+      to.putByte(add.policy().isPresent() ? ADD_WITH_POLICY : ADD);
+      to.varint(add.database()).bytes(add.prefix()).varint(add.maxBytes());
+      add.policy().ifPresent(policy -> to.putByte(policy.code()));
     } else if (command instanceof OfCaches.Remove remove) {
       to.putByte(REMOVE).varint(remove.database()).bytes(remove.prefix());
     } else if (command instanceof OfCaches.SetPolicy change) {
@@ -41,6 +46,12 @@ final class CacheCodec {
     int kind = from.readByte();
     return switch (kind) {
       case ADD -> new OfCaches.Add(database(from), from.readBytes(), from.readVarint());
+      case ADD_WITH_POLICY ->
+          new OfCaches.Add(
+              database(from),
+              from.readBytes(),
+              from.readVarint(),
+              Optional.of(from.readOneOf(EvictionPolicy.ALL)));
       case REMOVE -> new OfCaches.Remove(database(from), from.readBytes());
       case POLICY -> new OfCaches.SetPolicy(from.readOneOf(EvictionPolicy.ALL));
       case READS ->

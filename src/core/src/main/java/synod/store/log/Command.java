@@ -190,11 +190,17 @@ public sealed interface Command {
    */
   sealed interface OfCaches extends Command {
     /**
-     * Makes the keys of a database that have this prefix a cache, or changes its size.
+     * Makes the keys of a database that have this prefix a cache, or changes that cache.
      *
      * @param maxBytes 0 if it has no size of its own
+     * @param policy since {@link Level#COUNTED_MEMORY}. Without one, a cache keeps its own
      */
-    record Add(int database, Bytes prefix, long maxBytes) implements OfCaches {}
+    record Add(int database, Bytes prefix, long maxBytes, Optional<EvictionPolicy> policy)
+        implements OfCaches {
+      public Add(int database, Bytes prefix, long maxBytes) {
+        this(database, prefix, maxBytes, Optional.empty());
+      }
+    }
 
     /** Ends a cache. Its keys stay. */
     record Remove(int database, Bytes prefix) implements OfCaches {}

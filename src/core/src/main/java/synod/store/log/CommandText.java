@@ -70,6 +70,7 @@ final class CommandText {
       text.append("cache add ").append(add.database());
       prefix(add.prefix());
       text.append(add.maxBytes() > 0 ? " size " + add.maxBytes() : "");
+      add.policy().ifPresent(policy -> text.append(" policy ").append(policy.text()));
     } else if (command instanceof Command.OfCaches.Remove remove) {
       text.append("cache remove ").append(remove.database());
       prefix(remove.prefix());

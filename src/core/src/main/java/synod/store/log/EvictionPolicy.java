@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The values of {@code maxmemory-policy} in Redis. The log and the state hold a policy as its
- * position here, so new ones go to the end.
+ * The values of {@code maxmemory-policy} in Redis, and {@link #HYBRID}. The log and the state hold
+ * a policy as its position here, so new ones go to the end.
  */
 public enum EvictionPolicy {
   NOEVICTION(Order.RANDOM, false),
@@ -18,9 +18,16 @@ public enum EvictionPolicy {
   VOLATILE_LRU(Order.LAST_USE, true),
   VOLATILE_LRM(Order.LAST_CHANGE, true),
   VOLATILE_RANDOM(Order.RANDOM, true),
-  VOLATILE_TTL(Order.EXPIRY, true);
+  VOLATILE_TTL(Order.EXPIRY, true),
+
+  /** The default of a named cache since {@link synod.base.Level#COUNTED_MEMORY}. */
+  HYBRID(Order.USES_PER_IDLE_TIME, false);
 
   public static final List<EvictionPolicy> ALL = List.of(values());
+
+  /** Those that the whole store can have. */
+  public static final List<EvictionPolicy> OF_REDIS =
+      ALL.stream().filter(policy -> policy != HYBRID).toList();
 
   private final Order order;
   private final boolean needsExpiry;
@@ -28,6 +35,7 @@ public enum EvictionPolicy {
   /** The key with the least of this goes first. */
   public enum Order {
     FREQUENCY,
+    USES_PER_IDLE_TIME,
     LAST_USE,
     LAST_CHANGE,
     EXPIRY,
@@ -39,7 +47,7 @@ public enum EvictionPolicy {
     this.needsExpiry = needsExpiry;
   }
 
-  /** Finds a policy by its name in Redis, in any case. */
+  /** Finds a policy by its name, in any case. */
   public static Optional<EvictionPolicy> find(String text) {
     return ALL.stream().filter(policy -> policy.text().equalsIgnoreCase(text)).findFirst();
   }
@@ -47,6 +55,11 @@ public enum EvictionPolicy {
   /** The name in Redis, such as {@code allkeys-lru}. */
   public String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** The most similar policy whose name the clients of Redis know. */
+  public EvictionPolicy inRedis() {
+    return this == HYBRID ? ALLKEYS_LFU : this;
   }
 
   public int code() {
@@ -63,6 +76,6 @@ public enum EvictionPolicy {
   }
 
   public boolean countsReads() {
-    return order == Order.FREQUENCY || order == Order.LAST_USE;
+    return inRedis().order == Order.FREQUENCY || order == Order.LAST_USE;
   }
 }

@@ -8,6 +8,7 @@ import static synod.store.StateMachineFixture.argumentsOf;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -94,6 +95,10 @@ public final class CacheFixture {
 
   public String addCache(int database, String prefix, long maxBytes) {
     return apply(new OfCaches.Add(database, Bytes.utf8(prefix), maxBytes));
+  }
+
+  String addCache(int database, String prefix, EvictionPolicy policy) {
+    return apply(new OfCaches.Add(database, Bytes.utf8(prefix), 0, Optional.of(policy)));
   }
 
   String setPolicy(EvictionPolicy policy) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.argumentsOf;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -98,9 +99,14 @@ class CacheIndexSeedsTest {
   private Command command() {
     int database = random.nextInt(DATABASES);
     return switch (random.nextInt(60)) {
-      case 0 -> new OfCaches.Add(database, Bytes.utf8(any(PREFIXES)), 2000L * random.nextInt(3));
+      case 0 ->
+          new OfCaches.Add(
+              database,
+              Bytes.utf8(any(PREFIXES)),
+              2000L * random.nextInt(3),
+              Optional.of(any(EvictionPolicy.ALL)).filter(some -> random.nextBoolean()));
       case 1 -> new OfCaches.Remove(database, Bytes.utf8(any(PREFIXES)));
-      case 2 -> new OfCaches.SetPolicy(any(EvictionPolicy.ALL));
+      case 2 -> new OfCaches.SetPolicy(any(EvictionPolicy.OF_REDIS));
       case 3, 4, 5, 6, 7, 8 ->
           new Command.Transaction(
               List.of(),
@@ -159,7 +165,9 @@ class CacheIndexSeedsTest {
         if (cache != null) {
           boolean hasEntry = indexed.remove(CacheIndex.key(cache, Bytes.utf8(name)));
           boolean lasts = state.read(database, "pttl " + name).equals("-1");
-          boolean mayGo = !(lasts && cache.policy().needsExpiry());
+          boolean mayGo =
+              cache.policy() != EvictionPolicy.NOEVICTION
+                  && !(lasts && cache.policy().needsExpiry());
           boolean mayBeLock = state.read(database, "get " + name).equals("me");
           assertTrue(hasEntry == mayGo || (mayBeLock && !hasEntry), database + " " + name);
         }

@@ -546,8 +546,8 @@ class EvictionTest {
 
   @Test
   void keysThatAreReadAtAnyReplicaOutlastAScan() {
-    state.addCache(1, "", 0);
-    state.addCache(2, "", 0);
+    state.addCache(1, "", EvictionPolicy.ALLKEYS_LFU);
+    state.addCache(2, "", EvictionPolicy.ALLKEYS_LFU);
     state.writeAll(1, "set hot:# " + KILOBYTE, 300);
     List<ReadReporter> replicas = List.of(new ReadReporter(1), new ReadReporter(2));
     for (int i = 0; i < 300; i++) {
@@ -641,6 +641,37 @@ class EvictionTest {
             state.count(2, "changed:", 20) == 20,
             state.count(3, "lasting:", 20) == 20,
             state.count(0, "soon:", 20) == 20));
+  }
+
+  @Test
+  void eachCacheHasItsOwnPolicy() {
+    state.setPolicy(EvictionPolicy.ALLKEYS_RANDOM);
+    state.addCache(0, "app:", EvictionPolicy.VOLATILE_LRU);
+    state.addCache(0, "kept:", EvictionPolicy.NOEVICTION);
+    state.addCache(1, "", 0);
+    state.writeAll(0, "sadd app:tag:# item", 100);
+    state.writeAll(0, "set kept:# 1 ex 1000", 100);
+
+    state.writeAll(0, "set app:item:# " + KILOBYTE + " ex 1000", 1500);
+    state.writeAll(1, "set page:# " + KILOBYTE, 1500);
+    state.limitTo(1);
+    state.finishBacklog();
+
+    assertEquals(200, state.count(0, "app:tag:", 100) + state.count(0, "kept:", 100));
+    assertEquals(List.of("200", "0"), List.of(state.read(0, "dbsize"), state.read(1, "dbsize")));
+  }
+
+  @Test
+  void aLargeWriteCostsTheCacheOnlyTheHeapThatItNeeds() {
+    state.limitTo(100 * LIMIT, 256 * LIMIT);
+    state.addCache(1, "", 0);
+    IntStream.range(0, 45).forEach(i -> state.write(0, "setrange job:" + i + " 1000000 x"));
+    IntStream.range(0, 70).forEach(i -> state.write(1, "setrange page:" + i + " 1000000 x"));
+
+    assertEquals("15000001", state.write(0, "setrange large 15000000 x"));
+    state.finishBacklog();
+
+    assertTrue(state.count(1, "page:", 70) > 15, () -> state.read(1, "dbsize"));
   }
 
   @Test

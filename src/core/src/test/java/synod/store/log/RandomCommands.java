@@ -36,7 +36,12 @@ final class RandomCommands {
 
   private Command ofCaches() {
     return switch (random.nextInt(4)) {
-      case 0 -> new Command.OfCaches.Add(one(0, 1, 300), bytes(9), number() >>> 1);
+      case 0 ->
+          new Command.OfCaches.Add(
+              one(0, 1, 300),
+              bytes(9),
+              number() >>> 1,
+              EvictionPolicy.ALL.stream().skip(random.nextInt(20)).findFirst());
       case 1 -> new Command.OfCaches.Remove(one(0, 1, 300), bytes(9));
       case 2 ->
           new Command.OfCaches.SetPolicy(

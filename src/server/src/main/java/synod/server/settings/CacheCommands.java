@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -27,14 +28,15 @@ import synod.store.log.EvictionPolicy;
  * them at all replicas, and for good.
  *
  * <pre>
- *   SYNOD CACHES                                    the fields of each cache
- *   SYNOD CACHE ADD database [PREFIX p] [SIZE s]    1 if it is new, 0 if it only gets the size
- *   SYNOD CACHE REMOVE database [PREFIX p]          1 if there was such a cache, else 0
+ *   SYNOD CACHES                                             the fields of each cache
+ *   SYNOD CACHE ADD database [PREFIX p] [SIZE s] [POLICY p]  1 if it is new, 0 if it only changes
+ *   SYNOD CACHE REMOVE database [PREFIX p]                   1 if there was such a cache, else 0
  * </pre>
  */
 public final class CacheCommands {
   private static final String USAGE =
-      "say CACHE ADD database [PREFIX prefix] [SIZE size], or CACHE REMOVE database [PREFIX prefix]";
+      "say CACHE ADD database [PREFIX prefix] [SIZE size] [POLICY policy], or CACHE REMOVE database"
+          + " [PREFIX prefix]";
 
   private final ReplicatedStore replica;
   private final ServerSettings settings;
@@ -51,7 +53,7 @@ public final class CacheCommands {
         CommandSpec.exclusive(
                 "cache",
                 -4,
-                "ADD|REMOVE database [PREFIX prefix] [SIZE size]: whether such keys may be evicted",
+                "ADD|REMOVE database [PREFIX p] [SIZE s] [POLICY p]: whether such keys may be evicted",
                 this::change)
             .in(Category.OPERATOR));
   }
@@ -101,18 +103,26 @@ public final class CacheCommands {
     int database = Databases.parse(call.argument(3), count);
     Bytes prefix = Bytes.EMPTY;
     long size = 0;
+    Optional<EvictionPolicy> policy = Optional.empty();
     for (int at = 4; at < call.size(); at += 2) {
       if (call.is(at, "PREFIX") && prefix.size() == 0) {
         prefix = prefix(call.argument(at + 1));
       } else if (call.is(at, "SIZE") && adds && size == 0) {
         size = size(call.text(at + 1));
+      } else if (call.is(at, "POLICY") && adds && policy.isEmpty()) {
+        policy = Optional.of(policy(call.text(at + 1)));
       } else {
         throw CommandError.of(USAGE);
       }
     }
+    if (size > 0 && policy.equals(Optional.of(EvictionPolicy.NOEVICTION))) {
+      throw CommandError.of("a cache that evicts nothing cannot keep a size");
+    }
     write(
         call,
-        adds ? new OfCaches.Add(database, prefix, size) : new OfCaches.Remove(database, prefix),
+        adds
+            ? new OfCaches.Add(database, prefix, size, policy)
+            : new OfCaches.Remove(database, prefix),
         reply -> reply);
   }
 
@@ -131,6 +141,12 @@ public final class CacheCommands {
   private static long size(String text) {
     return LiveSettings.Memory.sizeOf(RedisName.MAXMEMORY.inFile(text))
         .orElseThrow(() -> CommandError.of("a size is more than 0, such as 200mb or 2GiB"));
+  }
+
+  private static EvictionPolicy policy(String text) {
+    List<String> all = EvictionPolicy.ALL.stream().map(EvictionPolicy::text).toList();
+    return EvictionPolicy.find(text)
+        .orElseThrow(() -> CommandError.of("a policy is one of " + String.join(", ", all)));
   }
 
   /** Sets the policy of the whole store. {@code done} gets 1 if that was a change, else 0. */
@@ -156,6 +172,11 @@ public final class CacheCommands {
   private void writeAtLevel(Call call, OfCaches command, UnaryOperator<Reply> done) {
     if (replica.level() < Level.CACHES) {
       throw tooNew();
+    }
+    boolean namesPolicy = command instanceof OfCaches.Add add && add.policy().isPresent();
+    if (namesPolicy && replica.level() < Level.COUNTED_MEMORY) {
+      throw CommandError.of(
+          "POLICY is new in this version: 'upgrade finish' in the console permits it");
     }
     replica.write(command, Outcomes.to(call, done));
   }

@@ -184,9 +184,10 @@ public final class ConfigCommands {
     Optional<EvictionPolicy> policy = Optional.empty();
     for (int i = 2; i < call.size(); i += 2) {
       if (call.is(i, POLICY)) {
-        Optional<EvictionPolicy> named = EvictionPolicy.find(call.text(i + 1));
+        Optional<EvictionPolicy> named =
+            EvictionPolicy.find(call.text(i + 1)).filter(EvictionPolicy.OF_REDIS::contains);
         if (named.isEmpty()) {
-          List<String> all = EvictionPolicy.ALL.stream().map(EvictionPolicy::text).toList();
+          List<String> all = EvictionPolicy.OF_REDIS.stream().map(EvictionPolicy::text).toList();
           throw failure(
               call.argument(i),
               "argument(s) must be one of the following: " + String.join(", ", all));

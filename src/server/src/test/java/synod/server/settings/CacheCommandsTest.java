@@ -47,7 +47,7 @@ class CacheCommandsTest extends ServerFixture {
     assertEquals(":0", say("SYNOD CACHE ADD 3 SIZE " + size + " PREFIX page:"));
 
     assertEquals(
-        "[[database, :3, prefix, page:, named, :1, policy, allkeys-lfu, size, :"
+        "[[database, :3, prefix, page:, named, :1, policy, hybrid, size, :"
             + bytes
             + ", memory, :0, keys, :0, evicted, :0, counting, :0]]",
         say("SYNOD CACHES"));
@@ -69,6 +69,9 @@ class CacheCommandsTest extends ServerFixture {
         "ADD 0 SIZE -1",
         "ADD 0 SIZE 10%",
         "ADD 0 SIZE 999999999999999999gb",
+        "ADD 0 POLICY lru",
+        "ADD 0 POLICY noeviction SIZE 1mb",
+        "REMOVE 0 POLICY hybrid",
         "REMOVE 0 SIZE 1mb",
         "CLEAR 0"
       })
@@ -87,6 +90,28 @@ class CacheCommandsTest extends ServerFixture {
     say("SELECT 1");
     assertSays("maxmemory_policy:allkeys-lfu", "INFO memory");
     assertSays("allkeys-lfu", "CONFIG GET maxmemory-policy");
+  }
+
+  @Test
+  void aCacheKeepsItsPolicyUntilItGetsAnother() throws IOException {
+    say("SYNOD CACHE ADD 0 POLICY Volatile-LRU");
+    say("SYNOD CACHE ADD 0 SIZE 1mb");
+    assertSays("maxmemory_policy:volatile-lru", "INFO memory");
+
+    assertEquals(":0", say("SYNOD CACHE ADD 0 POLICY hybrid"));
+
+    assertSays("policy, hybrid", "SYNOD CACHES");
+    assertSays("must be one of the following", "CONFIG SET maxmemory-policy hybrid");
+  }
+
+  @Test
+  void noPolicyOfACacheReachesTheLogOfTheVersionBefore() throws IOException {
+    replica.stayAt(Level.COUNTED_MEMORY - 1);
+    say("SET a 1");
+
+    assertSays("'upgrade finish'", "SYNOD CACHE ADD 0 POLICY allkeys-lru");
+    assertEquals(":1", say("SYNOD CACHE ADD 0"));
+    assertSays("policy, allkeys-lfu", "SYNOD CACHES");
   }
 
   @Test

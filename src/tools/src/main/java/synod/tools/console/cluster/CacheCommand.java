@@ -3,6 +3,7 @@ package synod.tools.console.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
@@ -13,8 +14,12 @@ import synod.tools.console.shell.TextTable;
 /** Shows the caches, and names the databases and prefixes whose keys may be evicted. */
 public final class CacheCommand {
   private static final String USAGE =
-      "say 'cache', 'cache add DATABASE [prefix PREFIX] [size SIZE]' or 'cache remove DATABASE"
-          + " [prefix PREFIX]'";
+      "say 'cache', 'cache add DATABASE [prefix PREFIX] [size SIZE] [policy POLICY]' or 'cache"
+          + " remove DATABASE [prefix PREFIX]'";
+
+  private static final String OF_TAGS =
+      "if a library keeps tags here, as Symfony does, add 'policy volatile-lru': an evicted tag"
+          + " invalidates nothing";
 
   private static final double MEBIBYTE = 1 << 20;
 
@@ -30,7 +35,7 @@ public final class CacheCommand {
     return new ConsoleCommand(
         "cache",
         List.of("[add|remove]", "[ARGUMENT...]"),
-        "what may be evicted: DATABASE [prefix P] [size S]",
+        "what to evict: DB [prefix P] [size S] [policy P]",
         this::run);
   }
 
@@ -49,7 +54,11 @@ public final class CacheCommand {
     boolean isChange = client.callOnce(request.toArray(String[]::new)).display().equals("1");
     String keys = keysOf(arguments);
     if (verb.equals("add")) {
-      screen.print("ok: " + keys + " are a cache, and may be evicted");
+      String policy = option("policy", arguments).orElse("").toLowerCase(Locale.ROOT);
+      screen.print("ok: " + keys + " are a cache, " + effectOf(policy));
+      if (isChange && policy.isEmpty() && !screen.isJson()) {
+        screen.print(OF_TAGS);
+      }
     } else if (isChange) {
       screen.print("ok: the cache is removed, and " + keys + " stay");
     } else {
@@ -63,21 +72,34 @@ public final class CacheCommand {
     if (!arguments.get(1).matches("\\d+")) {
       throw new ConsoleCommand.Failed("the number of a database comes first: " + USAGE);
     }
-    for (int at = 2; at < arguments.size(); at += 2) {
-      if (arguments.get(at).equalsIgnoreCase("size") && arguments.get(at + 1).matches("\\d+")) {
-        throw new ConsoleCommand.Failed("a size needs its unit, such as 200mb or 2GiB");
-      }
+    if (option("size", arguments).filter(size -> size.matches("\\d+")).isPresent()) {
+      throw new ConsoleCommand.Failed("a size needs its unit, such as 200mb or 2GiB");
     }
+  }
+
+  private static String effectOf(String policy) {
+    if (policy.equals("noeviction")) {
+      return "and are never evicted";
+    }
+    return policy.startsWith("volatile-")
+        ? "and may be evicted if they have a time to live"
+        : "and may be evicted";
   }
 
   private static String keysOf(List<String> arguments) {
     String keys = "the keys of database " + arguments.get(1);
+    return option("prefix", arguments)
+        .map(prefix -> keys + " that begin with " + RawText.quote(prefix))
+        .orElse(keys);
+  }
+
+  private static Optional<String> option(String name, List<String> arguments) {
     for (int at = 2; at < arguments.size(); at += 2) {
-      if (arguments.get(at).equalsIgnoreCase("prefix")) {
-        return keys + " that begin with " + RawText.quote(arguments.get(at + 1));
+      if (arguments.get(at).equalsIgnoreCase(name)) {
+        return Optional.of(arguments.get(at + 1));
       }
     }
-    return keys;
+    return Optional.empty();
   }
 
   private void show() throws ConsoleCommand.Failed {

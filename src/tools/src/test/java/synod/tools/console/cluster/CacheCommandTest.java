@@ -57,7 +57,21 @@ final class CacheCommandTest extends ConsoleFixture {
       assertEquals(
           List.of(
               "ok: the keys of database 0 that begin with page: are a cache, and may be evicted"),
+          outputLines().subList(0, 1));
+    }
+  }
+
+  @Test
+  void warnsOfTagsUnlessThePolicyIsChosen() throws IOException {
+    try (FakeReplica replica = replying(":1\r\n")) {
+      assertTrue(commands(replica.address(1)).run("cache add 1 policy volatile-lru"));
+      assertEquals(
+          List.of(
+              "ok: the keys of database 1 are a cache, and may be evicted if they have a time to live"),
           outputLines());
+
+      assertTrue(commands(replica.address(1)).run("cache add 2"));
+      assertTrue(output().contains("add 'policy volatile-lru'"), this::output);
     }
   }
 
