@@ -26,7 +26,8 @@ package synod.base;
  *   <tr><td>9</td><td>The rules of version 0.3. Only an unbroken run advances the time. An
  *       expiry keeps its time of day. A refusal is a code with fields. There are caches.</td></tr>
  *   <tr><td>10</td><td>The rules of version 0.4. The elements of a blocking pop stay in the
- *       state until they are delivered. A script earns steps and memory by its data.</td></tr>
+ *       state until they are delivered. A script earns steps and memory by its data. A cache has
+ *       a policy.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs

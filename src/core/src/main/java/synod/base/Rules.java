@@ -161,8 +161,8 @@ public record Rules(int level, Prices prices) {
   }
 
   /**
-   * Nothing is added to the counted memory for large values, and {@code MEMORY USAGE} tells the
-   * share of a key in it.
+   * Nothing is added to the counted memory for large values. {@code MEMORY USAGE} tells the share
+   * of a key in it, and a script that it leaves no room hears that.
    */
   public boolean trustsCountedMemory() {
     return level >= Level.COUNTED_MEMORY;

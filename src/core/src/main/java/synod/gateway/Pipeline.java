@@ -46,6 +46,8 @@ import synod.store.log.ReplyCodec;
  *       eighth for one connection. The rest is for reads that ride already. A read does not run
  *       before its place is reached, so the elements of a collection do not count. A frozen state
  *       shares them with the store.
+ *   <li>No write passes a script beside a cache. The script may have to run again, once the cache
+ *       has made room for it.
  * </ol>
  */
 public final class Pipeline {
@@ -109,7 +111,8 @@ public final class Pipeline {
       Read read = unpassed.element();
       long bytes = read.bytesOfKeys(state);
       long ofOne = memory.accounts().capacity(Account.RIDING) / 8;
-      if (frozen != null || memory.held(Account.RIDING) + bytes > ofOne || !fitsIntoHalf(bytes)) {
+      boolean fits = memory.held(Account.RIDING) + bytes <= ofOne && fitsIntoHalf(bytes);
+      if (frozen != null || !fits || (read.query.runsScript() && state.caches().spareBytes() > 0)) {
         return false;
       }
       read.hold(bytes);

@@ -328,6 +328,9 @@ public final class MemoryReplica implements Replica {
     batches.put(slot, batch);
     time++;
     CommandResult result = machine.apply(slot, batch).get(0);
+    if (result.wasDeferred()) {
+      return apply(command);
+    }
     return new Outcome.Done(AnswerCodec.decode(result.answer()), result.cost(), result.clearings());
   }
 

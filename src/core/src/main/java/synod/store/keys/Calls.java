@@ -159,7 +159,8 @@ public final class Calls {
       Reply reply = run(arguments, keys);
       keys.endRead();
       return reply;
-    } catch (CommandError error) {
+    } catch (CommandError thrown) {
+      CommandError error = withTrueLimit(thrown, keys);
       error.refusal().ifPresent(keys.side()::refused);
       keys.endRead();
       return new Reply.Failure(error.reply(keys.dialect()).text());
@@ -176,6 +177,18 @@ public final class Calls {
     } catch (RuntimeException fault) {
       return fault(fault);
     }
+  }
+
+  /** Whether the heap has ended a script before its limit of memory could. */
+  static boolean lacksHeap(CommandError error, Keyspace keys) {
+    return error.is(RefusalCode.SCRIPT_MEMORY) && keys.workingMemory() < keys.limits().maxMemory();
+  }
+
+  /** A higher setting would not help such a script. */
+  static CommandError withTrueLimit(CommandError error, Keyspace keys) {
+    return lacksHeap(error, keys) && keys.rules().trustsCountedMemory()
+        ? RefusalCode.SMALL_HEAP.error(keys.budget().room() >> 20)
+        : error;
   }
 
   /** The reply to a read that has thrown. */

@@ -162,12 +162,10 @@ public final class StagedSlot {
     wasCrowdedOut = false;
     try {
       return Calls.apply(session, command, keys);
-    } catch (CommandError error) {
+    } catch (CommandError thrown) {
+      wasCrowdedOut = Calls.lacksHeap(thrown, keys) && cachesGiveWay(RefusalCode.SMALL_HEAP);
+      CommandError error = Calls.withTrueLimit(thrown, keys);
       error.refusal().ifPresent(keys.side()::refused);
-      wasCrowdedOut =
-          error.is(RefusalCode.SCRIPT_MEMORY)
-              && keys.workingMemory() < keys.limits().maxMemory()
-              && cachesGiveWay(RefusalCode.SMALL_HEAP);
       return AnswerCodec.refused(error.reply(keys.dialect()));
     } catch (LimitExceeded limit) {
       keys.side().refused(limit.refusal());

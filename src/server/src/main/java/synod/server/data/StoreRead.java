@@ -2,6 +2,7 @@ package synod.server.data;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.usage.Keys;
 import synod.gateway.Pipeline;
@@ -11,6 +12,7 @@ import synod.server.call.ClientTracker;
 import synod.server.call.Outcomes;
 import synod.server.call.ServerStats;
 import synod.store.keys.Query;
+import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
 
@@ -18,7 +20,8 @@ import synod.store.log.Outcome;
  * A command or transaction that only reads the store. It runs when the client can receive the
  * reply, so that the value does not wait in memory, unless it has ridden on a later write: see
  * {@link Pipeline}. Either way it is counted and tracked here. A read that meets a due key stays at
- * the head of its connection, and runs again after a slot.
+ * the head of its connection, and runs again after a slot. So does a script for which caches leave
+ * too little heap: only the log can make them give way.
  */
 public final class StoreRead {
   private final Call call;
@@ -26,10 +29,13 @@ public final class StoreRead {
   private final Starter shared;
   private final Optional<ClientTracker> tracker;
   private final Pipeline.Read read;
+  private final CallLimits limits;
+  private boolean hasAskedForHeap;
 
   private StoreRead(Call call, Query query, CallLimits limits, Starter starter) {
     this.call = call;
     this.query = query;
+    this.limits = limits;
     this.shared = starter;
     this.tracker = call.client().tracker().filter(ClientTracker::tracksReads);
     Consumer<Outcome> then = Outcomes.to(call, confirmed -> new Reply.Deferred(this::reply));
@@ -64,6 +70,10 @@ public final class StoreRead {
 
   /** Counts the time of a read, the keys that it has found, and those that it has not. */
   private Reply counted(Reply reply, long nanos) {
+    if (needsHeapOfCaches(reply)) {
+      askForHeap();
+      return Reply.NEEDS_SLOT;
+    }
     call.hasRead(reply, nanos);
     if (reply instanceof Reply.Slow slow) {
       return new Reply.Slow(() -> readSlowly(slow), slow.frozenBytes());
@@ -78,6 +88,22 @@ public final class StoreRead {
       count(reply);
     }
     return reply;
+  }
+
+  private boolean needsHeapOfCaches(Reply reply) {
+    return reply instanceof Reply.Failure failure
+        && failure.text().startsWith(RefusalCode.SMALL_HEAP.beginning())
+        && query.runsScript()
+        && !hasAskedForHeap
+        && shared.replica.state().caches().spareBytes() > 0;
+  }
+
+  /** The log defers the script until it fits. The caches then stay that small for a while. */
+  private void askForHeap() {
+    hasAskedForHeap = true;
+    call.withdrawAnswer();
+    Command script = new Command.Call(call.arguments(), limits);
+    shared.replica.write(script, outcome -> shared.replica.readAfterSlot(read.again()));
   }
 
   private void count(Reply value) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
+import synod.store.log.Command;
 
 /** Caches as clients and operators see them. */
 class CacheCommandsTest extends ServerFixture {
@@ -149,6 +150,24 @@ class CacheCommandsTest extends ServerFixture {
     assertSays("'upgrade finish'", "CONFIG SET maxmemory-policy allkeys-lru");
     assertEquals("+OK", say("CONFIG SET maxmemory-policy noeviction"));
     assertEquals(applied, replica.status().applied());
+  }
+
+  /** The script needs 28 MB, and a full state leaves it 24 MiB. */
+  @Test
+  void aFullCacheGivesWayToAScriptThatOnlyReads() throws IOException {
+    Command.Capacity capacity = new Command.Capacity(20 << 20, 140 << 20, 1 << 26);
+    replica.write(new Command.Announce(replica.self(), capacity), outcome -> {});
+    say("SYNOD CACHE ADD 0 PREFIX page:");
+    for (int i = 0; i < 22; i++) {
+      say("SETRANGE page:" + i + " 1000000 x");
+    }
+    String script = "return {#string.rep('x', ARGV[1] + 0), redis.call('exists', 'later')}";
+
+    client.send(RawClient.frame("EVAL_RO", script, "0", "28000000") + "SET later 1\r\n");
+
+    assertEquals("[:28000000, :0]", client.reply());
+    assertEquals("+OK", client.reply());
+    assertTrue(client.call("EVAL_RO", script, "0", "60000000").reply().contains("raise -Xmx"));
   }
 
   @Test
