@@ -38,14 +38,16 @@ public final class ScriptLimits {
     if (told == null || nanos - told >= REPEAT_AFTER_NANOS) {
       toldAt.put(counted, nanos);
       String limit = "the script " + met.script() + " has met the limit " + met.setting();
-      log.accept(limit + ": unless it has no end, " + advice(met.setting()));
+      log.accept(limit + ": if it is no endless loop, " + advice(met.setting()));
     }
   }
 
   private static String advice(String setting) {
+    String raise = "raise that with 'config set " + setting + " VALUE' in the console";
     return switch (setting) {
-      case CommandLimits.STEPS, CommandLimits.REPLY, CommandLimits.MEMORY ->
-          "raise that with 'config set " + setting + " VALUE' in the console";
+      case CommandLimits.STEPS -> raise;
+      case CommandLimits.REPLY -> raise + "; beyond a tenth of the heap, raise -Xmx too";
+      case CommandLimits.MEMORY -> raise + "; beyond a quarter of the heap, raise -Xmx too";
       case RefusalCode.HEAP -> "restart one replica after the other with a larger heap";
       default -> "raise that at all replicas";
     };

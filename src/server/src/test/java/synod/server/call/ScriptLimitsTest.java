@@ -22,8 +22,8 @@ final class ScriptLimitsTest {
     }
 
     String line =
-        "the script drain has met the limit commands.max-steps: unless it has no end, raise that"
-            + " with 'config set commands.max-steps VALUE' in the console";
+        "the script drain has met the limit commands.max-steps: if it is no endless loop, raise"
+            + " that with 'config set commands.max-steps VALUE' in the console";
     assertEquals(List.of(line, line), log);
     assertEquals(61, limits.counts().get(met));
   }

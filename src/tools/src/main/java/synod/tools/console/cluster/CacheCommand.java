@@ -18,8 +18,8 @@ public final class CacheCommand {
           + " remove DATABASE [prefix PREFIX]'";
 
   private static final String OF_TAGS =
-      "if a library keeps tags here, as Symfony does, add 'policy volatile-lru': an evicted tag"
-          + " invalidates nothing";
+      "if a library keeps tags here, as Symfony does, repeat this with 'policy volatile-lru': an"
+          + " evicted tag invalidates nothing";
 
   private static final double MEBIBYTE = 1 << 20;
 

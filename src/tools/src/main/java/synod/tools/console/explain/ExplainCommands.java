@@ -181,12 +181,12 @@ public final class ExplainCommands {
     String replicas = answer.text("held.replicas");
     return String.format(
         Locale.ROOT,
-        "%d %s held for up to %s, until %s %s on the delivery",
+        "%d %s held until %s %s on the delivery; the first pop was %s ago",
         answer.number("held.elements"),
         answer.number("held.elements") == 1 ? "element is" : "elements are",
-        Screen.duration(TimeUnit.MILLISECONDS.toMicros(answer.number("held.ms"))),
         replicas.contains(" ") ? "replicas" : "replica",
-        replicas + (replicas.contains(" ") ? " report" : " reports"));
+        replicas + (replicas.contains(" ") ? " report" : " reports"),
+        Screen.duration(TimeUnit.MILLISECONDS.toMicros(answer.number("held.ms"))));
   }
 
   private static String cacheText(boolean exists, ReplicaFields answer) {

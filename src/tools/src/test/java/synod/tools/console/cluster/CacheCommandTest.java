@@ -71,7 +71,7 @@ final class CacheCommandTest extends ConsoleFixture {
           outputLines());
 
       assertTrue(commands(replica.address(1)).run("cache add 2"));
-      assertTrue(output().contains("add 'policy volatile-lru'"), this::output);
+      assertTrue(output().contains("with 'policy volatile-lru'"), this::output);
     }
   }
 

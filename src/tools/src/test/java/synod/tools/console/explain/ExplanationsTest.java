@@ -398,7 +398,8 @@ class ExplanationsTest {
     List<String> story = ExplainCommands.keyLines("jobs", new ReplicaFields(0, fields));
 
     assertEquals(
-        "  popped    12 elements are held for up to 3200.0 ms, until replica 2 reports on the delivery",
+        "  popped    12 elements are held until replica 2 reports on the delivery; the first pop"
+            + " was 3200.0 ms ago",
         story.get(1));
   }
 
