@@ -36,7 +36,12 @@ class DocumentationTest {
 
   /** What other programs call their own. */
   private static final Set<String> FOREIGN =
-      Set.of("BehaviorTestKit", "LeaseProvider", "RedisLockProvider", "RedisLockRegistry");
+      Set.of(
+          "BehaviorTestKit",
+          "LeaseProvider",
+          "RedisLockProvider",
+          "RedisLockRegistry",
+          "RedisTagAwareAdapter");
 
   private final Map<String, List<Path>> classes = new TreeMap<>();
   private final StringBuilder specification = new StringBuilder();
