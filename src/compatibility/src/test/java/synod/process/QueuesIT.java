@@ -69,8 +69,10 @@ final class QueuesIT {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    // With the default of 1 s, a busy machine cuts off replicas that the test does not.
-    String patience = "liveness { suspect = 3 s, leader-timeout = 6 s }\n";
+    // With the default of 1 s, a busy machine cuts off replicas that the test does not. The
+    // timeout grows alike, so that a cut still closes the connections before their waits fail.
+    String patience =
+        "liveness { suspect = 3 s, leader-timeout = 6 s }\ngateway.command-timeout = 30 s\n";
     processes.startThree(directory, patience + "clients.max-connections = " + WAITERS);
   }
 
