@@ -189,7 +189,8 @@ final class Attempts {
     }
     deliveries.withhold(take, elements);
     if (outcome instanceof Outcome.Unknown) {
-      endAttempt(waiter, OpenWaits.CUT_OFF);
+      endAttempt(
+          waiter, waiter.end.filter(Reply.Failure.class::isInstance).orElse(OpenWaits.CUT_OFF));
     } else if (instead.isEmpty() && (elements.isPresent() || (take.isHeld() && isLost(reply)))) {
       waitOn(waiter, false);
     } else {

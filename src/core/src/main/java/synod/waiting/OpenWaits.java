@@ -17,10 +17,10 @@ final class OpenWaits {
   /** An error would end the workers of Celery and RQ. All libraries survive a closed connection. */
   static final Reply STOPPED = Reply.NOTHING;
 
-  static final Reply CUT_OFF =
-      unblocked("this replica gets no answer from a majority: wait at another one");
+  /** The same for a replica that gets no answer from a majority. */
+  static final Reply CUT_OFF = Reply.NOTHING;
 
-  static final Reply UNBLOCKED = unblocked("client unblocked via CLIENT UNBLOCK");
+  static final Reply UNBLOCKED = new Reply.Failure("UNBLOCKED client unblocked via CLIENT UNBLOCK");
 
   private final WaitingLines lines;
   private final Timers timers;
@@ -30,11 +30,6 @@ final class OpenWaits {
   OpenWaits(WaitingLines lines, Timers timers) {
     this.lines = lines;
     this.timers = timers;
-  }
-
-  /** Redis has this code for a master that becomes a replica. */
-  private static Reply unblocked(String reason) {
-    return new Reply.Failure("UNBLOCKED " + reason);
   }
 
   boolean isEmpty() {

@@ -64,7 +64,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     run(() -> call.answer(Reply.of(role.unblock(clientId, isError))));
   }
 
-  /** A pop that is on its way to the log gets its own outcome, and not this error. */
+  /** A pop that is on its way to the log gets this error only if its outcome stays unknown. */
   public void refuse(Call call, Reply error) {
     if (call.client().isWaiting()) {
       run(() -> role.refuse(call.client().id(), error));

@@ -182,7 +182,9 @@ final class WaitingTest extends WaitingFixture {
     replica.loseNextAnswer(isTaken);
     replica.loseNextAnswer(isPutBack);
 
-    assertTrue(ask("BLMPOP", "0", "1", "jobs", "RIGHT", "COUNT", "2").startsWith("-UNBLOCKED"));
+    try (RawClient client = connect()) {
+      assertTrue(client.call("BLMPOP", "0", "1", "jobs", "RIGHT", "COUNT", "2").isClosedByServer());
+    }
 
     awaitUntil("the items are back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a, b, c]"));
   }
@@ -321,7 +323,7 @@ final class WaitingTest extends WaitingFixture {
     try (RawClient client = waiting("BLPOP", "jobs", "0")) {
       replica.endWith(Outcome.NotDone.of(Outcome.Cause.NO_QUORUM));
 
-      assertTrue(client.reply().startsWith("-UNBLOCKED this replica gets no answer"));
+      assertTrue(client.isClosedByServer());
     }
   }
 
