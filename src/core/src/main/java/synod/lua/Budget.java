@@ -27,6 +27,9 @@ public class Budget {
   /** The steps between two reports. */
   private static final long LAP = 1 << 18;
 
+  /** A loan is for many values. One array of its size might find no place in the heap. */
+  private final long largest;
+
   private long limit;
   private long maxSteps;
 
@@ -51,6 +54,7 @@ public class Budget {
 
   public Budget(long steps, long memory, int depth, Rules rules) {
     this.rules = rules;
+    this.largest = Math.min(memory, LARGEST);
     this.limit = memory;
     this.maxSteps = steps;
     this.steps = Math.min(steps, LAP);
@@ -137,14 +141,14 @@ public class Budget {
    * @throws BudgetExceeded if there is not as much left
    */
   public final void allocate(long bytes) {
-    if (bytes > Math.min(memory, LARGEST)) {
+    if (bytes > Math.min(memory, largest)) {
       borrow(bytes);
     }
     memory -= bytes;
   }
 
   private void borrow(long needed) {
-    long loan = needed > LARGEST ? 0 : lender.applyAsLong(needed - memory);
+    long loan = needed > largest ? 0 : lender.applyAsLong(needed - memory);
     if (loan == 0) {
       memory = 0;
       throw BudgetExceeded.ofMemory();

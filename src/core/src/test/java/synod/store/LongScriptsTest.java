@@ -71,6 +71,15 @@ final class LongScriptsTest {
     assertTrue(error.startsWith(code.beginning()), error);
   }
 
+  @Test
+  void noCreditLetsOneStringExceedTheLimitOfMemory() {
+    addJobs();
+    String earned = "redis.call('lrange', 'all', 0, -1) return #";
+
+    assertEquals(new Reply.Int(500_000), eval(earned + "('x'):rep(500000)"));
+    assertInstanceOf(Reply.Failure.class, eval(earned + "('x'):rep(600000)"));
+  }
+
   // ---------------------------------------------------------------- scripts that end
 
   @ParameterizedTest
