@@ -25,7 +25,8 @@ final class ReplicaHealth {
   private final ReplicaParts.Disk disk;
   private final FlightRecorder recorder;
   private final Supplier<Optional<Instant>> certificateEnds;
-  private final ResourceGuard resources;
+  private final StateMemory memory;
+  private final DiskGuard space;
   private final RefusalLog refusals = new RefusalLog(ReplicaHealth::log);
   private final Pauses pauses;
   private final LeaderlessWarning leaderless;
@@ -38,23 +39,27 @@ final class ReplicaHealth {
     this.disk = parts.storage().disk();
     this.recorder = recorder;
     this.certificateEnds = certificateEnds;
-    this.resources =
-        new ResourceGuard(new StateMemory(parts.storage().machine(), parts.capacities()), disk);
+    this.memory = new StateMemory(parts.storage().machine(), parts.capacities());
+    this.space = new DiskGuard(memory::used, disk);
     this.leaderless =
         new LeaderlessWarning(parts.settings().liveness().suspect(), millis(), LOG::warn);
     this.pauses =
         new Pauses(
             parts.settings().liveness().suspect().toMillis() / 2, millis(), ReplicaHealth::log);
-    this.backupThread = ScheduledBackups.start(parts, resources);
+    this.backupThread = ScheduledBackups.start(parts, space);
   }
 
-  ResourceGuard guard() {
-    return resources;
+  DiskGuard guard() {
+    return space;
   }
 
   void checkResources() {
-    resources.check();
-    refusals.check(resources.shortage(), millis());
+    space.check();
+    refusals.check(
+        memory
+            .shortage()
+            .or(() -> space.describeShortage().map(why -> "its disk is almost full: " + why)),
+        millis());
     backupState().ifPresent(state -> backupLog.check(state, millis()));
   }
 
@@ -95,10 +100,10 @@ final class ReplicaHealth {
 
   Status.Resources resources() {
     return new Status.Resources(
-        resources.used(),
-        resources.limit(),
+        memory.used(),
+        memory.limit(),
         diskHealth(),
-        resources.full(),
+        memory.isFull() ? "memory" : space.isShort() ? "disk" : "",
         pauses.describe(millis()));
   }
 
@@ -107,14 +112,14 @@ final class ReplicaHealth {
     long waits = TimeUnit.MICROSECONDS.toSeconds(recorder.waitsForDisk());
     return waits > 0
         ? "has not answered for " + waits + " s"
-        : resources.shortOfDiskAt().orElse("right");
+        : space.describeShortage().orElse("right");
   }
 
   Upkeep upkeep() {
     Optional<Backups> backups = disk.backups();
     return new Upkeep(
-        resources.free(),
-        resources.reserve(),
+        space.free(),
+        space.reserve(),
         backups.flatMap(Backups::lastSnapshot),
         backups.flatMap(Backups::lastBackup),
         certificateEnds.get(),

@@ -64,7 +64,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final Roles roles;
   private final GatheredRequests requests;
   private final IdleTicker ticker;
-  private final ResourceGuard resources;
+  private final DiskGuard space;
+  private final OldMemoryLimit oldLimit;
   private final ReplicaHealth health;
   private final StoreReader reader;
   private final Auditor auditor;
@@ -90,7 +91,9 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.requests = new GatheredRequests(roles.gateway()::tell);
     this.ticker = ticker;
     this.health = health;
-    this.resources = health.guard();
+    this.space = health.guard();
+    this.oldLimit =
+        new OldMemoryLimit(parts.storage().machine(), () -> parts.capacities().own().maxMemory());
     this.reader = machine.reader(this::age);
     this.auditor = new Auditor(machine, parts.fatal());
     this.cuts = new CutOffWatch(parts, board, router);
@@ -131,7 +134,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     if (!isReport && refusesAll(then)) {
       return;
     }
-    Optional<NotDone> refusal = resources.refusal(command);
+    Optional<NotDone> refusal = space.refusal(command).or(() -> oldLimit.refusal(command));
     Optional<Command> admitted =
         refusal.isEmpty()
             ? Optional.of(command)
@@ -197,7 +200,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public Command.Room room() {
-    return resources.isShort() ? resources.roomWhileShort() : Command.Room.FREE;
+    return space.room().tighter(oldLimit.room());
   }
 
   @Override

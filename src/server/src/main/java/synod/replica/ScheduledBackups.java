@@ -17,22 +17,22 @@ final class ScheduledBackups implements SourceReplica {
   private static final int RESERVES_LEFT = 2;
 
   private final ReplicaParts parts;
-  private final ResourceGuard resources;
+  private final DiskGuard space;
   private final Backups backups;
 
-  private ScheduledBackups(ReplicaParts parts, ResourceGuard resources, Backups backups) {
+  private ScheduledBackups(ReplicaParts parts, DiskGuard space, Backups backups) {
     this.parts = parts;
-    this.resources = resources;
+    this.space = space;
     this.backups = backups;
   }
 
   /** Empty without a backup directory, and for a replica without a disk. */
-  static Optional<BackupThread> start(ReplicaParts parts, ResourceGuard resources) {
+  static Optional<BackupThread> start(ReplicaParts parts, DiskGuard space) {
     Settings.Backup settings = parts.settings().backup();
     Schedule schedule =
         new Schedule(settings.snapshotInterval(), settings.keep(), settings.maxBytes());
     Optional<SourceReplica> source =
-        parts.storage().disk().backups().map(disk -> new ScheduledBackups(parts, resources, disk));
+        parts.storage().disk().backups().map(disk -> new ScheduledBackups(parts, space, disk));
     return settings
         .directory()
         .flatMap(directory -> source.map(from -> BackupThread.start(directory, schedule, from)));
@@ -90,6 +90,6 @@ final class ScheduledBackups implements SourceReplica {
 
   @Override
   public long spareBytes() {
-    return resources.free().orElse(Long.MAX_VALUE) - RESERVES_LEFT * resources.reserve();
+    return space.free().orElse(Long.MAX_VALUE) - RESERVES_LEFT * space.reserve();
   }
 }

@@ -1,31 +1,36 @@
 package synod.replica;
 
+import java.util.Locale;
+import java.util.Optional;
 import synod.gateway.Capacities;
 import synod.store.KvStateMachine;
 
-/** The memory of the state and its limit, as the last applied slot has left them. */
-record StateMemory(KvStateMachine machine, Capacities capacities) implements ResourceGuard.Memory {
-  @Override
-  public long used() {
+/**
+ * The memory of the state and its limit, as the last applied slot has left them. It is for reports:
+ * {@link synod.store.keys.AgreedLimit} refuses commands.
+ */
+record StateMemory(KvStateMachine machine, Capacities capacities) {
+  long used() {
     return machine.memory();
   }
 
-  @Override
-  public long fixed() {
-    return machine.fixedMemory();
+  long limit() {
+    return Math.min(capacities.own().maxMemory(), capacities.stored().get().agreed().maxMemory());
   }
 
-  @Override
-  public long limit() {
-    return Math.min(capacities.own().maxMemory(), agreedLimit());
+  boolean isFull() {
+    return machine.fixedMemory() > limit();
   }
 
-  @Override
-  public boolean isLimitInLog() {
-    return agreedLimit() <= capacities.own().maxMemory();
-  }
-
-  private long agreedLimit() {
-    return capacities.stored().get().agreed().maxMemory();
+  /** Why commands that add data are refused, for the log; empty if they are not. */
+  Optional<String> shortage() {
+    return isFull()
+        ? Optional.of(
+            String.format(
+                Locale.ROOT,
+                "its keys take %d MiB of memory, and %d are allowed (store.max-memory)",
+                used() >> 20,
+                limit() >> 20))
+        : Optional.empty();
   }
 }

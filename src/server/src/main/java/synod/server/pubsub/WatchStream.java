@@ -154,7 +154,7 @@ final class WatchStream implements Feed {
   }
 
   static Message message(KeyChange change) {
-    long bytes = (long) change.key().size() + change.record().map(Bytes::size).orElse(0);
+    long bytes = (long) change.key().size() + change.record().size();
     return new Message(
         reply(change), new SharedBytes(MessageQueue.OVERHEAD + bytes), change.version());
   }
