@@ -59,7 +59,7 @@ public final class InterimState {
     if (steps >= Database.MAX_WORK / 2) {
       return Optional.empty();
     }
-    writeKeys();
+    slot.writeKeys(); // a fault here is one of the slot, which would write the same keys at its end
     try {
       Keyspace view = reader.readerOf(slot, limits);
       Optional<Reply> reply = TableReader.readBriefly(query, view.tables(), () -> view);
@@ -81,7 +81,7 @@ public final class InterimState {
     if (steps >= 2 * Database.MAX_WORK) {
       return Optional.empty();
     }
-    writeKeys();
+    slot.writeKeys();
     try {
       Kept kept = new Kept(this, earlier);
       steps += STEPS_TO_FREEZE + kept.bytes / BYTES_PER_STEP;
@@ -89,11 +89,6 @@ public final class InterimState {
     } catch (RuntimeException fault) {
       return Optional.empty(); // a line in the slot's log would count towards its memory
     }
-  }
-
-  /** A fault here is one of the slot, which would write the same keys at its end. */
-  private void writeKeys() {
-    steps += slot.writeKeys() / BYTES_PER_STEP;
   }
 
   /** A frozen state from within a slot. */

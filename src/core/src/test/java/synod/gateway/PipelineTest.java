@@ -272,12 +272,29 @@ class PipelineTest {
   }
 
   @Test
+  void aLongStringThatIsChangedAndReadInTurnNeedsNoCopyForEachRead() {
+    write("setrange large " + MIB + " x");
+    List<Started> reads = new ArrayList<>();
+    for (int i = 0; i < 50; i++) {
+      reads.add(read("get large"));
+      write("append large x");
+    }
+
+    choose(submitted());
+
+    for (int i = 1; i < reads.size(); i++) {
+      Reply value = ((Reply.Slow) reply(reads.get(i))).read().get();
+      assertEquals(MIB + 1 + i, ((Reply.Bulk) value).bytes().size());
+    }
+  }
+
+  @Test
   void readsAreRefusedOnceFrozenStatesFillTheMemoryButThoseOfOthersAreNot() {
     write("setrange large " + MIB + " x");
     List<Started> large = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       large.add(read("get large"));
-      write("append large x");
+      write("bitop not large large");
     }
     Pipeline other = new Pipeline(accounts.share());
     Started small = read(other, "get k");

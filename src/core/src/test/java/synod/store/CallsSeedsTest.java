@@ -93,7 +93,7 @@ class CallsSeedsTest {
       if (change.isOfAllKeys()) {
         records.clear();
       } else if (change.record().isPresent()) {
-        records.put(change.key(), change.record().get());
+        records.put(change.key(), change.record().head());
       } else if (!change.isSuperseded()) {
         records.remove(change.key());
       }

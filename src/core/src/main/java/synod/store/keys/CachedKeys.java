@@ -19,6 +19,7 @@ import synod.store.caches.SlotKeys;
 import synod.store.caches.StagedCaches;
 import synod.store.elements.ElementTables;
 import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.tables.KeyRecord;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StoredValue;
@@ -140,7 +141,7 @@ final class CachedKeys implements SlotKeys {
     } else if (change.isOfAllKeys()) {
       caches.flushed(change::concerns);
     } else {
-      boolean isDeleted = change.record().isEmpty() && !change.isSuperseded();
+      boolean isDeleted = change.isDeletion();
       caches.changed(change.database(), change.key(), isDeleted);
     }
   }
@@ -186,7 +187,9 @@ final class CachedKeys implements SlotKeys {
   public Optional<Key> find(int database, Bytes name) {
     StagedSpace space = keys.databases().of(database);
     StagedKey key = space.key(name);
-    return key.header().map(header -> describe(space, name, header, key.draftBytes()));
+    return key.header().isPresent()
+        ? Optional.of(describe(space, name, key.header(), key.draftBytes()))
+        : Optional.empty();
   }
 
   @Override
@@ -200,9 +203,10 @@ final class CachedKeys implements SlotKeys {
                 visitor.test(name, describe(space, name, record, space.draftBytes(name))));
   }
 
-  private static Key describe(StagedSpace space, Bytes name, Bytes header, int draftBytes) {
+  private static Key describe(StagedSpace space, Bytes name, KeyRecord record, int draftBytes) {
+    Bytes header = record.head();
     return new Key(
-        space.footprintOfRecords(name, header, draftBytes),
+        space.footprintOfRecords(name, record, draftBytes),
         space.footprintOfElements(header),
         StoredValue.expiresAt(header),
         StoredValue.isLock(header) || name.startsWith(UNFINISHED_IMPORT));

@@ -1,13 +1,11 @@
 package synod.store.keys;
 
-import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Lifetime;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.ExpiryIndex;
-import synod.store.tables.LoggedTable;
+import synod.store.tables.KeyRecord;
 import synod.store.tables.Place;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.StoredValue;
@@ -21,38 +19,31 @@ import synod.store.tables.StoredValue;
  * <p>It is a superclass so that a key of a slot is one object.
  */
 abstract sealed class CachedRecord permits StagedKey {
-  private static final Optional<Bytes> EMPTY_RECORD = Optional.of(Bytes.EMPTY);
-
   final Keyspace keys;
   final StagedSpace space;
   final Bytes name;
 
   /** The record before the slot. */
-  private final Optional<Bytes> recordBefore;
+  private final KeyRecord recordBefore;
 
   /** Of that record in the tables, if it is known. */
   private final @Nullable Place place;
 
   /** Only the header while there is a draft. */
-  Optional<Bytes> record;
+  KeyRecord record;
 
   @Nullable Draft draft;
 
   /** The header and the draft in one, once somebody has needed that. */
-  private @Nullable Bytes joined;
+  private @Nullable KeyRecord joined;
 
-  /** The {@link #record} and the {@link #draft} as the tables have them. */
-  private Optional<Bytes> written;
-
-  private @Nullable Draft writtenDraft;
+  /** The record that the tables have. */
+  private KeyRecord written;
 
   /** Whether its space has it on the list of keys to write. */
   private boolean isListed;
 
-  /** The share of {@link #recordBefore} in the digest, once a draft has overwritten its value. */
-  private OptionalLong digestBefore = OptionalLong.empty();
-
-  CachedRecord(StagedSpace space, Bytes name, Optional<Bytes> record, @Nullable Place place) {
+  CachedRecord(StagedSpace space, Bytes name, KeyRecord record, @Nullable Place place) {
     this.place = place;
     this.keys = space.slot();
     this.space = space;
@@ -62,16 +53,19 @@ abstract sealed class CachedRecord permits StagedKey {
     this.written = record;
   }
 
-  /** It may be a copy. */
-  Optional<Bytes> record() {
-    if (draft != null && joined == null) {
-      joined = draft.record(record.orElseThrow());
+  /** The record with the present value of the draft. */
+  KeyRecord record() {
+    if (draft == null) {
+      return record;
     }
-    return draft == null ? record : Optional.ofNullable(joined);
+    if (joined == null) {
+      joined = draft.record(record.head());
+    }
+    return joined;
   }
 
-  /** The record, which may lack the value of a string. It is never a copy. */
-  Optional<Bytes> header() {
+  /** The record, which lacks the value of a draft. */
+  KeyRecord header() {
     return record;
   }
 
@@ -81,68 +75,57 @@ abstract sealed class CachedRecord permits StagedKey {
   }
 
   StoredString.Source parts() {
-    return draft == null ? StoredString.of(record) : draft.after(record.orElseThrow());
+    return draft == null ? record::part : draft.after(record.head());
   }
 
-  void setRecord(Optional<Bytes> next, @Nullable Draft nextDraft) {
+  void setRecord(KeyRecord next, @Nullable Draft nextDraft) {
     record = next;
     draft = nextDraft;
     joined = null;
   }
 
-  /** A draft that changes the stored record, as long as the key has that. */
-  Draft draftWithinStored() {
-    if (digestBefore.isEmpty()) {
-      digestBefore = OptionalLong.of(digestChange(Optional.empty(), recordBefore));
-    }
-    return Draft.within(recordBefore.orElseThrow());
-  }
-
   // ---------------------------------------------------------------- memory
 
   /** Counts a draft that comes (1) or goes (-1), and the record that it will become. */
-  void countMemory(Optional<Bytes> header, @Nullable Draft some, int sign) {
+  void countMemory(KeyRecord header, @Nullable Draft some, int sign) {
     if (some != null) {
-      int start = LoggedTable.sizeOf(header);
+      int start = header.size();
       int end = start + some.length();
       int nameBytes = space.space().prefix() + name.size();
-      keys.budget().hold(sign * ((long) some.ownBytes() + some.length()));
+      keys.budget().hold(sign * ((long) some.chargedBytes() + some.length()));
       keys.budget().resize(nameBytes, sign > 0 ? start : end, sign > 0 ? end : start);
     }
   }
 
   /** A key that expires has a second record, with its name. */
-  void countMemory(Optional<Bytes> last, Optional<Bytes> next) {
+  void countMemory(KeyRecord last, KeyRecord next) {
     SlotBudget budget = keys.undo().budget();
     budget.hold(sizeIfNew(next) - sizeIfNew(last));
     int nameBytes = space.space().prefix() + name.size();
-    budget.grow(nameBytes, last, next);
-    budget.grow(Long.BYTES + nameBytes, inExpiryIndex(last), inExpiryIndex(next));
-    Optional<Bytes> lastEntry = inFieldIndex(last);
-    Optional<Bytes> nextEntry = inFieldIndex(next);
-    if (lastEntry.isPresent() != nextEntry.isPresent()) {
+    budget.count(-count(last), nameBytes, last.size());
+    budget.count(count(next), nameBytes, next.size());
+    budget.count(inExpiryIndex(next) - inExpiryIndex(last), Long.BYTES + nameBytes, 0);
+    int addedToFieldIndex = inFieldIndex(next) - inFieldIndex(last);
+    if (addedToFieldIndex != 0) {
       int id = ByteWriter.varintSize(space.space().id());
-      budget.grow(Long.BYTES + id + name.size(), lastEntry, nextEntry);
+      budget.count(addedToFieldIndex, Long.BYTES + id + name.size(), 0);
     }
   }
 
-  @SuppressWarnings({
-    "OptionalEquality",
-    "ReferenceEquality"
-  }) // it asks for the copy, not the value
-  int sizeIfNew(Optional<Bytes> some) {
-    return some == recordBefore ? 0 : LoggedTable.sizeOf(some);
+  @SuppressWarnings("ReferenceEquality") // it asks for the copy, not the value
+  int sizeIfNew(KeyRecord some) {
+    return some == recordBefore ? 0 : some.size();
   }
 
-  private static Optional<Bytes> inExpiryIndex(Optional<Bytes> record) {
-    return expiresAt(record) == Lifetime.NEVER ? Optional.empty() : EMPTY_RECORD;
+  private static int inExpiryIndex(KeyRecord record) {
+    return expiresAt(record) == Lifetime.NEVER ? 0 : 1;
   }
 
-  private static Optional<Bytes> inFieldIndex(Optional<Bytes> record) {
-    return firstFieldExpiry(record) == Lifetime.NEVER ? Optional.empty() : EMPTY_RECORD;
+  private static int inFieldIndex(KeyRecord record) {
+    return firstFieldExpiry(record) == Lifetime.NEVER ? 0 : 1;
   }
 
-  static int count(Optional<Bytes> record) {
+  static int count(KeyRecord record) {
     return record.isPresent() ? 1 : 0;
   }
 
@@ -160,86 +143,57 @@ abstract sealed class CachedRecord permits StagedKey {
     return count(record) - count(written);
   }
 
-  /** Brings the tables up to date. Returns the length of a draft that it has copied as a whole. */
-  long write() {
-    Bytes stored = space.space().stored(name);
-    if (draft != null && canPatch(draft)) {
-      draft.patch(keys.tables(), space.space().table(), stored, record.orElseThrow());
-      wrote(stored, record, draft);
-      return 0;
-    }
-    writeWhole(stored);
-    return draftBytes();
-  }
-
-  private boolean canPatch(Draft next) {
-    return writtenDraft != null
-        && next.sharesArrayWith(writtenDraft)
-        && next.wasWrittenBy(this)
-        && next.length() >= writtenDraft.length()
-        && LoggedTable.sizeOf(record) == LoggedTable.sizeOf(written);
-  }
-
-  private void writeWhole(Bytes stored) {
-    if (draft != null || writtenDraft != null || !record.equals(written)) {
-      keys.tables()
-          .set(space.space().table(), stored, record(), writtenDraft == null ? place : null);
-      wrote(stored, record, draft);
-    }
-  }
-
-  private void wrote(Bytes stored, Optional<Bytes> next, @Nullable Draft nextDraft) {
-    ExpiryIndex index = keys.expiry();
-    index.move(space.space(), stored, expiresAt(written), expiresAt(next));
-    index.moveFields(space.space(), name, firstFieldExpiry(written), firstFieldExpiry(next));
-    written = next;
-    writtenDraft = nextDraft;
-    if (nextDraft != null) {
-      nextDraft.markWrittenBy(this);
-    }
+  /** Brings the tables up to date. */
+  void write() {
+    write(record());
   }
 
   /** Gives the tables the record before the slot. */
   void takeBack() {
-    if (writtenDraft != null || !written.equals(recordBefore)) {
-      Bytes stored = space.space().stored(name);
-      keys.tables().set(space.space().table(), stored, recordBefore, place);
-      wrote(stored, recordBefore, null);
+    write(recordBefore);
+  }
+
+  private void write(KeyRecord next) {
+    if (!next.isSame(written)) {
+      write(space.space().stored(name), next);
     }
+  }
+
+  private void write(Bytes stored, KeyRecord next) {
+    keys.tables().setKey(space.space().table(), stored, next, place);
+    ExpiryIndex index = keys.expiry();
+    index.move(space.space(), stored, expiresAt(written), expiresAt(next));
+    index.moveFields(space.space(), name, firstFieldExpiry(written), firstFieldExpiry(next));
+    written = next;
   }
 
   /** Writes the record for the last time, and returns what its change adds to the digest. */
   long finish() {
     isListed = false;
-    Optional<Bytes> whole = record();
-    boolean isUnchanged = whole.equals(recordBefore);
-    if (isUnchanged && writtenDraft == null && written.equals(recordBefore)) {
+    KeyRecord whole = record();
+    if (whole.isSame(recordBefore)) {
+      write(whole);
       return 0;
     }
     Bytes stored = space.space().stored(name);
-    writeWhole(stored);
-    if (digestBefore.isPresent()) {
-      return digestChange(Optional.empty(), whole) - digestBefore.getAsLong();
+    if (!whole.isSame(written)) {
+      write(stored, whole);
     }
-    return isUnchanged ? 0 : space.space().digestChange(stored, recordBefore, whole);
-  }
-
-  private long digestChange(Optional<Bytes> from, Optional<Bytes> to) {
-    return space.space().digestChange(space.space().stored(name), from, to);
+    return space.space().digestChange(stored, recordBefore, whole);
   }
 
   /**
    * 1 if the slot has given the key its entry in the {@link ExpiryIndex}, -1 if it has taken it.
    */
   int addedToExpiryIndex() {
-    return count(inExpiryIndex(record)) - count(inExpiryIndex(recordBefore));
+    return inExpiryIndex(record) - inExpiryIndex(recordBefore);
   }
 
-  static long firstFieldExpiry(Optional<Bytes> record) {
-    return record.isPresent() ? StoredValue.firstFieldExpiry(record.get()) : Lifetime.NEVER;
+  static long firstFieldExpiry(KeyRecord record) {
+    return record.isPresent() ? StoredValue.firstFieldExpiry(record.head()) : Lifetime.NEVER;
   }
 
-  static long expiresAt(Optional<Bytes> record) {
-    return record.isPresent() ? StoredValue.expiresAt(record.get()) : Lifetime.NEVER;
+  static long expiresAt(KeyRecord record) {
+    return record.isPresent() ? StoredValue.expiresAt(record.head()) : Lifetime.NEVER;
   }
 }

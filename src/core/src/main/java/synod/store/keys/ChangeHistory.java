@@ -11,11 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.tables.KeyRecord;
+import synod.store.tables.LongValue;
 
 /**
  * The last changes of keys, so that a client that was away can go on where it stopped. Safe for use
@@ -26,8 +29,10 @@ import synod.store.keys.SlotEvents.KeyChange;
  *
  * <pre>
  *   version (8 bytes), event, database plus 1 (varint), key,
- *   then 1 and the record, or 0 if the key is gone
+ *   then the record, which is empty if the key is gone
  * </pre>
+ *
+ * <p>The change of a long string has a segment of its own, which shares the pages of the value.
  */
 public final class ChangeHistory {
   private static final int SEGMENT_BYTES = 256 << 10;
@@ -56,8 +61,16 @@ public final class ChangeHistory {
     private int end;
     private long lastVersion;
 
-    Segment(byte[] array) {
+    /** The rest of the only record. */
+    private final @Nullable LongValue tail;
+
+    Segment(byte[] array, @Nullable LongValue tail) {
       this.array = array;
+      this.tail = tail;
+    }
+
+    int tailBytes() {
+      return tail == null ? 0 : tail.length();
     }
   }
 
@@ -108,7 +121,8 @@ public final class ChangeHistory {
       }
       Bytes event = events.computeIfAbsent(change.event(), Bytes::utf8);
       int size = sizeOf(change, event);
-      Segment segment = withRoom(size);
+      LongValue tail = change.record().tail();
+      Segment segment = tail == null ? withRoom(size) : segmentOf(size, tail);
       encode(change, event, new ByteWriter(segment.array, segment.end));
       segment.end += size;
       segment.lastVersion = change.version();
@@ -122,21 +136,35 @@ public final class ChangeHistory {
       return last;
     }
     int length = Math.max(size, SEGMENT_BYTES);
+    byte[] array = makeRoom(length);
+    // A segment outlives several collections, so each new array would fill the old generation.
+    return added(new Segment(array.length == length ? array : new byte[length], null));
+  }
+
+  private Segment segmentOf(int size, LongValue tail) {
+    makeRoom(size + tail.length());
+    return added(new Segment(new byte[size], tail));
+  }
+
+  private Segment added(Segment segment) {
+    segments.add(segment);
+    bytes += segment.array.length + segment.tailBytes();
+    return segment;
+  }
+
+  /** Returns the array of the last segment that it has forgotten, or an empty one. */
+  private byte[] makeRoom(int length) {
     byte[] array = {};
     while (bytes + length > maxBytes && !segments.isEmpty()) {
       array = forgetOldest();
     }
-    // A segment outlives several collections, so each new array would fill the old generation.
-    Segment added = new Segment(array.length == length ? array : new byte[length]);
-    segments.add(added);
-    bytes += length;
-    return added;
+    return array;
   }
 
   private byte[] forgetOldest() {
     Segment oldest = segments.remove();
     forgotten++;
-    bytes -= oldest.array.length;
+    bytes -= oldest.array.length + oldest.tailBytes();
     knownFrom = oldest.lastVersion + 1;
     return oldest.array;
   }
@@ -176,11 +204,11 @@ public final class ChangeHistory {
             return Optional.of(new Page(lastOfEachCommand(found), rest, false));
           }
           version = Math.max(version, next);
-          decode(next, reader, isWanted)
+          decode(next, reader, segment.tail, isWanted)
               .filter(change -> next >= from.version())
               .ifPresent(found::add);
         }
-        read += segment.end - start;
+        read += segment.end - start + segment.tailBytes();
       }
       number++;
     }
@@ -210,38 +238,31 @@ public final class ChangeHistory {
   }
 
   private static int sizeOf(KeyChange change, Bytes event) {
-    int record = change.record().isPresent() ? ByteWriter.bytesSize(change.record().get()) : 0;
     return Long.BYTES
         + ByteWriter.bytesSize(event)
         + ByteWriter.varintSize(change.database() + 1L)
         + ByteWriter.bytesSize(change.key())
-        + 1
-        + record;
+        + ByteWriter.bytesSize(change.record().head());
   }
 
   private static void encode(KeyChange change, Bytes event, ByteWriter to) {
     to.putLong(change.version()).bytes(event).varint(change.database() + 1L).bytes(change.key());
-    if (change.record().isPresent()) {
-      to.putByte(1).bytes(change.record().get());
-    } else {
-      to.putByte(0);
-    }
+    to.bytes(change.record().head());
   }
 
   /** Reads a change, and copies it only if its key is wanted. */
   private static Optional<KeyChange> decode(
-      long version, ByteReader from, Predicate<Bytes> isWanted) {
+      long version, ByteReader from, @Nullable LongValue tail, Predicate<Bytes> isWanted) {
     ByteReader event = from.readPart();
     int database = (int) from.readVarint() - 1;
     Bytes key = from.readBytes();
-    Optional<ByteReader> record =
-        from.readByte() == 1 ? Optional.of(from.readPart()) : Optional.empty();
+    ByteReader record = from.readPart();
     if (key.size() > 0 && !isWanted.test(key)) {
       return Optional.empty();
     }
-    KeyChange change =
-        new KeyChange(
-            version, event.readRest().utf8(), database, key, record.map(ByteReader::readRest));
+    Bytes head = record.readRest();
+    KeyRecord whole = tail == null ? KeyRecord.of(head) : KeyRecord.of(head, tail);
+    KeyChange change = new KeyChange(version, event.readRest().utf8(), database, key, whole);
     return Optional.of(change).filter(found -> found.isOfAllKeys() || isWanted.test(key));
   }
 }

@@ -1,86 +1,58 @@
 package synod.store.keys;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
-import synod.store.tables.StoredValue;
-import synod.store.tables.Table;
-import synod.store.tables.Tables;
+import synod.store.tables.KeyRecord;
+import synod.store.tables.PagedBuffer;
 import synod.store.tables.Tables.Part;
 import synod.store.tables.Undo;
 
 /**
- * The value of a long string that a slot changes in place. A record is immutable, so each small
- * change would copy it, and keep the old one for an undo.
+ * The value of a string that a slot changes in place. A record is immutable, so each small change
+ * would copy a page of it, and keep the old one for an undo.
  *
  * <ol>
- *   <li>The drafts of one value share their array as long as it has room, also under another key.
- *       Only the newest is valid, until an undo has made an older one valid again.
- *   <li>Zeros follow the value in the array.
- *   <li>The array never leaves the slot: events and the tables get copies.
+ *   <li>The drafts of one value share their buffer up to its capacity, also under another key. Only
+ *       the newest is valid, until an undo has made an older one valid again.
+ *   <li>Zeros follow the value in the buffer.
+ *   <li>The slot is charged for the capacity, although the buffer takes only the pages that change.
  * </ol>
  */
 final class Draft {
-  private final Buffer buffer;
+  private final PagedBuffer buffer;
   private final int length;
+  private final int capacity;
+  private final int chargedBytes;
 
-  private static final class Buffer {
-    private final byte[] array;
-
-    /** Of the value. A header precedes it in the array of a record. */
-    private final int start;
-
-    /** The part of the value that has changed since {@link #writer} gave it to the tables. */
-    private int changedFrom = Integer.MAX_VALUE;
-
-    private int changedTo;
-    private @Nullable CachedRecord writer;
-
-    Buffer(byte[] array, int start) {
-      this.array = array;
-      this.start = start;
-    }
-
-    void write(int offset, byte[] part) {
-      System.arraycopy(part, 0, array, start + offset, part.length);
-      if (part.length > 0) {
-        changedFrom = Math.min(changedFrom, offset);
-        changedTo = Math.max(changedTo, offset + part.length);
-      }
-    }
-  }
-
-  private Draft(Buffer buffer, int length) {
+  private Draft(PagedBuffer buffer, int length, int capacity, int chargedBytes) {
     this.buffer = buffer;
     this.length = length;
+    this.capacity = capacity;
+    this.chargedBytes = chargedBytes;
   }
 
-  /** Copies a value. One that grows gets room to double, up to {@code most} bytes. */
-  static Draft of(ByteBuffer value, int leastLength, int most) {
-    int before = value.remaining();
+  /** A value that grows gets the capacity to double, up to {@code most} bytes. */
+  static Draft of(KeyRecord string, int leastLength, int most) {
+    int before = string.valueLength();
     int length = Math.max(before, leastLength);
-    byte[] array =
-        new byte[(int) Math.max(length, length > before ? Math.min(2L * before, most) : 0)];
-    value.get(array, 0, before);
-    return new Draft(new Buffer(array, 0), length);
+    int capacity = (int) Math.max(length, length > before ? Math.min(2L * before, most) : 0);
+    return new Draft(string.edit(), length, capacity, capacity);
   }
 
-  /** Changes the value within a record that nobody else has. Its header stays as it is. */
-  static Draft within(Bytes record) {
-    int start = StoredValue.startOfString(record);
-    return new Draft(new Buffer(record.array(), start), record.size() - start);
+  /** For a record that the slot was charged for when it read it. */
+  static Draft ofLoaded(KeyRecord string) {
+    return new Draft(string.edit(), string.valueLength(), string.valueLength(), 0);
   }
 
-  /** The same value, with zeros up to a length. It is a copy only if the array is too short. */
-  Draft grownTo(int leastLength, int most) {
-    return leastLength > buffer.array.length - buffer.start
-        ? of(value(), leastLength, most)
-        : new Draft(buffer, Math.max(length, leastLength));
+  /** The same value, with zeros up to a length. Empty if that is beyond its capacity. */
+  Optional<Draft> grownTo(int leastLength) {
+    return leastLength > capacity
+        ? Optional.empty()
+        : Optional.of(new Draft(buffer, Math.max(length, leastLength), capacity, chargedBytes));
   }
 
-  boolean sharesArrayWith(Draft other) {
+  boolean sharesBufferWith(Draft other) {
     return buffer == other.buffer;
   }
 
@@ -88,51 +60,27 @@ final class Draft {
     return length;
   }
 
-  /** The size of the array, or 0 if a record owns the array. */
-  int ownBytes() {
-    return buffer.start == 0 ? buffer.array.length : 0;
+  int chargedBytes() {
+    return chargedBytes;
   }
 
-  /** Valid until the next change. */
-  ByteBuffer value() {
-    return ByteBuffer.wrap(buffer.array, buffer.start, length).slice();
+  /** Copies the value. */
+  Bytes value() {
+    return Bytes.of(buffer.read(0, length));
   }
 
   /** Overwrites a part of the value. */
   void write(int offset, byte[] part, Undo undo) {
     if (undo.isActive()) {
-      int from = buffer.start + offset;
-      byte[] old = Arrays.copyOfRange(buffer.array, from, from + part.length);
+      byte[] old = buffer.read(offset, offset + part.length);
       undo.add(old.length, () -> buffer.write(offset, old));
     }
     buffer.write(offset, part);
   }
 
-  /** Updates a record that has an earlier draft with this array, and a header of the same size. */
-  void patch(Tables tables, Table table, Bytes key, Bytes header) {
-    int to = Math.min(buffer.changedTo, length);
-    int from = Math.min(buffer.changedFrom, to);
-    tables.patch(table, key, 0, ByteBuffer.wrap(header.array()));
-    tables.patch(table, key, header.size() + from, value().slice(from, to - from));
-    tables.patch(table, key, header.size() + length, ByteBuffer.allocate(0));
-  }
-
-  boolean wasWrittenBy(CachedRecord key) {
-    return buffer.writer == key;
-  }
-
-  /** The tables have the present value under this key. */
-  void markWrittenBy(CachedRecord key) {
-    buffer.writer = key;
-    buffer.changedFrom = Integer.MAX_VALUE;
-    buffer.changedTo = 0;
-  }
-
-  /** Copies the value into a record. */
-  Bytes record(Bytes header) {
-    byte[] record = Arrays.copyOf(header.array(), header.size() + length);
-    System.arraycopy(buffer.array, buffer.start, record, header.size(), length);
-    return Bytes.of(record);
+  /** The present value in a record. */
+  KeyRecord record(Bytes header) {
+    return KeyRecord.ofString(header, buffer, length);
   }
 
   /** Reads the header or parts of the value, at the places that they have in a record. */
@@ -142,7 +90,7 @@ final class Draft {
       byte[] part =
           from < start
               ? Arrays.copyOfRange(header.array(), from, to)
-              : Part.of(value(), from - start, to - start).bytes();
+              : buffer.read(from - start, to - start);
       return Optional.of(new Part(part, start + length));
     };
   }

@@ -2,7 +2,6 @@ package synod.store.keys;
 
 import java.util.function.BiPredicate;
 import synod.base.Bytes;
-import synod.store.tables.LoggedTable;
 import synod.store.tables.Space;
 
 /** Removes as many expired keys as one slot may spend its time on. */
@@ -27,7 +26,7 @@ public final class ExpiredKeys implements BiPredicate<Space, Bytes> {
       return false;
     }
     StagedKey key = keys.databases().in(space).key(name);
-    budget -= Math.max(keys.prices().quotas().expiredKeyBytes(), LoggedTable.sizeOf(key.record()));
+    budget -= Math.max(keys.prices().quotas().expiredKeyBytes(), key.record().size());
     key.end();
     return true;
   }

@@ -2,13 +2,15 @@ package synod.store.keys;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Database.Names;
+import synod.store.tables.KeyRecord;
 import synod.store.tables.LoggedTable;
+import synod.store.tables.LongValue;
 import synod.store.tables.Space;
 import synod.store.tables.Tables.Visitor;
 import synod.store.tables.Undo;
@@ -67,7 +69,7 @@ final class KeyOrder implements Names {
   /**
    * Visits the records from this name on, also those that have expired. Drafts lack their value.
    */
-  void scan(Bytes from, Visitor visitor) {
+  void scan(Bytes from, BiPredicate<Bytes, KeyRecord> visitor) {
     Visitor ofNames = new Scan(visitor);
     Bytes end = space.isFirst() ? null : space.end();
     use(
@@ -81,23 +83,29 @@ final class KeyOrder implements Names {
   }
 
   private final class Scan implements Visitor {
-    private final Visitor visitor;
+    private final BiPredicate<Bytes, KeyRecord> visitor;
     private final long workBefore = work();
 
-    Scan(Visitor visitor) {
+    Scan(BiPredicate<Bytes, KeyRecord> visitor) {
       this.visitor = visitor;
     }
 
     @Override
-    public @Nullable Bytes instead(Bytes key) {
-      return staged.cachedHeader(space.nameOf(key));
+    public boolean visit(Bytes key, Bytes record) {
+      return visit(key, KeyRecord.of(record));
     }
 
     @Override
-    public boolean visit(Bytes key, Bytes record) {
-      records.countVisit(key, record);
+    public boolean visit(Bytes key, Bytes head, LongValue tail) {
+      return visit(key, KeyRecord.of(head, tail));
+    }
+
+    private boolean visit(Bytes key, KeyRecord stored) {
+      Bytes name = space.nameOf(key);
+      KeyRecord record = staged.newest(name, stored);
+      records.countVisit(key, record.size());
       keys.expectWork(work() - workBefore);
-      return visitor.visit(space.nameOf(key), record);
+      return visitor.test(name, record);
     }
   }
 
@@ -109,7 +117,7 @@ final class KeyOrder implements Names {
             space.table(),
             space.end(),
             (key, record) -> {
-              records.countVisit(key, record);
+              records.countVisit(key, record.size());
               return false;
             });
   }
@@ -137,7 +145,7 @@ final class KeyOrder implements Names {
       staged.write(key);
     }
     if (key.header().isPresent()) {
-      records.countSearch(key.header().get().size() + (mayBeNew ? key.draftBytes() : 0));
+      records.countSearch(key.header().size() + (mayBeNew ? key.draftBytes() : 0));
     }
   }
 

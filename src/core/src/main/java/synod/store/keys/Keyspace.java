@@ -116,13 +116,9 @@ public final class Keyspace extends SlotContext {
     return keys;
   }
 
-  /**
-   * Brings the tables up to date with the commands so far.
-   *
-   * @return the bytes of long strings that it has copied as a whole
-   */
-  public long writeKeys() {
-    return databases.writeKeys();
+  /** Brings the tables up to date with the commands so far. */
+  public void writeKeys() {
+    databases.writeKeys();
   }
 
   /** One read of the {@linkplain #writeKeys written} keys, at the time of this slot. */
@@ -274,10 +270,14 @@ public final class Keyspace extends SlotContext {
 
   /** Counts the bytes of a value that is copied. */
   Bytes copied(Bytes value) {
-    if (rules.chargesForCopies()) {
-      addWork(value.size() / prices().steps().copiedBytesPerStep());
-    }
+    copied(value.size());
     return value;
+  }
+
+  void copied(int bytes) {
+    if (bytes > 0 && rules.chargesForCopies()) {
+      addWork(bytes / prices().steps().copiedBytesPerStep());
+    }
   }
 
   @Override

@@ -10,7 +10,7 @@ import synod.base.Rules;
 import synod.commands.Database;
 import synod.commands.Topic;
 import synod.paxos.ReplicaId;
-import synod.store.tables.LoggedTable;
+import synod.store.tables.KeyRecord;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Undo;
 
@@ -63,16 +63,11 @@ public record SlotEvents(
    * @param event the name of the command in lower case, or {@code del}, {@link #EXPIRED}, {@link
    *     #EVICTED}, {@link #ALL_DELETED}, {@link #SWAPPED}
    * @param database of the key, or {@link #ALL_DATABASES}
-   * @param record empty if the key is gone
+   * @param record {@link KeyRecord#NONE} if the key is gone
    * @param isSuperseded the record is not known any more, and a later change of the key follows
    */
   public record KeyChange(
-      long version,
-      String event,
-      int database,
-      Bytes key,
-      Optional<Bytes> record,
-      boolean isSuperseded) {
+      long version, String event, int database, Bytes key, KeyRecord record, boolean isSuperseded) {
     public static final String EXPIRED = "expired";
     public static final String EVICTED = "evicted";
 
@@ -85,20 +80,24 @@ public record SlotEvents(
     /** The database of {@code FLUSHALL}. */
     public static final int ALL_DATABASES = -1;
 
-    KeyChange(long version, String event, int database, Bytes key, Optional<Bytes> record) {
+    KeyChange(long version, String event, int database, Bytes key, KeyRecord record) {
       this(version, event, database, key, record, false);
     }
 
     private KeyChange superseded() {
-      return new KeyChange(version, event, database, key, Optional.empty(), true);
+      return new KeyChange(version, event, database, key, KeyRecord.NONE, true);
     }
 
-    private KeyChange with(Optional<Bytes> known) {
+    private KeyChange with(KeyRecord known) {
       return new KeyChange(version, event, database, key, known);
     }
 
     private int size() {
-      return LoggedTable.sizeOf(record);
+      return record.size();
+    }
+
+    public boolean isDeletion() {
+      return !record.isPresent() && !isSuperseded;
     }
 
     public boolean isOfAllKeys() {
@@ -122,14 +121,12 @@ public record SlotEvents(
 
     /** The new value of a string. */
     public Optional<Bytes> value() {
-      return record
-          .filter(bytes -> StoredValue.type(bytes) == Database.DataType.STRING)
-          .map(StoredValue::value);
+      return type().filter(Database.DataType.STRING::equals).map(string -> record.value());
     }
 
     /** The new type; empty if the key is gone. */
     public Optional<Database.DataType> type() {
-      return record.map(StoredValue::type);
+      return record.isPresent() ? Optional.of(StoredValue.type(record.head())) : Optional.empty();
     }
   }
 
@@ -351,7 +348,7 @@ public record SlotEvents(
     void allChanged(long version, String event, int database) {
       touched.clear();
       firstClearing = Math.min(firstClearing, changes.size());
-      add(changes, new KeyChange(version, event, database, Bytes.EMPTY, Optional.empty()), 0);
+      add(changes, new KeyChange(version, event, database, Bytes.EMPTY, KeyRecord.NONE), 0);
     }
 
     /** The distinct clearings since the last call, without those that were taken back. */

@@ -267,12 +267,10 @@ final class StagedDatabases implements Databases {
   // ---------------------------------------------------------------- the tables
 
   /** See {@link Keyspace#writeKeys}. */
-  long writeKeys() {
-    long copied = 0;
+  void writeKeys() {
     for (StagedSpace space : content.spaces) {
-      copied += space.writeKeys();
+      space.writeKeys();
     }
-    return copied;
   }
 
   /**

@@ -1,8 +1,8 @@
 package synod.store.keys;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
@@ -21,7 +21,7 @@ import synod.store.elements.ElementCopy;
 import synod.store.elements.StoredElements;
 import synod.store.elements.StoredHash;
 import synod.store.elements.StoredList;
-import synod.store.tables.LoggedTable;
+import synod.store.tables.KeyRecord;
 import synod.store.tables.Place;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
@@ -43,18 +43,18 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   private boolean wasChanged;
 
-  StagedKey(StagedSpace space, Bytes name, Optional<Bytes> record, @Nullable Place place) {
+  StagedKey(StagedSpace space, Bytes name, KeyRecord record, @Nullable Place place) {
     super(space, name, record, place);
   }
 
   /** The bytes that an event should not keep before its command has ended; mostly 0. */
   int bulkyBytes() {
-    return draft == null && isLarge(record) ? LoggedTable.sizeOf(record) : draftBytes();
+    return draft == null && isLarge(record) ? record.size() : draftBytes();
   }
 
-  private boolean isLarge(Optional<Bytes> some) {
+  private boolean isLarge(KeyRecord some) {
     return keys.rules().changesStringsInPlace()
-        && LoggedTable.sizeOf(some) >= keys.prices().heap().largeString();
+        && some.size() >= keys.prices().heap().largeString();
   }
 
   /** The database that the key is in at the moment. */
@@ -75,16 +75,12 @@ final class StagedKey extends CachedRecord implements Database.Key {
     lastChange = index;
   }
 
-  Optional<Bytes> live() {
-    return exists() ? record() : Optional.empty();
-  }
-
-  private Optional<Bytes> liveHeader() {
-    return exists() ? record : Optional.empty();
+  private KeyRecord live() {
+    return exists() ? record() : KeyRecord.NONE;
   }
 
   boolean exists() {
-    return record.isPresent() && space.isAlive(record.get());
+    return record.isPresent() && space.isAlive(record.head());
   }
 
   /** Whether the record has fields that have expired, while the key's own time has not passed. */
@@ -99,12 +95,12 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   private Bytes copyOfValue() {
-    return draft == null ? StoredValue.value(record.orElseThrow()) : draft.record(Bytes.EMPTY);
+    return draft == null ? record.value() : draft.value();
   }
 
   @Override
   public long version() {
-    return exists() ? sinceSwap(StoredValue.version(record.get())) : 0;
+    return exists() ? sinceSwap(StoredValue.version(record.head())) : 0;
   }
 
   /** The database may have had a key of this name with a greater version before the last swap. */
@@ -126,21 +122,21 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   @Override
   public Expiry expiry() {
-    return exists() ? StoredValue.expiry(record.get()) : Expiry.NONE;
+    return exists() ? StoredValue.expiry(record.head()) : Expiry.NONE;
   }
 
   // ---------------------------------------------------------------- changes
 
-  void replace(Optional<Bytes> next) {
+  void replace(KeyRecord next) {
     replace(next, null);
   }
 
-  private void replace(Optional<Bytes> next, @Nullable Draft nextDraft) {
+  private void replace(KeyRecord next, @Nullable Draft nextDraft) {
     replace(next, nextDraft, keptForUndo(nextDraft));
   }
 
   /** {@code keptOfDraft}: the bytes of the present draft that only the undo log has afterwards. */
-  private void replace(Optional<Bytes> next, @Nullable Draft nextDraft, int keptOfDraft) {
+  private void replace(KeyRecord next, @Nullable Draft nextDraft, int keptOfDraft) {
     if (!space.isDropped()) {
       keys.events().notifications().willChange(this);
       if (keys.side().watchesMissingKeys() && exists() != next.isPresent()) {
@@ -148,7 +144,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
       }
     }
     wasChanged = true;
-    Optional<Bytes> last = record;
+    KeyRecord last = record;
     space.changed(this, count(next) - count(last));
     countMemory(last, next);
     Draft lastDraft = draft;
@@ -161,16 +157,14 @@ final class StagedKey extends CachedRecord implements Database.Key {
     if (keys.undo().isActive()) {
       log(last, lastDraft, kept);
     }
-    if (next.isPresent()) {
-      keys.copied(next.get());
-    }
+    keys.copied(next.size());
     if (!space.isDropped()) {
       keys.events().touched(this);
     }
   }
 
   /** A transaction that changes a key again and again keeps only its first record. */
-  private void log(Optional<Bytes> last, @Nullable Draft lastDraft, long kept) {
+  private void log(KeyRecord last, @Nullable Draft lastDraft, long kept) {
     Runnable restore =
         () -> {
           space.changed(this, count(last) - count(record));
@@ -192,22 +186,24 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   private int keptForUndo(@Nullable Draft next) {
-    return draft == null || (next != null && next.sharesArrayWith(draft)) ? 0 : draft.ownBytes();
+    return draft == null || (next != null && next.sharesBufferWith(draft))
+        ? 0
+        : draft.chargedBytes();
   }
 
   /** The slot has counted the stored record when it read it. Older levels count it again. */
-  private int keptForUndo(Optional<Bytes> last, Optional<Bytes> next) {
+  private int keptForUndo(KeyRecord last, KeyRecord next) {
     return keys.rules().changesStringsInPlace()
-            || (next.isEmpty() && keys.rules().takesLargeCommands())
+            || (!next.isPresent() && keys.rules().takesLargeCommands())
         ? sizeIfNew(last)
-        : LoggedTable.sizeOf(last);
+        : last.size();
   }
 
   /** Sets the value. A key whose expiry has passed already is deleted instead. */
   private void put(Bytes value, Expiry expiry) {
     if (outlives(expiry)) {
       discardElements();
-      replace(Optional.of(StoredValue.encode(keys.nextVersion(), expiry.withinLog(), value)));
+      replace(KeyRecord.ofString(keys.nextVersion(), expiry.withinLog(), value));
     } else {
       delete();
     }
@@ -222,14 +218,14 @@ final class StagedKey extends CachedRecord implements Database.Key {
     boolean existed = exists();
     if (record.isPresent()) {
       discardElements();
-      replace(Optional.empty());
+      replace(KeyRecord.NONE);
     }
     return existed;
   }
 
   private void discardElements() {
-    if (record.isPresent() && !StoredValue.isString(record.get())) {
-      keys.elements().discard(StoredValue.elements(record.get()).orElseThrow().id());
+    if (record.isPresent() && !StoredValue.isString(record.head())) {
+      keys.elements().discard(StoredValue.elements(record.head()).orElseThrow().id());
     }
   }
 
@@ -242,7 +238,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
   public void set(Bytes value, Lifetime lifetime) {
     if (lifetime instanceof Lifetime.Unchanged
         && changesInPlace()
-        && value.size() >= inPlace().limit()) {
+        && value.size() >= valueLength()) {
       overwriteDifference(keys.copied(value).array());
     } else {
       put(value, lifetime.expiry(expiry(), keys));
@@ -258,35 +254,26 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   /**
    * The same for a change that ends at this offset. A script or a transaction may go on with other
-   * large strings, so its first change is made in the copy that the slot has read.
+   * large strings, so its first change costs it no more than the read of the key.
    */
   private boolean changesInPlace(int end) {
     return changesInPlace()
-        || (keys.undo().isNested()
-            && isLarge(record)
-            && isPlainString()
-            && end <= inPlace().limit());
+        || (keys.undo().isNested() && isLarge(record) && isPlainString() && end <= valueLength());
   }
 
   private boolean isPlainString() {
-    return exists()
-        && StoredValue.isString(record.orElseThrow())
-        && !StoredValue.isLock(record.orElseThrow());
+    return exists() && StoredValue.isString(record.head()) && !StoredValue.isLock(record.head());
   }
 
-  private ByteBuffer inPlace() {
-    if (draft != null) {
-      return draft.value();
-    }
-    Bytes whole = record.orElseThrow();
-    return ByteBuffer.wrap(whole.array()).position(StoredValue.startOfString(whole)).slice();
+  private int valueLength() {
+    return draft == null ? record.valueLength() : draft.length();
   }
 
   private void overwriteDifference(byte[] value) {
-    ByteBuffer old = inPlace();
-    int from = old.mismatch(ByteBuffer.wrap(value));
+    byte[] old = copyOfValue().array();
+    int from = Arrays.mismatch(old, value);
     int to = from < 0 ? from : value.length;
-    while (to > from && to <= old.limit() && value[to - 1] == old.get(to - 1)) {
+    while (to > from && to <= old.length && value[to - 1] == old[to - 1]) {
       to--;
     }
     overwrite(Math.max(0, from), Arrays.copyOfRange(value, Math.max(0, from), Math.max(0, to)));
@@ -296,22 +283,21 @@ final class StagedKey extends CachedRecord implements Database.Key {
   private void changeInPlace(Bytes header, int offset, byte[] part) {
     Draft next = draftUpTo(offset + part.length);
     keys.addWork(part.length / keys.prices().steps().copiedBytesPerStep());
-    replace(Optional.of(header), next);
+    replace(KeyRecord.of(header), next);
     next.write(offset, part, keys.undo());
   }
 
   /** The value as a draft of at least this length. */
   private Draft draftUpTo(int end) {
     if (draft == null && sizeIfNew(record) == 0) {
-      return draftWithinStored();
+      return Draft.ofLoaded(record);
     }
-    Draft next =
-        draft == null
-            ? Draft.of(inPlace(), end, keys.maxValueBytes())
-            : draft.grownTo(end, keys.maxValueBytes());
-    if (draft == null || !next.sharesArrayWith(draft)) {
-      keys.addWork(2L * next.length() / keys.prices().steps().copiedBytesPerStep());
+    Optional<Draft> grown = draft == null ? Optional.empty() : draft.grownTo(end);
+    if (grown.isPresent()) {
+      return grown.get();
     }
+    Draft next = Draft.of(record(), end, keys.maxValueBytes());
+    keys.addWork(2L * next.length() / keys.prices().steps().copiedBytesPerStep());
     return next;
   }
 
@@ -322,9 +308,9 @@ final class StagedKey extends CachedRecord implements Database.Key {
       changeInPlace(StoredValue.header(version, expiry(), version), offset, part);
       return;
     }
-    Bytes next = StoredValue.overwritten(live(), version, offset, part);
+    KeyRecord next = live().overwritten(version, offset, part);
     discardElements();
-    replace(Optional.of(next));
+    replace(next);
   }
 
   @Override
@@ -334,10 +320,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
     if (!outlives(expiry)) {
       end();
     } else if (changesInPlace(0)) {
-      long token = StoredValue.token(record.orElseThrow());
+      long token = StoredValue.token(record.head());
       changeInPlace(StoredValue.header(keys.nextVersion(), next, token), 0, new byte[0]);
     } else {
-      replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), next)));
+      restore(next);
       if (mayHaveHeldPops()) {
         keys.heldPops().setExpiry(database(), name, next);
       }
@@ -356,17 +342,21 @@ final class StagedKey extends CachedRecord implements Database.Key {
     delete();
   }
 
-  /** Gives a key with elements an expiry that has not passed. */
+  /** Gives a key without a draft an expiry that has not passed. */
   void restore(Expiry expiry) {
-    replace(record.map(bytes -> StoredValue.withExpiry(bytes, keys.nextVersion(), expiry)));
+    replace(mapHead(record, head -> StoredValue.withExpiry(head, keys.nextVersion(), expiry)));
+  }
+
+  private static KeyRecord mapHead(KeyRecord some, UnaryOperator<Bytes> change) {
+    return some.isPresent() ? some.withHead(change.apply(some.head())) : some;
   }
 
   @Override
   public void markAsLock() {
-    Bytes header = record.orElseThrow();
+    Bytes header = record.head();
     if (keys.rules().evicts() && !StoredValue.isLock(header)) {
       long token = StoredValue.token(header);
-      replace(Optional.of(StoredValue.lock(keys.nextVersion(), expiry(), token, copyOfValue())));
+      replace(KeyRecord.of(StoredValue.lock(keys.nextVersion(), expiry(), token, copyOfValue())));
     }
   }
 
@@ -386,11 +376,11 @@ final class StagedKey extends CachedRecord implements Database.Key {
     to.discardElements();
     long version = keys.nextVersion();
     if (changesInPlace(0) && bulkyBytes() > 0) {
-      to.replace(Optional.of(StoredValue.header(version, expiry(), version)), draftUpTo(0));
-      replace(Optional.empty(), null, 0);
+      to.replace(KeyRecord.of(StoredValue.header(version, expiry(), version)), draftUpTo(0));
+      replace(KeyRecord.NONE, null, 0);
     } else {
-      to.replace(live().map(bytes -> StoredValue.renamed(bytes, version)));
-      replace(Optional.empty());
+      to.replace(mapHead(live(), head -> StoredValue.renamed(head, version)));
+      replace(KeyRecord.NONE);
     }
   }
 
@@ -406,18 +396,18 @@ final class StagedKey extends CachedRecord implements Database.Key {
   @Override
   public void copyTo(Database.Key target) {
     StagedKey to = (StagedKey) target;
-    Bytes original = live().orElseThrow();
-    Optional<ElementsInfo> elements = StoredValue.elements(original);
+    KeyRecord original = live();
+    Optional<ElementsInfo> elements = StoredValue.elements(original.head());
     Bytes copy;
     if (elements.isPresent()) {
       long id = keys.nextElementId();
       new ElementCopy(keys.elements(), new WorkLimit(keys), elements.get().id(), id).run();
-      copy = StoredValue.copied(original, keys.nextVersion(), id);
+      copy = StoredValue.copied(original.head(), keys.nextVersion(), id);
     } else {
-      copy = StoredValue.renamed(original, keys.nextVersion());
+      copy = StoredValue.renamed(original.head(), keys.nextVersion());
     }
     to.discardElements();
-    to.replace(Optional.of(copy));
+    to.replace(original.withHead(copy));
   }
 
   // ---------------------------------------------------------------- reads
@@ -429,7 +419,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   @Override
   public Optional<DataType> type() {
-    return liveHeader().map(StoredValue::type);
+    return exists() ? Optional.of(StoredValue.type(record.head())) : Optional.empty();
   }
 
   @Override
@@ -447,20 +437,21 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   @Override
   public long token() {
-    return sinceSwap(StoredValue.token(record.orElseThrow()));
+    return sinceSwap(StoredValue.token(record.head()));
   }
 
   @Override
   public long memory() {
-    Bytes bytes = record.orElseThrow();
+    Bytes bytes = record.head();
     if (keys.rules().trustsCountedMemory()) {
-      return space.footprintOfRecords(name, bytes, draftBytes()) + space.footprintOfElements(bytes);
+      return space.footprintOfRecords(name, record, draftBytes())
+          + space.footprintOfElements(bytes);
     }
     // Earlier levels count all elements as small ones.
     long elements =
         StoredValue.elements(bytes).map(all -> all.size() + all.times().count()).orElse(0L);
     long ofElements = elements * keys.prices().heap().element();
-    return name.size() + bytes.size() + draftBytes() + Tables.RECORD_OVERHEAD + ofElements;
+    return name.size() + record.size() + draftBytes() + Tables.RECORD_OVERHEAD + ofElements;
   }
 
   // ---------------------------------------------------------------- elements
@@ -497,7 +488,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     if (!exists()) {
       return StoredElements.none(type);
     }
-    Optional<ElementsInfo> found = StoredValue.elements(record.orElseThrow());
+    Optional<ElementsInfo> found = StoredValue.elements(record.head());
     if (found.isEmpty() || found.get().type() != type) {
       throw CommandError.wrongType();
     }
@@ -524,15 +515,15 @@ final class StagedKey extends CachedRecord implements Database.Key {
       discardElements();
     }
     if (now.size() == 0) {
-      replace(Optional.empty());
+      replace(KeyRecord.NONE);
       keys.events().notifications().lostLastElement(this);
       return;
     }
     long version = keys.nextVersion();
     replace(
-        Optional.of(
+        KeyRecord.of(
             exists
-                ? StoredValue.withElements(record.orElseThrow(), version, now)
+                ? StoredValue.withElements(record.head(), version, now)
                 : StoredValue.encode(version, Expiry.NONE, version, now)));
   }
 }

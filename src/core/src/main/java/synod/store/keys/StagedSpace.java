@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -13,7 +12,7 @@ import synod.commands.Database;
 import synod.commands.Lifetime;
 import synod.commands.StringParts;
 import synod.store.tables.Footprint;
-import synod.store.tables.LoggedTable;
+import synod.store.tables.KeyRecord;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.Space;
 import synod.store.tables.SpaceDirectory;
@@ -102,10 +101,10 @@ final class StagedSpace {
     return isCleared || keys.containsKey(name);
   }
 
-  /** The {@linkplain StagedKey#header header} of a key that the slot has; null for any other. */
-  @Nullable Bytes cachedHeader(Bytes name) {
+  /** The {@linkplain StagedKey#header header} of a key that the slot has, or the stored record. */
+  KeyRecord newest(Bytes name, KeyRecord stored) {
     StagedKey staged = keys.get(name);
-    return staged == null ? null : staged.header().orElse(null);
+    return staged == null || !staged.header().isPresent() ? stored : staged.header();
   }
 
   /** The bytes that the record of a key lacks in a scan of the {@link #order}. */
@@ -138,7 +137,7 @@ final class StagedSpace {
     if (slot.isReadOnly() && budget.needed() > KEPT_BY_READ) {
       return;
     }
-    if (slot.isFrozen() && budget.needed() + LoggedTable.sizeOf(key.header()) > KEPT_BY_PAGES) {
+    if (slot.isFrozen() && budget.needed() + key.header().size() > KEPT_BY_PAGES) {
       return;
     }
     keys.put(key.name(), key);
@@ -174,12 +173,9 @@ final class StagedSpace {
   }
 
   private StagedKey stored(Bytes name) {
-    Optional<Tables.Found> found = slot.tables().find(space.table(), space.stored(name));
-    if (found.isEmpty()) {
-      return new StagedKey(this, name, Optional.empty(), null);
-    }
-    Bytes record = slot.copied(found.get().value());
-    return new StagedKey(this, name, Optional.of(record), found.get().place());
+    Tables.FoundKey found = slot.tables().findKey(space.table(), space.stored(name));
+    slot.copied(found.record().size());
+    return new StagedKey(this, name, found.record(), found.place());
   }
 
   /** The number of keys, with those that have expired. */
@@ -208,8 +204,7 @@ final class StagedSpace {
             from,
             (name, record) -> {
               StagedKey staged = keys.get(name);
-              StagedKey key =
-                  staged == null ? new StagedKey(this, name, Optional.of(record), null) : staged;
+              StagedKey key = staged == null ? new StagedKey(this, name, record, null) : staged;
               return !key.exists() || visitor.test(key);
             });
     if (!slot.rules().chargesForActualWork()) {
@@ -249,23 +244,20 @@ final class StagedSpace {
   }
 
   /** See {@link Keyspace#writeKeys}. */
-  long writeKeys() {
-    long copied = 0;
+  void writeKeys() {
     for (StagedKey key : unwritten) {
       key.markListed(false);
-      copied += write(key);
+      write(key);
     }
     unwritten.clear();
-    return copied;
   }
 
   /** See {@link StagedKey#write}. A read keeps its changes to itself. */
-  long write(StagedKey key) {
-    if (slot.isReadOnly()) {
-      return 0;
+  void write(StagedKey key) {
+    if (!slot.isReadOnly()) {
+      added -= key.addedToTables();
+      key.write();
     }
-    added -= key.addedToTables();
-    return key.write();
   }
 
   /** Gives the tables the records that the slot has found in them. */
@@ -297,9 +289,9 @@ final class StagedSpace {
   }
 
   /** The counted memory of a key's record, and of its entry among the keys that expire. */
-  long footprintOfRecords(Bytes name, Bytes header, int draftBytes) {
+  long footprintOfRecords(Bytes name, KeyRecord header, int draftBytes) {
     int nameBytes = space().prefix() + name.size();
-    boolean expires = StoredValue.expiresAt(header) != Lifetime.NEVER;
+    boolean expires = StoredValue.expiresAt(header.head()) != Lifetime.NEVER;
     return Footprint.of(nameBytes, header.size() + draftBytes)
         + (expires ? Footprint.of(Long.BYTES + nameBytes, 0) : 0);
   }

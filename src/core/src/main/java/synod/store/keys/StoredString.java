@@ -1,6 +1,5 @@
 package synod.store.keys;
 
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.StringParts;
@@ -36,10 +35,6 @@ final class StoredString implements StringParts {
     return first.isEmpty() || StoredValue.isString(Bytes.of(first.get().bytes()))
         ? first
         : source.read(0, first.get().wholeLength());
-  }
-
-  static Source of(Optional<Bytes> record) {
-    return (from, to) -> record.map(bytes -> Part.of(ByteBuffer.wrap(bytes.array()), from, to));
   }
 
   @Override

@@ -1,13 +1,12 @@
 package synod.store.tables;
 
-import java.nio.ByteBuffer;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.store.tables.Tables.Found;
+import synod.store.tables.Tables.FoundKey;
 import synod.store.tables.Tables.Part;
 
 /**
@@ -28,7 +27,7 @@ import synod.store.tables.Tables.Part;
  * <p>Not safe for use by several threads.
  */
 final class BPlusTree {
-  private final Consumer<LeafNode> beforeChange;
+  private final Listener listener;
   private Node root = LeafNode.empty();
   private long size;
   private long bytes;
@@ -51,12 +50,21 @@ final class BPlusTree {
 
   private long unshared;
 
-  /**
-   * Creates an empty tree. {@code beforeChange} gets a leaf before a generation first changes it.
-   */
-  BPlusTree(Consumer<LeafNode> beforeChange) {
-    this.beforeChange = beforeChange;
+  /** Creates an empty tree. */
+  BPlusTree(Listener listener) {
+    this.listener = listener;
     this.memory = ((LeafNode) root).memory();
+  }
+
+  /** Hears of the changes that concern a {@linkplain #lend lent} tree. */
+  interface Listener {
+    Listener NONE = new Listener() {};
+
+    /** A generation is about to change this leaf for the first time. */
+    default void beforeChange(LeafNode leaf) {}
+
+    /** Such a leaf has given up pages of the long value that it had then, with so much memory. */
+    default void leftPages(long bytes) {}
   }
 
   /** A leaf or an inner node. */
@@ -87,11 +95,11 @@ final class BPlusTree {
   }
 
   /**
-   * The same, but this tree changes its leaves in place. So {@code beforeChange} must {@link #drop}
+   * The same, but this tree changes its leaves in place. So its {@link Listener} must {@link #drop}
    * each leaf from the result.
    */
   BPlusTree lend() {
-    BPlusTree lent = new BPlusTree(leaf -> {});
+    BPlusTree lent = new BPlusTree(Listener.NONE);
     lent.restore(this);
     lent.unshared = unshared;
     generation++;
@@ -146,11 +154,11 @@ final class BPlusTree {
   void clear() {
     if (size > 0) {
       unshared += memory;
-      restore(new BPlusTree(beforeChange));
+      restore(new BPlusTree(listener));
     }
   }
 
-  /** The memory of all leaves that were left to frozen trees. */
+  /** The memory of all leaves and pages that were left to frozen trees. */
   long unshared() {
     return unshared;
   }
@@ -164,9 +172,9 @@ final class BPlusTree {
     if (leaf.isOf(generation)) {
       return leaf;
     }
-    beforeChange.accept(leaf);
+    listener.beforeChange(leaf);
     LeafNode own = leaf.in(generation, ownSince);
-    unshared += own == leaf ? 0 : own.memory();
+    unshared += own == leaf ? 0 : own.memory() - own.sharedBytes();
     return own;
   }
 
@@ -205,6 +213,11 @@ final class BPlusTree {
   }
 
   private void count(LeafNode leaf) {
+    int left = leaf.takeLeftPages();
+    if (left > 0) {
+      unshared += left;
+      listener.leftPages(left);
+    }
     bytes += leaf.recordBytes() - (long) LeafNode.HEADER * leaf.count();
     memory += leaf.memory();
     regionWaste += leaf.regionWaste();
@@ -279,6 +292,21 @@ final class BPlusTree {
         : Optional.of(new Found(Bytes.of(leaf.value(record)), new Place(this, leaf, record)));
   }
 
+  /** The same for a {@link KeyRecord}. */
+  FoundKey findKey(Bytes key) {
+    steps++;
+    LeafNode leaf = leafOf(key.array());
+    int record = leaf.find(key.array());
+    if (record < 0) {
+      return FoundKey.NONE;
+    }
+    Bytes head = Bytes.of(leaf.head(record));
+    LongValue tail = leaf.tail();
+    return new FoundKey(
+        tail == null ? KeyRecord.of(head) : KeyRecord.of(head, tail),
+        new Place(this, leaf, record));
+  }
+
   /** The number of records before a key. */
   long rank(Bytes key) {
     steps++;
@@ -308,12 +336,34 @@ final class BPlusTree {
   }
 
   void put(Bytes key, Bytes value, Removal gone) {
+    if (value.size() > LongValue.PAGE) {
+      put(key, Bytes.EMPTY, LongValue.of(value.array(), 0), gone);
+    } else {
+      put(key, value, null, gone);
+    }
+  }
+
+  /** The value is a short head and a tail, if any. With a tail it is too large to share a leaf. */
+  void put(Bytes key, Bytes head, @Nullable LongValue tail, Removal gone) {
     steps++;
-    change(key.array(), leaf -> put(leaf, key.array(), value.array(), gone));
+    int valueBytes = head.size() + (tail == null ? 0 : tail.length());
+    change(
+        key.array(),
+        leaf -> {
+          int record = leaf.find(key.array());
+          footprint += Footprint.of(key.size(), valueBytes);
+          if (record >= 0) {
+            gone.accept(leaf, record, record + 1);
+            footprint -= leaf.footprint(record, record + 1);
+          } else {
+            size++;
+          }
+          return leaf.put(record, key.array(), head.array(), tail);
+        });
   }
 
   /**
-   * Replaces a value without a search, if its record is still at this place and has the same
+   * Replaces a short value without a search, if its record is still at this place and has the same
    * length. Then no count of the tree changes.
    *
    * @return whether it has
@@ -327,26 +377,6 @@ final class BPlusTree {
     steps++;
     leaf.overwrite(place.record(), value.array());
     return true;
-  }
-
-  /** See {@link Tables#patch}. */
-  void patch(Bytes key, int offset, ByteBuffer part) {
-    steps++;
-    change(key.array(), leaf -> patch(leaf, key.array(), offset, part));
-  }
-
-  private List<LeafNode> patch(LeafNode leaf, byte[] key, int offset, ByteBuffer part) {
-    int record = leaf.find(key);
-    int end = offset + part.remaining();
-    if (!leaf.canPatch(record, end)) {
-      byte[] longer = leaf.part(record, 0, end);
-      part.get(longer, offset, part.remaining());
-      return put(leaf, key, longer, Removal.UNSEEN);
-    }
-    footprint -= leaf.footprint(record, record + 1);
-    leaf.patch(record, offset, part);
-    footprint += leaf.footprint(record, record + 1);
-    return List.of();
   }
 
   /**
@@ -372,18 +402,6 @@ final class BPlusTree {
     footprint += more.footprint();
     leaf.join(more);
     return more.count() == 0 ? List.of() : List.of(more);
-  }
-
-  private List<LeafNode> put(LeafNode leaf, byte[] key, byte[] value, Removal gone) {
-    int record = leaf.find(key);
-    footprint += Footprint.of(key.length, value.length);
-    if (record >= 0) {
-      gone.accept(leaf, record, record + 1);
-      footprint -= leaf.footprint(record, record + 1);
-    } else {
-      size++;
-    }
-    return leaf.put(record, key, value);
   }
 
   /** Changes a leaf and the size and footprint of the tree. Returns the new leaves after it. */
@@ -562,8 +580,9 @@ final class BPlusTree {
     steps++;
     int before = edits;
     Bytes key = Bytes.of(leaf.key(record));
-    Bytes other = visitor.instead(key);
-    boolean goesOn = visitor.visit(key, other == null ? Bytes.of(leaf.value(record)) : other);
+    Bytes head = Bytes.of(leaf.head(record));
+    LongValue tail = leaf.tail();
+    boolean goesOn = tail == null ? visitor.visit(key, head) : visitor.visit(key, head, tail);
     if (goesOn && edits != before) {
       throw new ConcurrentModificationException("a visitor has changed the tree");
     }

@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 
 /**
@@ -14,8 +14,9 @@ import synod.base.Bytes;
  * audit. It drops each leaf from its trees when it has copied the records.
  *
  * <p>A leaf that is about to change is copied and dropped first. The tables can then change it in
- * place, and only the copies that the reader has not taken yet need memory. The reader does not
- * need the lock of the tables, and so waits for no slot.
+ * place, and only the copies that the reader has not taken yet need memory. Such a copy shares the
+ * pages of a long value until the tables replace them. The reader does not need the lock of the
+ * tables, and so waits for no slot.
  */
 public final class FrozenLeaves implements AutoCloseable {
   private final Tables tables;
@@ -25,7 +26,19 @@ public final class FrozenLeaves implements AutoCloseable {
   private volatile long backlog;
   private boolean isOvertaken;
 
-  private record Copy(Table table, Supplier<Bytes> records, int bytes) {}
+  /** What the waiting copies take without their long values, and what those take. */
+  private long copiedBytes;
+
+  private long longBytes;
+
+  /** At most so much of {@link #longBytes} is not in the tables any more. */
+  private long keptBytes;
+
+  private record Copy(Table table, Bytes head, @Nullable LongValue tail) {
+    Records records() {
+      return new Records(table, tail == null ? head : tail.after(head));
+    }
+  }
 
   /** The copies have outgrown their bound, and were dropped. */
   public static final class Overtaken extends RuntimeException {
@@ -59,7 +72,7 @@ public final class FrozenLeaves implements AutoCloseable {
    * @throws Overtaken if the reader was too slow
    */
   public Optional<Records> next() {
-    return take().map(copy -> new Records(copy.table(), copy.records().get()));
+    return take().map(Copy::records);
   }
 
   private synchronized Optional<Copy> take() {
@@ -71,7 +84,7 @@ public final class FrozenLeaves implements AutoCloseable {
       copy(first.getKey(), first.getValue().firstLeaf());
     }
     Optional<Copy> next = Optional.ofNullable(copied.poll());
-    next.ifPresent(copy -> count(-copy.bytes()));
+    next.ifPresent(copy -> count(-1, copy));
     return next;
   }
 
@@ -84,19 +97,40 @@ public final class FrozenLeaves implements AutoCloseable {
     if (tree.size() == 0) {
       unread.remove(table);
     }
+    if (keepsUp()) {
+      copied.add(new Copy(table, leaf.recordsInPage(), leaf.tail()));
+      count(1, copied.getLast());
+    }
+  }
+
+  /** The tables have replaced pages, which a copy may have. */
+  synchronized void keepPages(long bytes) {
+    if (keepsUp()) {
+      keptBytes += bytes;
+      renewBacklog();
+    }
+  }
+
+  /** Drops everything if the backlog is beyond its bound. */
+  private boolean keepsUp() {
     if (backlog > maxBacklog) {
       isOvertaken = true;
       unread.clear();
       copied.clear();
-    } else {
-      copied.add(new Copy(table, leaf.recordsForLater(), leaf.recordBytes()));
-      count(leaf.recordBytes());
     }
+    return !isOvertaken;
   }
 
-  @SuppressWarnings("NonAtomicVolatileUpdate") // under the lock
-  private void count(long bytes) {
-    backlog += bytes;
+  private void count(int sign, Copy copy) {
+    LongValue tail = copy.tail();
+    copiedBytes += (long) sign * copy.head().size();
+    longBytes += tail == null ? 0 : (long) sign * tail.memory();
+    renewBacklog();
+  }
+
+  private void renewBacklog() {
+    keptBytes = Math.min(keptBytes, longBytes);
+    backlog = copiedBytes + keptBytes;
   }
 
   /** The bytes of the copies that wait for the reader. */

@@ -15,6 +15,9 @@ public final class Hash64 {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+  /** A whole number of words. */
+  private static final int PIECE = 4096;
+
   private Hash64() {}
 
   public static long mix(long hash, long word) {
@@ -43,6 +46,40 @@ public final class Hash64 {
           : -mix(hash, before.get());
     }
     return after.isPresent() ? mix(hash, after.get()) : 0;
+  }
+
+  /** The same for the record of a key. */
+  static long change(long seed, Bytes key, KeyRecord before, KeyRecord after) {
+    long hash = mix(seed, key);
+    if (before.tail() != null || after.tail() != null) {
+      return difference(hash, after, before);
+    }
+    if (before.isPresent()) {
+      return after.isPresent()
+          ? difference(hash, after.head(), before.head())
+          : -mix(hash, before.head());
+    }
+    return after.isPresent() ? mix(hash, after.head()) : 0;
+  }
+
+  /** Reads both records piece by piece, since their pages do not begin with a word. */
+  private static long difference(long hash, KeyRecord plus, KeyRecord minus) {
+    byte[] first = new byte[PIECE];
+    byte[] second = new byte[PIECE];
+    long ofFirst = mix(hash, plus.size());
+    long ofSecond = mix(hash, minus.size());
+    for (int at = 0; at < Math.max(plus.size(), minus.size()); at += PIECE) {
+      int inFirst = plus.copy(at, first);
+      int inSecond = minus.copy(at, second);
+      int common = Math.min(inFirst, inSecond) & -Long.BYTES;
+      for (int i = 0; i < common; i += Long.BYTES) {
+        ofFirst = mix(ofFirst, (long) LONGS.get(first, i));
+        ofSecond = mix(ofSecond, (long) LONGS.get(second, i));
+      }
+      ofFirst = mixRest(ofFirst, first, common, inFirst);
+      ofSecond = mixRest(ofSecond, second, common, inSecond);
+    }
+    return (plus.isPresent() ? ofFirst : 0) - (minus.isPresent() ? ofSecond : 0);
   }
 
   /**

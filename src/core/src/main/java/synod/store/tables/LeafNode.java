@@ -2,12 +2,10 @@ package synod.store.tables;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.heap.HeapPlan;
@@ -18,8 +16,8 @@ import synod.heap.HeapPlan;
  *
  * <ol>
  *   <li>A leaf has at most {@link #MAX_BYTES}, or only one record.
- *   <li>The value of such a record is a {@link LongValue} if it has more than a page. The array
- *       then ends with the key.
+ *   <li>If the value of such a record is long, the array has at most its first few bytes. The rest
+ *       is a {@link LongValue}.
  *   <li>Neither array is much more than a quarter larger than its content.
  * </ol>
  *
@@ -58,6 +56,12 @@ final class LeafNode implements BPlusTree.Node {
   private int count;
   private @Nullable LongValue longValue;
 
+  /** At most so much of the memory of the long value belongs to an earlier generation too. */
+  private int sharedBytes;
+
+  /** What it has given up of that memory, until the tree has counted it. */
+  private int leftBytes;
+
   /** All keys begin with the same so many bytes. Their heads follow. */
   private int prefix;
 
@@ -95,7 +99,7 @@ final class LeafNode implements BPlusTree.Node {
     leaf.makeHeads();
     if (leaf.count == 1 && leaf.valueBytes(0) > LongValue.PAGE) {
       int value = leaf.valueAt(0);
-      leaf.longValue = LongValue.of(packed, value, null);
+      leaf.longValue = LongValue.of(packed, value);
       leaf.page = Arrays.copyOf(packed, value);
       leaf.entries[1] = value;
     }
@@ -176,6 +180,9 @@ final class LeafNode implements BPlusTree.Node {
     LongValue ownValue = longValue;
     longValue = other.longValue;
     other.longValue = ownValue;
+    int ownShared = sharedBytes;
+    sharedBytes = other.sharedBytes;
+    other.sharedBytes = ownShared;
     page = other.page;
     entries = other.entries;
     prefix = other.prefix;
@@ -192,12 +199,26 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Returns this leaf in another generation, or a copy if it is older than {@code ownSince}. */
   LeafNode in(int wanted, int ownSince) {
-    if (generation >= ownSince) {
-      generation = wanted;
-      return this;
-    }
+    LeafNode own = generation >= ownSince ? this : copy();
+    own.generation = wanted;
+    own.sharedBytes = longValue == null ? 0 : longValue.memory();
+    return own;
+  }
+
+  /** The part of {@link #memory} that it has in common with an earlier generation, at most. */
+  int sharedBytes() {
+    return sharedBytes;
+  }
+
+  /** By how much {@link #sharedBytes} has fallen since the last call. */
+  int takeLeftPages() {
+    int left = leftBytes;
+    leftBytes = 0;
+    return left;
+  }
+
+  private LeafNode copy() {
     LeafNode copy = new LeafNode();
-    copy.generation = wanted;
     copy.page = page.clone();
     copy.entries = entries.clone();
     copy.prefix = prefix;
@@ -266,22 +287,13 @@ final class LeafNode implements BPlusTree.Node {
 
   /** Copies the records from one position to before another, in the layout of {@link Records}. */
   Bytes records(int first, int end) {
-    return longValue == null
-        ? Bytes.of(Arrays.copyOfRange(page, start(first), start(end)))
-        : joined(page, bytes(), longValue);
+    Bytes inPage = Bytes.of(Arrays.copyOfRange(page, start(first), start(end)));
+    return longValue == null ? inPage : longValue.after(inPage);
   }
 
-  /** Keeps the present records. A long value is copied only when they are asked for. */
-  Supplier<Bytes> recordsForLater() {
-    LongValue value = longValue;
-    byte[] head = Arrays.copyOf(page, bytes());
-    return () -> value == null ? Bytes.of(head) : joined(head, head.length, value);
-  }
-
-  private static Bytes joined(byte[] head, int length, LongValue value) {
-    byte[] record = Arrays.copyOf(head, length + value.length());
-    value.copy(0, value.length(), record, length);
-    return Bytes.of(record);
+  /** Copies all records, without the {@link #tail}. */
+  Bytes recordsInPage() {
+    return Bytes.of(Arrays.copyOf(page, bytes()));
   }
 
   /** Returns the position of the key, or {@code -1 - n} if it is missing and belongs at n. */
@@ -322,9 +334,12 @@ final class LeafNode implements BPlusTree.Node {
     return Arrays.compareUnsigned(page, keyAt(record), valueAt(record), key, 0, key.length);
   }
 
-  /** Whether there is such a record, with this key and a value of this length. */
+  /** Whether there is such a record, with this key and a short value of this length. */
   boolean holds(int record, byte[] key, int valueBytes) {
-    return record < count && valueBytes(record) == valueBytes && compare(record, key) == 0;
+    return record < count
+        && longValue == null
+        && valueBytes(record) == valueBytes
+        && compare(record, key) == 0;
   }
 
   byte[] key(int record) {
@@ -332,25 +347,35 @@ final class LeafNode implements BPlusTree.Node {
   }
 
   byte[] value(int record) {
-    return longValue == null
-        ? Arrays.copyOfRange(page, valueAt(record), start(record + 1))
-        : part(record, 0, longValue.length());
+    return longValue == null ? head(record) : part(record, 0, valueBytes(record));
+  }
+
+  /** Copies a value without its {@link #tail}. */
+  byte[] head(int record) {
+    return Arrays.copyOfRange(page, valueAt(record), start(record + 1));
+  }
+
+  /** The rest of the only value, if that is long. */
+  @Nullable LongValue tail() {
+    return longValue;
   }
 
   /** Copies the bytes of a value from one index to before another. Zeros follow its end. */
   byte[] part(int record, int from, int to) {
     byte[] part = new byte[to - from];
-    int end = Math.min(to, valueBytes(record));
-    if (longValue != null) {
-      longValue.copy(from, end, part, 0);
-    } else if (from < end) {
-      System.arraycopy(page, valueAt(record) + from, part, 0, end - from);
+    int inPage = start(record + 1) - valueAt(record);
+    if (from < inPage) {
+      System.arraycopy(page, valueAt(record) + from, part, 0, Math.min(to, inPage) - from);
+    }
+    if (longValue != null && to > inPage) {
+      int first = Math.max(from, inPage);
+      longValue.copy(first - inPage, to - inPage, part, first - from);
     }
     return part;
   }
 
   int valueBytes(int record) {
-    return longValue == null ? start(record + 1) - valueAt(record) : longValue.length();
+    return start(record + 1) - valueAt(record) + (longValue == null ? 0 : longValue.length());
   }
 
   private int keyLength(int record) {
@@ -373,71 +398,60 @@ final class LeafNode implements BPlusTree.Node {
    * @param found what {@link #find} has returned for the key
    * @return the new leaves that follow this one: up to two, if the records no longer fit
    */
-  List<LeafNode> put(int found, byte[] key, byte[] value) {
+  List<LeafNode> put(int found, byte[] key, byte[] head, @Nullable LongValue tail) {
     int at = found < 0 ? -1 - found : found;
     int others = found < 0 ? count : count - 1;
-    long size = (long) HEADER + key.length + value.length;
+    long size = (long) HEADER + key.length + head.length + (tail == null ? 0 : tail.length());
     long last = found < 0 ? 0 : (long) HEADER + key.length + valueBytes(at);
     boolean fits = others == 0 || recordBytes() - last + size <= MAX_BYTES;
     if (!fits && (size > MAX_BYTES / 2 || recordBytes() > MAX_BYTES)) {
-      return putApart(found, key, value);
+      LeafNode own = new LeafNode();
+      own.generation = generation;
+      own.put(-1, key, head, tail);
+      return putApart(found, own);
     }
     if (found < 0) {
-      insert(at, key, value.length > LongValue.PAGE ? new byte[0] : value);
+      insert(at, key, head);
     }
-    if (found >= 0 || value.length > LongValue.PAGE) {
-      replace(at, value);
+    if (found >= 0 || tail != null) {
+      replace(at, head, tail);
     }
     boolean isLastAndNew = found < 0 && at == count - 1;
     return fits ? List.of() : List.of(split(isLastAndNew ? at : middle()));
   }
 
-  /** Gives the record a leaf of its own, between the lower records and the higher ones. */
-  private List<LeafNode> putApart(int found, byte[] key, byte[] value) {
+  /** Places a leaf with one record between the lower records and the higher ones. */
+  private List<LeafNode> putApart(int found, LeafNode own) {
     int at = found < 0 ? -1 - found : found;
     if (found >= 0) {
       remove(at, at + 1);
     }
-    LeafNode own = new LeafNode();
-    own.generation = generation;
-    own.put(-1, key, value);
     if (at == 0) {
       swap(own);
     }
     return at == 0 || at == count ? List.of(own) : List.of(own, split(at));
   }
 
-  private void replace(int record, byte[] value) {
-    longValue = value.length > LongValue.PAGE ? LongValue.of(value, 0, longValue) : null;
-    int inPage = longValue == null ? value.length : 0;
+  private void replace(int record, byte[] head, @Nullable LongValue tail) {
+    setTail(tail);
     int at = valueAt(record);
-    move(record + 1, at + inPage - start(record + 1));
-    INT.set(page, start(record) + Integer.BYTES, value.length);
-    System.arraycopy(value, 0, page, at, inPage);
+    move(record + 1, at + head.length - start(record + 1));
+    INT.set(page, start(record) + Integer.BYTES, valueBytes(record));
+    System.arraycopy(head, 0, page, at, head.length);
   }
 
-  /** The same for a value of the same length. The page stays. */
+  /** The same for a short value of the same length. The page stays. */
   void overwrite(int record, byte[] value) {
-    if (longValue == null) {
-      System.arraycopy(value, 0, page, valueAt(record), value.length);
-    } else {
-      longValue = LongValue.of(value, 0, longValue);
-    }
+    System.arraycopy(value, 0, page, valueAt(record), value.length);
   }
 
-  /** Whether {@link #patch} can write up to this index of the value. */
-  boolean canPatch(int record, int end) {
-    return longValue != null || end <= valueBytes(record);
-  }
-
-  /** See {@link Tables#patch}. */
-  void patch(int record, int offset, ByteBuffer part) {
-    if (longValue == null) {
-      part.get(page, valueAt(record) + offset, part.remaining());
-    } else {
-      longValue = longValue.with(offset, part);
-      INT.set(page, Integer.BYTES, longValue.length());
+  private void setTail(@Nullable LongValue next) {
+    if (longValue != null) {
+      int left = Math.min(sharedBytes, longValue.memoryWithout(next));
+      sharedBytes -= left;
+      leftBytes += left;
     }
+    longValue = next;
   }
 
   private void insert(int record, byte[] key, byte[] value) {
@@ -466,7 +480,7 @@ final class LeafNode implements BPlusTree.Node {
     move(end, start(first) - start(end));
     System.arraycopy(entries, end, entries, first, count + 1 - end);
     count -= end - first;
-    longValue = null;
+    setTail(null);
     if (entries.length > lengthFor(count) + count / 8 + 2) {
       entries = Arrays.copyOf(entries, lengthFor(count));
     }

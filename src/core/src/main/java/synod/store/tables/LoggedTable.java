@@ -81,9 +81,9 @@ public final class LoggedTable {
   }
 
   /** The same for a record that a scan visits. */
-  public void countVisit(Bytes key, Bytes value) {
+  public void countVisit(Bytes key, int valueBytes) {
     visited++;
-    worked(undo.prices().steps().visit(), key.size() + value.size());
+    worked(undo.prices().steps().visit(), key.size() + valueBytes);
   }
 
   private void worked(int steps, int copied) {
@@ -152,7 +152,7 @@ public final class LoggedTable {
 
   private Visitor counted(Visitor visitor) {
     return (key, value) -> {
-      countVisit(key, value);
+      countVisit(key, value.size());
       return visitor.visit(key, value);
     };
   }

@@ -1,87 +1,107 @@
 package synod.store.tables;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import synod.base.Bytes;
 
 /**
- * The value of a long record, in pages. G1 gives a large array whole regions, so such an array can
- * take twice its size. Pages waste next to nothing.
+ * Many bytes, in pages. G1 gives a large array whole regions, so such an array can take twice its
+ * size. Pages waste next to nothing.
  *
- * <p>It never changes. A new value shares its unchanged pages with the old one, so a snapshot or a
- * slow read keeps only the pages that have changed since it began.
+ * <p>It never changes. A {@link PagedBuffer} makes a new value that shares the unchanged pages, so
+ * a slot, a snapshot or a slow read keeps only the pages that have changed since it began.
  */
-final class LongValue {
-  /** A longer value is kept in pages of this size, in bytes. The last page may be shorter. */
+public final class LongValue {
+  /** In bytes. The last page of a value may be shorter. */
   static final int PAGE = 16 << 10;
+
+  static final byte[] NO_PAGE = {};
 
   /** The header of a page, and its reference. */
   private static final int PAGE_OVERHEAD = 24;
 
-  private static final byte[] NO_PAGE = {};
-
   private final byte[][] pages;
+
+  /** So many bytes of the first page precede the value. */
+  private final int skipped;
+
   private final int length;
 
-  private LongValue(byte[][] pages, int length) {
+  LongValue(byte[][] pages, int skipped, int length) {
     this.pages = pages;
+    this.skipped = skipped;
     this.length = length;
   }
 
-  /** Copies the bytes of an array from an index on. {@code last}: the value that it replaces. */
-  static LongValue of(byte[] array, int start, @Nullable LongValue last) {
+  /** Copies the bytes of an array from an index on. */
+  static LongValue of(byte[] array, int start) {
     int length = array.length - start;
     byte[][] pages = new byte[pagesFor(length)][];
     for (int page = 0; page < pages.length; page++) {
       int from = start + page * PAGE;
-      int to = from + Math.min(PAGE, array.length - from);
-      byte[] old = last == null ? NO_PAGE : last.page(page);
-      boolean isSame = Arrays.equals(old, 0, old.length, array, from, to);
-      pages[page] = isSame ? old : Arrays.copyOfRange(array, from, to);
+      pages[page] = Arrays.copyOfRange(array, from, from + Math.min(PAGE, array.length - from));
     }
-    return new LongValue(pages, length);
+    return new LongValue(pages, 0, length);
   }
 
-  private static int pagesFor(int length) {
+  static int pagesFor(int length) {
     return (int) ((length + (PAGE - 1L)) / PAGE);
   }
 
-  private byte[] page(int number) {
-    return number < pages.length ? pages[number] : NO_PAGE;
-  }
-
-  int length() {
+  public int length() {
     return length;
   }
 
   /** The heap memory that it takes, in bytes. */
-  long memory() {
-    return length + (long) PAGE_OVERHEAD * pages.length;
+  int memory() {
+    return skipped + length + PAGE_OVERHEAD * pages.length;
+  }
+
+  /** The part of {@link #memory} that another value does not share. */
+  int memoryWithout(@Nullable LongValue other) {
+    int bytes = PAGE_OVERHEAD * pages.length;
+    for (int page = 0; page < pages.length; page++) {
+      boolean isShared = other != null && pageOf(other.pages, page) == pages[page];
+      bytes += isShared ? 0 : pages[page].length;
+    }
+    return bytes;
+  }
+
+  static byte[] pageOf(byte[][] pages, int number) {
+    return number < pages.length ? pages[number] : NO_PAGE;
+  }
+
+  /** The same value without its first bytes, which must be few. It shares all pages. */
+  LongValue skip(int bytes) {
+    return new LongValue(pages, skipped + bytes, length - bytes);
+  }
+
+  PagedBuffer edit() {
+    return new PagedBuffer(pages.clone(), skipped);
   }
 
   /** Copies the bytes from one index to before another into an array, beginning at {@code at}. */
   void copy(int from, int to, byte[] target, int at) {
-    for (int next = from; next < to; ) {
-      int bytes = Math.min(to - next, PAGE - next % PAGE);
-      System.arraycopy(pages[next / PAGE], next % PAGE, target, at + next - from, bytes);
-      next += bytes;
+    copy(pages, skipped + from, target, at, to - from);
+  }
+
+  /** Like {@link System#arraycopy}. Zeros stand for what the pages lack. */
+  static void copy(byte[][] pages, int from, byte[] target, int at, int count) {
+    for (int done = 0; done < count; ) {
+      byte[] page = pageOf(pages, (from + done) / PAGE);
+      int offset = (from + done) % PAGE;
+      int bytes = Math.min(count - done, PAGE - offset);
+      int present = Math.max(0, Math.min(bytes, page.length - offset));
+      System.arraycopy(page, Math.min(offset, page.length), target, at + done, present);
+      Arrays.fill(target, at + done + present, at + done + bytes, (byte) 0);
+      done += bytes;
     }
   }
 
-  /** The same value with a part replaced. A value that is too short grows by zeros. */
-  LongValue with(int offset, ByteBuffer part) {
-    int end = offset + part.remaining();
-    int nextLength = Math.max(length, end);
-    byte[][] next = Arrays.copyOf(pages, pagesFor(nextLength));
-    for (int page = Math.min(offset, length) / PAGE; page < pagesFor(end); page++) {
-      int start = page * PAGE;
-      next[page] = Arrays.copyOf(page(page), Math.min(PAGE, nextLength - start));
-      int from = Math.max(offset, start);
-      int to = Math.min(end, start + next[page].length);
-      if (from < to) {
-        part.get(next[page], from - start, to - from);
-      }
-    }
-    return new LongValue(next, nextLength);
+  /** Copies some bytes, and the whole value after them. */
+  public Bytes after(Bytes head) {
+    byte[] all = Arrays.copyOf(head.array(), head.size() + length);
+    copy(0, length, all, head.size());
+    return Bytes.of(all);
   }
 }

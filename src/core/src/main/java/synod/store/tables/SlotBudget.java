@@ -144,8 +144,8 @@ public final class SlotBudget {
   // ---------------------------------------------------------------- counting
 
   /** The slot has copied a record from the tables. Returns the bytes that it counts for. */
-  public long load(Bytes key, Optional<Bytes> record) {
-    long bytes = (long) prices.heap().record() + key.size() + LoggedTable.sizeOf(record);
+  public long load(Bytes key, KeyRecord record) {
+    long bytes = (long) prices.heap().record() + key.size() + record.size();
     loaded += bytes;
     return bytes;
   }
@@ -169,7 +169,12 @@ public final class SlotBudget {
     growth += footprint(keyBytes, next) - footprint(keyBytes, last);
   }
 
-  /** The same for a value that only gets another size. */
+  /** So many records with these lengths come, or go if the number is negative. */
+  public void count(int records, int keyBytes, int valueBytes) {
+    growth += records == 0 ? 0 : records * Footprint.of(keyBytes, valueBytes);
+  }
+
+  /** The value of a record only gets another size. */
   public void resize(int keyBytes, int lastBytes, int nextBytes) {
     growth += Footprint.of(keyBytes, nextBytes) - Footprint.of(keyBytes, lastBytes);
   }

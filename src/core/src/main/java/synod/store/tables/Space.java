@@ -1,6 +1,5 @@
 package synod.store.tables;
 
-import java.util.Optional;
 import synod.base.Bytes;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
@@ -46,7 +45,7 @@ public record Space(int id) {
   }
 
   /** What the digest of the state gains if a key gets another record. */
-  public long digestChange(Bytes stored, Optional<Bytes> before, Optional<Bytes> after) {
+  public long digestChange(Bytes stored, KeyRecord before, KeyRecord after) {
     return Hash64.change(isFirst() ? 0 : Table.OTHER_DATA.seed(), stored, before, after);
   }
 

@@ -200,9 +200,8 @@ public final class StoredValue {
     return Header.read(ByteReader.of(record)).isLock();
   }
 
-  /** Encodes a string that is that of {@code record}, if any, with a part replaced. */
-  public static Bytes overwritten(Optional<Bytes> record, long version, int offset, byte[] part) {
-    Bytes old = record.orElseGet(() -> encode(version, Expiry.NONE, Bytes.EMPTY));
+  /** Encodes the string of a record with a part replaced. */
+  static Bytes overwritten(Bytes old, long version, int offset, byte[] part) {
     int start = startOfString(old);
     int length = old.size() - start;
     Bytes header = encode(version, expiry(old), Bytes.EMPTY);

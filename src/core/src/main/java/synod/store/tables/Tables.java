@@ -1,6 +1,5 @@
 package synod.store.tables;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -69,9 +68,9 @@ public final class Tables {
     /** Returns whether to continue. */
     boolean visit(Bytes key, Bytes value);
 
-    /** Returns a value that it visits in place of the stored one, which is then not copied. */
-    default @Nullable Bytes instead(Bytes key) {
-      return null;
+    /** The same for a long value, which {@code head} and {@code tail} are together. */
+    default boolean visit(Bytes key, Bytes head, LongValue tail) {
+      return visit(key, tail.after(head));
     }
   }
 
@@ -149,6 +148,19 @@ public final class Tables {
     return found;
   }
 
+  /** The record of a key, and its place for a {@linkplain #setKey change} if it has one. */
+  public record FoundKey(KeyRecord record, @Nullable Place place) {
+    static final FoundKey NONE = new FoundKey(KeyRecord.NONE, null);
+  }
+
+  /** Like {@link #find}, in the table of a {@link Space}. It copies no long string. */
+  public synchronized FoundKey findKey(Table table, Bytes key) {
+    spend(STEPS.search());
+    FoundKey found = tree(table).findKey(key);
+    spend(found.record().size() / STEPS.copiedBytesPerStep());
+    return found;
+  }
+
   /** Like {@link #get}, and copies only the bytes from one index of the value to before another. */
   public synchronized Optional<Part> part(Table table, Bytes key, int from, int to) {
     return tree(table).part(key, from, to);
@@ -160,13 +172,7 @@ public final class Tables {
    * @param bytes a copy, with zeros where the value has ended
    */
   @SuppressWarnings("ArrayRecordComponent") // the caller owns the copy, and may change it
-  public record Part(byte[] bytes, int wholeLength) {
-    public static Part of(ByteBuffer value, int from, int to) {
-      byte[] bytes = new byte[to - from];
-      value.get(from, bytes, 0, Math.min(to, value.limit()) - from);
-      return new Part(bytes, value.limit());
-    }
-  }
+  public record Part(byte[] bytes, int wholeLength) {}
 
   /** Visits all records from this key on, atomically. The visitor must not change the tables. */
   public synchronized void scan(Table table, Bytes from, Visitor visitor) {
@@ -223,12 +229,31 @@ public final class Tables {
   }
 
   private Visitor paying(Visitor visitor) {
-    return allowance == UNLIMITED
-        ? visitor
-        : (key, value) -> { // a read has no other values than the stored ones
-          spend(STEPS.visit() + (key.size() + value.size()) / STEPS.copiedBytesPerStep());
-          return visitor.visit(key, value);
-        };
+    return allowance == UNLIMITED ? visitor : new Paying(visitor);
+  }
+
+  private final class Paying implements Visitor {
+    private final Visitor visitor;
+
+    Paying(Visitor visitor) {
+      this.visitor = visitor;
+    }
+
+    @Override
+    public boolean visit(Bytes key, Bytes value) {
+      pay(key, value.size());
+      return visitor.visit(key, value);
+    }
+
+    @Override
+    public boolean visit(Bytes key, Bytes head, LongValue tail) {
+      pay(key, tail.length());
+      return visitor.visit(key, head, tail);
+    }
+
+    private void pay(Bytes key, int valueBytes) {
+      spend(STEPS.visit() + (key.size() + valueBytes) / STEPS.copiedBytesPerStep());
+    }
   }
 
   /**
@@ -268,7 +293,7 @@ public final class Tables {
     return lacksKeys;
   }
 
-  /** A sum that grows by the memory of each leaf that only frozen tables may still have. */
+  /** A sum that grows by each leaf and page that only frozen tables may still have, in bytes. */
   public long unshared() {
     return sizes.unshared;
   }
@@ -390,7 +415,7 @@ public final class Tables {
   /** Writes these records too, and renews the summary and the sizes of the state. */
   public synchronized void commit(Changes changes) {
     for (Changes.Change change : changes.all()) {
-      write(change.table(), change.key(), change.value(), null);
+      write(change.table(), change.key(), change.value().orElse(null), null);
     }
     changed();
   }
@@ -402,16 +427,27 @@ public final class Tables {
    */
   public synchronized void set(
       Table table, Bytes key, Optional<Bytes> value, @Nullable Place place) {
-    write(table, key, value, place);
+    write(table, key, value.orElse(null), place);
   }
 
-  private void write(Table table, Bytes key, Optional<Bytes> value, @Nullable Place place) {
+  /** The same for the record of a key. The tables share its pages. */
+  public synchronized void setKey(Table table, Bytes key, KeyRecord record, @Nullable Place place) {
+    LongValue tail = record.tail();
+    if (tail == null) {
+      write(table, key, record.isPresent() ? record.head() : null, place);
+    } else {
+      edits++;
+      edit(table).put(key, record.head(), tail, Removal.UNSEEN);
+    }
+  }
+
+  private void write(Table table, Bytes key, @Nullable Bytes value, @Nullable Place place) {
     edits++;
     BPlusTree tree = edit(table);
-    if (value.isEmpty()) {
+    if (value == null) {
       tree.remove(key, key, Removal.UNSEEN);
-    } else if (place == null || !tree.overwrite(place, key, value.get())) {
-      tree.put(key, value.get(), Removal.UNSEEN);
+    } else if (place == null || !tree.overwrite(place, key, value)) {
+      tree.put(key, value, Removal.UNSEEN);
     }
   }
 
@@ -426,12 +462,6 @@ public final class Tables {
       edit(table).remove(key, key, keep);
     }
     return Optional.ofNullable(old[0]);
-  }
-
-  /** Overwrites a part of a value that exists. A value that is too short grows by zeros. */
-  public synchronized void patch(Table table, Bytes key, int offset, ByteBuffer part) {
-    edits++;
-    edit(table).patch(key, offset, part);
   }
 
   /** Deletes the records from one key to another, with both, and hands them over leaf by leaf. */
@@ -529,7 +559,17 @@ public final class Tables {
     readers.remove(closed);
   }
 
-  private Consumer<LeafNode> toReaders(Table table) {
-    return leaf -> readers.forEach(reader -> reader.copy(table, leaf));
+  private BPlusTree.Listener toReaders(Table table) {
+    return new BPlusTree.Listener() {
+      @Override
+      public void beforeChange(LeafNode leaf) {
+        readers.forEach(reader -> reader.copy(table, leaf));
+      }
+
+      @Override
+      public void leftPages(long bytes) {
+        readers.forEach(reader -> reader.keepPages(bytes));
+      }
+    };
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.shown;
 
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +14,7 @@ import synod.base.Level;
 import synod.commands.Expiry;
 import synod.commands.Reply;
 import synod.store.StateMachineFixture;
+import synod.store.tables.KeyRecord;
 import synod.store.tables.StoredValue;
 
 /** Commands on a part of a long string. */
@@ -70,10 +70,10 @@ final class StringPartsTest {
   void aKeyThatHasExpiredIsMissingBeforeItIsRemoved() {
     slot.call("rpush list x");
     slot.commit();
-    Bytes record = slot.keys().key(Bytes.utf8("list")).record().orElseThrow();
+    Bytes record = slot.keys().key(Bytes.utf8("list")).record().head();
     slot.keys()
         .key(Bytes.utf8("list"))
-        .replace(Optional.of(StoredValue.withExpiry(record, 1, Expiry.inLog(1))));
+        .replace(KeyRecord.of(StoredValue.withExpiry(record, 1, Expiry.inLog(1))));
 
     assertEquals("0", shown(slot.call("getbit list 1")));
     assertEquals("0", shown(slot.call("setbit list 1 1")));
@@ -85,13 +85,11 @@ final class StringPartsTest {
   void soIsAHashWhoseFieldsHaveAllExpired() {
     slot.call("hsetex hash px 1 fields 1 f v");
     slot.commit();
-    Bytes record = slot.keys().key(Bytes.utf8("hash")).record().orElseThrow();
+    KeyRecord record = slot.keys().key(Bytes.utf8("hash")).record();
     assertTrue(shown(slot.call("getbit hash 1")).startsWith("WRONGTYPE"));
     slot.commit();
 
-    assertFalse(
-        new StoredString(StoredString.of(Optional.of(record)), slot.keys().databases().current())
-            .exists());
+    assertFalse(new StoredString(record::part, slot.keys().databases().current()).exists());
   }
 
   @ParameterizedTest

@@ -3,7 +3,6 @@ package synod.store.tables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +48,8 @@ class FootprintTest {
         Bytes key = key(random.nextInt(10_000), 12);
         int length = random.nextInt(1 << random.nextInt(13));
         tables.exchange(Table.DATA, key, Optional.of(Bytes.of(new byte[length])));
-        tables.patch(Table.DATA, key, length, ByteBuffer.allocate(random.nextInt(3)));
+        tables.set(
+            Table.DATA, key, Optional.of(Bytes.of(new byte[length + random.nextInt(3)])), null);
       }
       int first = random.nextInt(10_000);
       List<Records> gone = new ArrayList<>();

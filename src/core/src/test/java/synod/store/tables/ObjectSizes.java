@@ -45,7 +45,7 @@ record ObjectSizes(long bytes, long largest) {
     long largest = 0;
     while (!open.isEmpty()) {
       Object next = open.remove();
-      if (!next.getClass().isHidden() && seen.add(next)) { // a lambda leads out of the tree
+      if (!(next instanceof BPlusTree.Listener) && seen.add(next)) { // it leads out of the tree
         long size = next.getClass().isArray() ? ofArray(next, open) : ofFields(next, open);
         size = (size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
         bytes += size;

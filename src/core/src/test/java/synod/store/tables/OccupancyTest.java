@@ -3,7 +3,6 @@ package synod.store.tables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -146,22 +145,6 @@ class OccupancyTest {
     assertWithinBound(committed());
   }
 
-  @Test
-  void aFrozenStateKeepsOnlyThePagesThatChange() {
-    byte[] value = new byte[4 << 20];
-    new Random(1).nextBytes(value);
-    put("bits", value);
-    Tables frozen = tables.freeze();
-    Bytes before = Bytes.of(value.clone());
-
-    value[3 << 20]++;
-    put("bits", value);
-    tables.patch(Table.DATA, Bytes.utf8("bits"), 1 << 20, ByteBuffer.wrap(new byte[] {1, 2}));
-
-    assertTrue(ObjectSizes.of(tables, frozen).bytes() < value.length + 4 * LongValue.PAGE);
-    assertEquals(Optional.of(before), frozen.get(Table.DATA, Bytes.utf8("bits")));
-  }
-
   /** The lengths lie around those at which a record gets its own leaf, and its value pages. */
   @ParameterizedTest
   @MethodSource("seeds")
@@ -172,18 +155,10 @@ class OccupancyTest {
       Bytes key = Bytes.utf8("k" + random.nextInt(30));
       byte[] bytes = new byte[length(random)];
       random.nextBytes(bytes);
-      int choice = random.nextInt(5);
-      if (choice == 0) {
+      if (random.nextInt(4) == 0) {
         List<Records> gone = new ArrayList<>();
         tables.cut(Table.DATA, key, Bytes.utf8(key.utf8() + 5), gone::add);
         gone.forEach(tables::putBack);
-      } else if (choice < 3 && expected.containsKey(key)) {
-        int offset = length(random);
-        byte[] old = expected.get(key).array();
-        byte[] next = Arrays.copyOf(old, Math.max(old.length, offset + bytes.length));
-        System.arraycopy(bytes, 0, next, offset, bytes.length);
-        tables.patch(Table.DATA, key, offset, ByteBuffer.wrap(bytes));
-        expected.put(key, Bytes.of(next));
       } else {
         Place place = tables.find(Table.DATA, key).map(Tables.Found::place).orElse(null);
         tables.set(Table.DATA, key, Optional.of(Bytes.of(bytes)), place);

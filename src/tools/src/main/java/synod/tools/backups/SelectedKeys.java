@@ -54,7 +54,7 @@ final class SelectedKeys {
             .removeIf(key -> !key.getValue() && change.concerns(key.getKey().database()));
         ofDatabases = ofDatabases.plus(flush(change));
       } else if (selection.hasName(change.key())) {
-        boolean isGone = change.record().isEmpty() && !change.isSuperseded();
+        boolean isGone = change.isDeletion();
         setExists(change.databaseKey(), !isGone);
         if (selection.hasDatabase(change.database())) {
           isDeleted.put(change.databaseKey(), isGone);

@@ -1,0 +1,81 @@
+package synod.store.tables;
+
+import static synod.store.tables.LongValue.PAGE;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import synod.base.Bytes;
+
+/**
+ * Bytes that change in place, followed by any number of zeros. It shares its pages with {@link
+ * LongValue}s, and copies each before it first writes to it.
+ */
+public final class PagedBuffer {
+  private final int skipped;
+
+  /** The pages that no value has. */
+  private final BitSet own = new BitSet();
+
+  private byte[][] pages;
+
+  PagedBuffer(byte[][] pages, int skipped) {
+    this.pages = pages;
+    this.skipped = skipped;
+  }
+
+  /** Copies the bytes from one index to before another. */
+  public byte[] read(int from, int to) {
+    byte[] part = new byte[to - from];
+    LongValue.copy(pages, skipped + from, part, 0, part.length);
+    return part;
+  }
+
+  /** Copies some bytes, and so many of this buffer after them. */
+  Bytes after(Bytes head, int length) {
+    byte[] all = Arrays.copyOf(head.array(), head.size() + length);
+    LongValue.copy(pages, skipped, all, head.size(), length);
+    return Bytes.of(all);
+  }
+
+  public void write(int offset, byte[] part) {
+    for (int done = 0; done < part.length; ) {
+      int at = skipped + offset + done;
+      int bytes = Math.min(part.length - done, PAGE - at % PAGE);
+      System.arraycopy(part, done, ownPage(at / PAGE, at % PAGE + bytes), at % PAGE, bytes);
+      done += bytes;
+    }
+  }
+
+  /** A page that grows gets room to double, so that appending takes linear time. */
+  private byte[] ownPage(int number, int leastLength) {
+    if (number >= pages.length) {
+      int count = pages.length;
+      pages = Arrays.copyOf(pages, Math.max(number + 1, 2 * count));
+      Arrays.fill(pages, count, pages.length, LongValue.NO_PAGE);
+    }
+    byte[] page = pages[number];
+    boolean grows = page.length < leastLength;
+    if (grows || !own.get(number)) {
+      int length = grows ? Math.max(leastLength, Math.min(PAGE, 2 * page.length)) : page.length;
+      pages[number] = Arrays.copyOf(page, length);
+      own.set(number);
+    }
+    return pages[number];
+  }
+
+  /**
+   * The first bytes, at least one, as a value that no later write changes. It has no spare room.
+   */
+  LongValue freeze(int length) {
+    int end = skipped + length;
+    byte[][] frozen = new byte[LongValue.pagesFor(end)][];
+    for (int number = 0; number < frozen.length; number++) {
+      int bytes = Math.min(PAGE, end - number * PAGE);
+      byte[] page = LongValue.pageOf(pages, number);
+      page = page.length < bytes ? ownPage(number, bytes) : page;
+      frozen[number] = page.length > bytes ? Arrays.copyOf(page, bytes) : page;
+    }
+    own.clear();
+    return new LongValue(frozen, skipped, length);
+  }
+}
