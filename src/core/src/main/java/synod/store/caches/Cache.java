@@ -25,6 +25,12 @@ public final class Cache {
   private long bytes;
   private long indexBytes;
 
+  /** So many of the keys are {@linkplain CacheEntry#isTag tags}. */
+  private long tags;
+
+  /** So many of these have to go: see {@link #lost}. */
+  private long surplusTags;
+
   /** The index may lack the keys from this name on. Empty if it is complete. */
   Optional<Bytes> unseen = Optional.empty();
 
@@ -85,14 +91,41 @@ public final class Cache {
     return indexBytes;
   }
 
+  long tags() {
+    return tags;
+  }
+
+  boolean hasOnlyTags() {
+    return keys == tags;
+  }
+
+  /** The number of keys of which one goes next. A tag may list a key that is not counted yet. */
+  long candidates() {
+    return !hasOnlyTags() ? keys - tags : isCounting() ? 0 : tags;
+  }
+
   boolean isTooLarge() {
-    return maxBytes > 0 && bytes > maxBytes;
+    return (maxBytes > 0 && bytes > maxBytes) || surplusTags > 0;
+  }
+
+  /**
+   * This entry was evicted. If tags have displaced all other keys, half of them go. Otherwise each
+   * new key would be evicted at once.
+   */
+  void lost(CacheEntry entry) {
+    if (entry.isTag()) {
+      surplusTags = Math.max(0, surplusTags - 1);
+    } else if (hasOnlyTags() && surplusTags == 0) {
+      surplusTags = tags / 2;
+    }
   }
 
   /** An entry comes (1) or goes (-1). */
   void count(int sign, Bytes name, CacheEntry entry) {
     long ofIndex = CacheEntry.footprint(name);
     keys += sign;
+    tags += entry.isTag() ? sign : 0;
+    surplusTags = Math.min(surplusTags, tags);
     indexBytes += sign * ofIndex;
     bytes += sign * (ofIndex + entry.bytes());
   }
@@ -101,6 +134,8 @@ public final class Cache {
   void restart(int newId) {
     id = newId;
     keys = 0;
+    tags = 0;
+    surplusTags = 0;
     bytes = 0;
     indexBytes = 0;
     unseen = Optional.of(prefix);
@@ -113,6 +148,8 @@ public final class Cache {
     copy.maxBytes = maxBytes;
     copy.evicted = evicted;
     copy.keys = keys;
+    copy.tags = tags;
+    copy.surplusTags = surplusTags;
     copy.bytes = bytes;
     copy.indexBytes = indexBytes;
     copy.unseen = unseen;
@@ -125,6 +162,9 @@ public final class Cache {
     to.varint(id).varint(maxBytes).varint(evicted).varint(keys).varint(bytes).varint(indexBytes);
     to.varint(unseenBytes).putByte(unseen.isPresent() ? 1 : 0);
     unseen.ifPresent(to::bytes);
+    if (policy.keepsTags()) {
+      to.varint(tags).varint(surplusTags);
+    }
   }
 
   static Cache decode(ByteReader from) {
@@ -142,6 +182,10 @@ public final class Cache {
     cache.indexBytes = from.readVarint();
     cache.unseenBytes = from.readVarint();
     cache.unseen = from.readByte() == 1 ? Optional.of(from.readBytes()) : Optional.empty();
+    if (cache.policy.keepsTags()) {
+      cache.tags = from.readVarint();
+      cache.surplusTags = from.readVarint();
+    }
     return cache;
   }
 }

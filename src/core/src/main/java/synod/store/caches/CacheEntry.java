@@ -21,8 +21,10 @@ import synod.store.tables.Tables;
  * @param time of the last use, in the log; of the expiry if the policy goes by that
  * @param recordBytes the memory that is free as soon as the key is deleted
  * @param elementBytes the memory that later slots free
+ * @param isTag the key goes after all others of its cache. The place of the entry tells that
  */
-public record CacheEntry(int counter, long time, long recordBytes, long elementBytes) {
+public record CacheEntry(
+    int counter, long time, long recordBytes, long elementBytes, boolean isTag) {
   /** The counter of a new key. Keys that were idle for long have less. */
   static final int NEW = 5;
 
@@ -56,13 +58,17 @@ public record CacheEntry(int counter, long time, long recordBytes, long elementB
 
   /** The first entry at a place, in the stored state. */
   public static Optional<CacheEntry> at(long place, Tables tables) {
-    Bytes start = CacheIndex.key(place, Bytes.EMPTY);
+    return at(place, false, tables).or(() -> at(place, true, tables));
+  }
+
+  private static Optional<CacheEntry> at(long place, boolean isTag, Tables tables) {
+    Bytes start = CacheIndex.key(place, isTag, Bytes.EMPTY);
     CacheEntry[] found = {null};
     tables.scan(
         Table.CACHES,
         start,
         (key, value) -> {
-          found[0] = key.startsWith(start) ? decode(value) : null;
+          found[0] = key.startsWith(start) ? decode(value, isTag) : null;
           return false;
         });
     return Optional.ofNullable(found[0]);
@@ -105,7 +111,8 @@ public record CacheEntry(int counter, long time, long recordBytes, long elementB
   }
 
   CacheEntry used(int steps, long now) {
-    return new CacheEntry(Math.min(MOST, frequency(now) + steps), now, recordBytes, elementBytes);
+    return new CacheEntry(
+        Math.min(MOST, frequency(now) + steps), now, recordBytes, elementBytes, isTag);
   }
 
   Bytes encode() {
@@ -118,8 +125,9 @@ public record CacheEntry(int counter, long time, long recordBytes, long elementB
     return value.varint(recordBytes).varint(elementBytes).done();
   }
 
-  static CacheEntry decode(Bytes value) {
+  static CacheEntry decode(Bytes value, boolean isTag) {
     ByteReader from = ByteReader.of(value);
-    return new CacheEntry(from.readByte(), from.readVarint(), from.readVarint(), from.readVarint());
+    return new CacheEntry(
+        from.readByte(), from.readVarint(), from.readVarint(), from.readVarint(), isTag);
   }
 }

@@ -3,6 +3,7 @@ package synod.store.caches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import synod.base.Bytes;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
@@ -14,20 +15,23 @@ import synod.store.tables.Table;
  * the sums of each {@link Cache} equal to those of its entries.
  *
  * <pre>
- *   key     id of the cache (4 bytes), hash of the name (4 bytes), name
+ *   key     1 for a tag (1 bit), id of the cache (31 bits), hash of the name (4 bytes), name
  *   value   {@link CacheEntry}
  * </pre>
  *
  * <p>The entries of a cache are in the order of their hashes, so a few neighbours are a random
- * sample, and a report of reads needs no names.
+ * sample, and a report of reads needs no names. Its {@linkplain CacheEntry#isTag tags} stand apart,
+ * so a sample need not pass them.
  */
 final class CacheIndex {
+  private static final int TAG = Integer.MIN_VALUE;
+
   private final LoggedTable table;
 
   /** An entry with its key in the index. */
   record Found(Bytes key, CacheEntry entry) {
     long place() {
-      return ByteReader.of(key).readLong();
+      return ByteReader.of(key).readLong() & Long.MAX_VALUE;
     }
 
     Bytes name() {
@@ -39,75 +43,93 @@ final class CacheIndex {
     this.table = table;
   }
 
-  static Bytes key(long place, Bytes name) {
-    return new ByteWriter(Long.BYTES + name.size()).putLong(place).raw(name).done();
+  static Bytes key(long place, boolean isTag, Bytes name) {
+    long first = isTag ? place | Long.MIN_VALUE : place;
+    return new ByteWriter(Long.BYTES + name.size()).putLong(first).raw(name).done();
   }
 
-  static Bytes key(Cache cache, Bytes name) {
-    return key(CacheEntry.placeOf(cache, name), name);
+  private static Bytes key(Cache cache, boolean isTag, Bytes name) {
+    return key(CacheEntry.placeOf(cache, name), isTag, name);
   }
 
   private static Bytes nameIn(Bytes key) {
     return ByteReader.of(key.array(), Long.BYTES, key.size()).readRest();
   }
 
+  /** The id of the cache, with {@link #TAG} for a tag. */
   private static int idIn(Bytes key) {
     return ByteReader.of(key).readInt();
   }
 
   private static Bytes startOf(int id) {
-    return key(CacheEntry.place(id, 0), Bytes.EMPTY);
+    return key(CacheEntry.place(id, 0), false, Bytes.EMPTY);
   }
 
   // ---------------------------------------------------------------- one key
 
   Optional<CacheEntry> get(Cache cache, Bytes name) {
-    return table.get(key(cache, name)).map(CacheEntry::decode);
+    return find(cache, name, table::get);
+  }
+
+  /** {@code records}: returns the value of a key in the index. */
+  static Optional<CacheEntry> find(
+      Cache cache, Bytes name, Function<Bytes, Optional<Bytes>> records) {
+    Optional<Bytes> usual = records.apply(key(cache, false, name));
+    return usual.isPresent() || cache.tags() == 0
+        ? usual.map(value -> CacheEntry.decode(value, false))
+        : records.apply(key(cache, true, name)).map(value -> CacheEntry.decode(value, true));
   }
 
   /** {@code old}: the entry that the key has now. */
   void put(Cache cache, Bytes name, Optional<CacheEntry> old, CacheEntry next) {
-    old.ifPresent(entry -> cache.count(-1, name, entry));
     cache.count(1, name, next);
-    table.put(key(cache, name), next.encode());
+    if (old.isPresent() && old.get().isTag() != next.isTag()) {
+      remove(cache, name, old.get());
+    } else if (old.isPresent()) {
+      cache.count(-1, name, old.get());
+    }
+    table.put(key(cache, next.isTag(), name), next.encode());
   }
 
   void remove(Cache cache, Bytes name, CacheEntry old) {
     cache.count(-1, name, old);
-    table.delete(key(cache, name));
+    table.delete(key(cache, old.isTag(), name));
   }
 
   /** Counts uses for the key at a place, if it is still there. */
-  void use(long place, int steps, long now) {
-    Bytes start = key(place, Bytes.EMPTY);
+  void use(Cache cache, long place, int steps, long now) {
+    at(place, false)
+        .or(() -> cache.tags() > 0 ? at(place, true) : Optional.empty())
+        .ifPresent(found -> table.put(found.key(), found.entry().used(steps, now).encode()));
+  }
+
+  private Optional<Found> at(long place, boolean isTag) {
     List<Found> first = new ArrayList<>(1);
-    collect(CacheEntry.idOf(place), start, 1, first);
-    for (Found found : first) {
-      if (found.place() == place) {
-        table.put(found.key(), found.entry().used(steps, now).encode());
-      }
-    }
+    collect(key(place, isTag, Bytes.EMPTY), 1, first);
+    return first.stream().filter(found -> found.place() == place).findAny();
   }
 
   // ---------------------------------------------------------------- many keys
 
-  /** So many entries of a cache from a hash on, or all that it has. */
+  /** So many of the {@link Cache#candidates} from a hash on, or all of them. */
   List<Found> sample(Cache cache, long hash, int count) {
-    int most = (int) Math.min(count, cache.keys());
+    int most = (int) Math.min(count, cache.candidates());
+    boolean ofTags = cache.hasOnlyTags();
     List<Found> sample = new ArrayList<>(most);
-    collect(cache.id, key(CacheEntry.place(cache.id, hash), Bytes.EMPTY), most, sample);
+    collect(key(CacheEntry.place(cache.id, hash), ofTags, Bytes.EMPTY), most, sample);
     if (sample.size() < most) {
-      collect(cache.id, startOf(cache.id), most, sample);
+      collect(key(CacheEntry.place(cache.id, 0), ofTags, Bytes.EMPTY), most, sample);
     }
     return sample;
   }
 
-  private void collect(int id, Bytes from, int most, List<Found> found) {
+  private void collect(Bytes from, int most, List<Found> found) {
+    int id = idIn(from);
     table.scan(
         from,
         (key, value) ->
             idIn(key) == id
-                && found.add(new Found(key, CacheEntry.decode(value)))
+                && found.add(new Found(key, CacheEntry.decode(value, (id & TAG) != 0)))
                 && found.size() < most);
   }
 
@@ -116,7 +138,7 @@ final class CacheIndex {
     long rank = table.rank(startOf(1));
     while (caches.staleBytes > 0 && quota.isLeft() && rank < table.size()) {
       Bytes first = table.keyAt(rank);
-      if (caches.withId(idIn(first)).isPresent()) {
+      if (caches.withId(idIn(first) & ~TAG).isPresent()) {
         rank = table.rank(startOf(idIn(first) + 1));
       } else {
         table.cut(first, lastStale(first, caches, quota));

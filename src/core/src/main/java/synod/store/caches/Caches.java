@@ -119,9 +119,7 @@ public final class Caches {
       return Optional.empty();
     }
     boolean counts = cache.policy().inRedis().order() == EvictionPolicy.Order.FREQUENCY;
-    return tables
-        .get(Table.CACHES, CacheIndex.key(cache, key.name()))
-        .map(CacheEntry::decode)
+    return CacheIndex.find(cache, key.name(), place -> tables.get(Table.CACHES, place))
         .map(
             entry ->
                 new Database.Use(

@@ -32,6 +32,10 @@ final class Entries {
         && (!cache.policy().needsExpiry() || key.expiresAt() != Lifetime.NEVER);
   }
 
+  static boolean isTag(Cache cache, SlotKeys.Key key) {
+    return cache.policy().keepsTags() && key.isSet() && key.expiresAt() == Lifetime.NEVER;
+  }
+
   /** A command has changed the key, which counts as a use. Returns its entry, if it has one. */
   Optional<CacheEntry> changed(Cache cache, Bytes name) {
     Optional<SlotKeys.Key> key = keys.find(cache.database(), name);
@@ -67,7 +71,7 @@ final class Entries {
             ? key.expiresAt()
             : uses.map(CacheEntry::time).orElse(keys.now());
     int counter = uses.map(CacheEntry::counter).orElse(CacheEntry.NEW);
-    return new CacheEntry(counter, time, key.recordBytes(), key.elementBytes());
+    return new CacheEntry(counter, time, key.recordBytes(), key.elementBytes(), isTag(cache, key));
   }
 
   /** Enters some of the keys that the index may lack, and estimates the bytes of the rest. */

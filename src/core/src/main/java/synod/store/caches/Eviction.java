@@ -112,7 +112,7 @@ final class Eviction {
   }
 
   private boolean mayLose(Cache cache) {
-    return cache.keys() > 0 && !keys.isImporting(cache.database());
+    return cache.candidates() > 0 && !keys.isImporting(cache.database());
   }
 
   private List<Cache> firstToGiveWay() {
@@ -133,6 +133,7 @@ final class Eviction {
     Cache cache = victim.cache();
     Optional<SlotKeys.Key> key = keys.find(cache.database(), victim.name());
     index.remove(cache, victim.name(), victim.entry());
+    cache.lost(victim.entry());
     quota.spend(victim.entry().recordBytes());
     if (key.isPresent() && Entries.mayEvict(cache, key.get())) {
       cache.evicted += keys.evict(cache.database(), victim.name()) ? 1 : 0;

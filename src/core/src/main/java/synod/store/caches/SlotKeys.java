@@ -16,8 +16,10 @@ public interface SlotKeys {
    * @param elementBytes that of its elements
    * @param expiresAt in the log, or {@link Lifetime#NEVER}
    * @param mustStay it is a lock, or a value that an import still gathers
+   * @param isSet it is a set or a sorted set
    */
-  record Key(long recordBytes, long elementBytes, long expiresAt, boolean mustStay) {}
+  record Key(
+      long recordBytes, long elementBytes, long expiresAt, boolean mustStay, boolean isSet) {}
 
   Rules rules();
 

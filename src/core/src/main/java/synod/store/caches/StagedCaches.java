@@ -100,7 +100,7 @@ public final class StagedCaches {
   private void count(OfCaches.Read read) {
     Optional<Cache> cache = caches.withId(CacheEntry.idOf(read.place()));
     if (cache.isPresent() && cache.get().policy().countsReads()) {
-      index.use(read.place(), read.steps(), keys.now());
+      index.use(cache.get(), read.place(), read.steps(), keys.now());
     }
   }
 
@@ -147,6 +147,7 @@ public final class StagedCaches {
   private boolean isOversized(Cache cache, Bytes name, Optional<CacheEntry> entry) {
     return cache.maxBytes > 0
         && entry.isPresent()
+        && !entry.get().isTag()
         && entry.get().bytes() + CacheEntry.footprint(name) > cache.maxBytes
         && !keys.isImporting(cache.database());
   }

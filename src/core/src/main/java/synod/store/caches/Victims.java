@@ -50,8 +50,8 @@ final class Victims {
   }
 
   /**
-   * Each of the caches has a key. The values of two orders cannot be compared, so a random key
-   * decides which caches compete.
+   * Each of the caches has a candidate. The values of two orders cannot be compared, so a random
+   * key decides which caches compete.
    */
   Victim among(List<Cache> all) {
     Cache chosen = all.get(randomCache(all));
@@ -74,12 +74,12 @@ final class Victims {
   private int randomCache(List<Cache> caches) {
     long all = 0;
     for (Cache cache : caches) {
-      all += cache.keys();
+      all += cache.candidates();
     }
     long key = Long.remainderUnsigned(random(), all);
     int at = 0;
-    while (key >= caches.get(at).keys()) {
-      key -= caches.get(at++).keys();
+    while (key >= caches.get(at).candidates()) {
+      key -= caches.get(at++).candidates();
     }
     return at;
   }

@@ -9,6 +9,7 @@ import java.util.function.BiPredicate;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Arguments;
+import synod.commands.Database.DataType;
 import synod.commands.Imports;
 import synod.commands.RefusalCode;
 import synod.commands.usage.Trait;
@@ -205,11 +206,13 @@ final class CachedKeys implements SlotKeys {
 
   private static Key describe(StagedSpace space, Bytes name, KeyRecord record, int draftBytes) {
     Bytes header = record.head();
+    DataType type = StoredValue.type(header);
     return new Key(
         space.footprintOfRecords(name, record, draftBytes),
         space.footprintOfElements(header),
         StoredValue.expiresAt(header),
-        StoredValue.isLock(header) || name.startsWith(UNFINISHED_IMPORT));
+        StoredValue.isLock(header) || name.startsWith(UNFINISHED_IMPORT),
+        type == DataType.SET || type == DataType.SORTED_SET);
   }
 
   @Override

@@ -57,9 +57,12 @@ public enum EvictionPolicy {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The most similar policy whose name the clients of Redis know. */
+  /**
+   * The most similar policy whose name the clients of Redis know. Symfony stores tags only under a
+   * {@code volatile} one, and {@link #HYBRID} {@linkplain #keepsTags keeps} what it relies on.
+   */
   public EvictionPolicy inRedis() {
-    return this == HYBRID ? ALLKEYS_LFU : this;
+    return this == HYBRID ? VOLATILE_LFU : this;
   }
 
   public int code() {
@@ -73,6 +76,14 @@ public enum EvictionPolicy {
   /** Whether it evicts only keys that have a time to live. */
   public boolean needsExpiry() {
     return needsExpiry;
+  }
+
+  /**
+   * Whether the sets and sorted sets without a time to live go last. Libraries list the keys of a
+   * tag in them, and invalidate nothing once that list is gone.
+   */
+  public boolean keepsTags() {
+    return this == HYBRID;
   }
 
   public boolean countsReads() {

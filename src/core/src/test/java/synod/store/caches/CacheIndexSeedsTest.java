@@ -39,6 +39,7 @@ class CacheIndexSeedsTest {
           "mset K V K V",
           "hset K V V",
           "zadd K 1 V",
+          "sadd K V",
           "rpush K V V",
           "lpop K",
           "del K",
@@ -153,6 +154,9 @@ class CacheIndexSeedsTest {
         .tables()
         .scan(Table.CACHES, Bytes.of(new byte[1]), (key, value) -> indexed.add(key));
     assertEquals(indexed.size(), caches.all().stream().mapToLong(Cache::keys).sum());
+    assertEquals(
+        indexed.stream().filter(key -> key.array()[0] < 0).count(),
+        caches.all().stream().mapToLong(Cache::tags).sum());
     for (int database = 0; database < DATABASES; database++) {
       for (String name : state.read(database, "keys *").replaceAll("[\\[\\]]", "").split(" ", -1)) {
         Cache cache = caches.of(database, Bytes.utf8(name));
@@ -163,8 +167,11 @@ class CacheIndexSeedsTest {
           assertNotNull(cache, name);
         }
         if (cache != null) {
-          boolean hasEntry = indexed.remove(CacheIndex.key(cache, Bytes.utf8(name)));
           boolean lasts = state.read(database, "pttl " + name).equals("-1");
+          boolean isSet = state.read(database, "type " + name).endsWith("set");
+          boolean isTag = cache.policy().keepsTags() && isSet && lasts;
+          long place = CacheEntry.placeOf(cache, Bytes.utf8(name));
+          boolean hasEntry = indexed.remove(CacheIndex.key(place, isTag, Bytes.utf8(name)));
           boolean mayGo =
               cache.policy() != EvictionPolicy.NOEVICTION
                   && !(lasts && cache.policy().needsExpiry());

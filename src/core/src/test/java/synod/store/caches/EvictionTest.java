@@ -712,7 +712,7 @@ class EvictionTest {
     assertEquals(100, state.count(0, "old:", 100));
     String info = "eval return~redis.call('info','memory'):match('policy:(%S+)') 0";
     assertEquals("allkeys-lru", state.write(0, info));
-    assertEquals("allkeys-lfu", state.write(1, info));
+    assertEquals("volatile-lfu", state.write(1, info));
   }
 
   // ---------------------------------------------------------------- what clients see

@@ -89,8 +89,8 @@ class CacheCommandsTest extends ServerFixture {
     assertSays("maxmemory_policy:noeviction", "INFO memory");
     assertSays("noeviction", "CONFIG GET maxmemory-policy");
     say("SELECT 1");
-    assertSays("maxmemory_policy:allkeys-lfu", "INFO memory");
-    assertSays("allkeys-lfu", "CONFIG GET maxmemory-policy");
+    assertSays("maxmemory_policy:volatile-lfu", "INFO memory");
+    assertSays("volatile-lfu", "CONFIG GET maxmemory-policy");
   }
 
   @Test

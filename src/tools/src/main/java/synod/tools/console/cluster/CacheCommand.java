@@ -18,8 +18,8 @@ public final class CacheCommand {
           + " remove DATABASE [prefix PREFIX]'";
 
   private static final String OF_TAGS =
-      "if a library keeps tags here, as Symfony does, repeat this with 'policy volatile-lru': an"
-          + " evicted tag invalidates nothing";
+      "if a library keeps tags here, as Symfony does, repeat this with 'policy hybrid': an evicted"
+          + " tag invalidates nothing";
 
   private static final double MEBIBYTE = 1 << 20;
 
@@ -56,7 +56,7 @@ public final class CacheCommand {
     if (verb.equals("add")) {
       String policy = option("policy", arguments).orElse("").toLowerCase(Locale.ROOT);
       screen.print("ok: " + keys + " are a cache, " + effectOf(policy));
-      if (isChange && policy.isEmpty() && !screen.isJson()) {
+      if (policy.startsWith("allkeys") && !screen.isJson()) {
         screen.print(OF_TAGS);
       }
     } else if (isChange) {

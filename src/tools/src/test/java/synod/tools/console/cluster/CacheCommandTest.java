@@ -62,7 +62,7 @@ final class CacheCommandTest extends ConsoleFixture {
   }
 
   @Test
-  void warnsOfTagsUnlessThePolicyIsChosen() throws IOException {
+  void warnsOfTagsIfThePolicyEvictsThem() throws IOException {
     try (FakeReplica replica = replying(":1\r\n")) {
       assertTrue(commands(replica.address(1)).run("cache add 1 policy volatile-lru"));
       assertEquals(
@@ -70,8 +70,8 @@ final class CacheCommandTest extends ConsoleFixture {
               "ok: the keys of database 1 are a cache, and may be evicted if they have a time to live"),
           outputLines());
 
-      assertTrue(commands(replica.address(1)).run("cache add 2"));
-      assertTrue(output().contains("with 'policy volatile-lru'"), this::output);
+      assertTrue(commands(replica.address(1)).run("cache add 2 policy allkeys-lru"));
+      assertTrue(output().contains("with 'policy hybrid'"), this::output);
     }
   }
 
