@@ -116,6 +116,7 @@ final class BPlusTree {
       return false;
     }
     size -= leaf.count();
+    footprint -= leaf.footprint();
     if (size == 0) {
       root = LeafNode.empty();
     } else {
@@ -174,7 +175,7 @@ final class BPlusTree {
     }
     listener.beforeChange(leaf);
     LeafNode own = leaf.in(generation, ownSince);
-    unshared += own == leaf ? 0 : own.memory() - own.sharedBytes();
+    unshared += own == leaf ? 0 : own.memoryOfCopy();
     return own;
   }
 

@@ -34,6 +34,14 @@ public final class FrozenLeaves implements AutoCloseable {
   /** At most so much of {@link #longBytes} is not in the tables any more. */
   private long keptBytes;
 
+  /** The {@link Tables#footprint} at the beginning, and after the last slot. */
+  private final long stateBefore;
+
+  private long state;
+
+  /** The tables have dropped all keys since the beginning, without changing a leaf. */
+  private boolean hasOldKeys;
+
   private record Copy(Table table, Bytes head, @Nullable LongValue tail) {
     Records records() {
       return new Records(table, tail == null ? head : tail.after(head));
@@ -53,6 +61,7 @@ public final class FrozenLeaves implements AutoCloseable {
   FrozenLeaves(Tables tables, long maxBacklog) {
     this.tables = tables;
     this.maxBacklog = maxBacklog;
+    this.stateBefore = tables.footprint();
     for (Table table : Table.values()) {
       if (tables.tree(table).size() > 0) {
         unread.put(table, tables.tree(table).lend());
@@ -111,6 +120,19 @@ public final class FrozenLeaves implements AutoCloseable {
     }
   }
 
+  synchronized void keysWereCleared() {
+    hasOldKeys = true;
+  }
+
+  /** A slot has ended, and the state takes so many bytes. */
+  synchronized void committed(long footprint) {
+    state = footprint;
+    if (hasOldKeys) {
+      renewBacklog();
+      keepsUp();
+    }
+  }
+
   /** Drops everything if the backlog is beyond its bound. */
   private boolean keepsUp() {
     if (backlog > maxBacklog) {
@@ -130,10 +152,19 @@ public final class FrozenLeaves implements AutoCloseable {
 
   private void renewBacklog() {
     keptBytes = Math.min(keptBytes, longBytes);
-    backlog = copiedBytes + keptBytes;
+    backlog = copiedBytes + keptBytes + (hasOldKeys ? surplusOfOldKeys() : 0);
   }
 
-  /** The bytes of the copies that wait for the reader. */
+  /** The old keys may take the memory that new ones have not taken yet. */
+  private long surplusOfOldKeys() {
+    long old = longBytes - keptBytes;
+    for (BPlusTree tree : unread.values()) {
+      old += tree.footprint();
+    }
+    return Math.max(0, old - Math.max(0, stateBefore - state));
+  }
+
+  /** The bytes that wait for the reader, and for which the state has not made room. */
   public long backlog() {
     return backlog;
   }

@@ -56,11 +56,8 @@ final class LeafNode implements BPlusTree.Node {
   private int count;
   private @Nullable LongValue longValue;
 
-  /** At most so much of the memory of the long value belongs to an earlier generation too. */
-  private int sharedBytes;
-
-  /** What it has given up of that memory, until the tree has counted it. */
-  private int leftBytes;
+  /** Null if the leaf had no long value when its generation began. */
+  private @Nullable SharedPages shared;
 
   /** All keys begin with the same so many bytes. Their heads follow. */
   private int prefix;
@@ -180,9 +177,9 @@ final class LeafNode implements BPlusTree.Node {
     LongValue ownValue = longValue;
     longValue = other.longValue;
     other.longValue = ownValue;
-    int ownShared = sharedBytes;
-    sharedBytes = other.sharedBytes;
-    other.sharedBytes = ownShared;
+    SharedPages ownShared = shared;
+    shared = other.shared;
+    other.shared = ownShared;
     page = other.page;
     entries = other.entries;
     prefix = other.prefix;
@@ -201,19 +198,19 @@ final class LeafNode implements BPlusTree.Node {
   LeafNode in(int wanted, int ownSince) {
     LeafNode own = generation >= ownSince ? this : copy();
     own.generation = wanted;
-    own.sharedBytes = longValue == null ? 0 : longValue.memory();
+    own.shared = longValue == null ? null : new SharedPages(longValue);
     return own;
   }
 
-  /** The part of {@link #memory} that it has in common with an earlier generation, at most. */
-  int sharedBytes() {
-    return sharedBytes;
+  /** The memory that a copy of the leaf takes. */
+  long memoryOfCopy() {
+    return memory() - (longValue == null ? 0 : longValue.bytesOfPages());
   }
 
-  /** By how much {@link #sharedBytes} has fallen since the last call. */
+  /** See {@link SharedPages#takeLeftBytes}. */
   int takeLeftPages() {
-    int left = leftBytes;
-    leftBytes = 0;
+    int left = shared == null ? 0 : shared.takeLeftBytes();
+    shared = longValue == null ? null : shared;
     return left;
   }
 
@@ -446,10 +443,8 @@ final class LeafNode implements BPlusTree.Node {
   }
 
   private void setTail(@Nullable LongValue next) {
-    if (longValue != null) {
-      int left = Math.min(sharedBytes, longValue.memoryWithout(next));
-      sharedBytes -= left;
-      leftBytes += left;
+    if (longValue != null && shared != null) {
+      shared.replaced(longValue, next);
     }
     longValue = next;
   }

@@ -1,7 +1,6 @@
 package synod.store.tables;
 
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 
 /**
@@ -54,17 +53,24 @@ public final class LongValue {
 
   /** The heap memory that it takes, in bytes. */
   int memory() {
-    return skipped + length + PAGE_OVERHEAD * pages.length;
+    return bytesOfPages() + PAGE_OVERHEAD * pages.length;
   }
 
-  /** The part of {@link #memory} that another value does not share. */
-  int memoryWithout(@Nullable LongValue other) {
-    int bytes = PAGE_OVERHEAD * pages.length;
-    for (int page = 0; page < pages.length; page++) {
-      boolean isShared = other != null && pageOf(other.pages, page) == pages[page];
-      bytes += isShared ? 0 : pages[page].length;
-    }
-    return bytes;
+  /** The part of {@link #memory} that the next value may share. */
+  int bytesOfPages() {
+    return skipped + length;
+  }
+
+  int pages() {
+    return pages.length;
+  }
+
+  int bytesOfPage(int number) {
+    return pages[number].length;
+  }
+
+  boolean sharesPage(int number, LongValue other) {
+    return pages[number] == pageOf(other.pages, number);
   }
 
   static byte[] pageOf(byte[][] pages, int number) {

@@ -418,6 +418,9 @@ public final class Tables {
       write(change.table(), change.key(), change.value().orElse(null), null);
     }
     changed();
+    for (int i = 0; i < readers.size(); i++) {
+      readers.get(i).committed(footprint());
+    }
   }
 
   /**
@@ -487,6 +490,7 @@ public final class Tables {
   public synchronized void clearKeys() {
     edits++;
     ALL.stream().filter(Table::isOfKeys).forEach(table -> edit(table).clear());
+    readers.forEach(FrozenLeaves::keysWereCleared);
   }
 
   /** Freezes some tables, and returns how to take back all of their later changes. */

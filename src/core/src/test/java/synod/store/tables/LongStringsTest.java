@@ -121,6 +121,32 @@ class LongStringsTest {
   }
 
   @Test
+  void aPageThatChangesAgainAndAgainCountsOnce() {
+    setLong("s");
+
+    try (FrozenLeaves leaves = tables.leaves()) {
+      IntStream.range(0, 100).forEach(i -> state.apply(call("setbit s " + i + " 1")));
+
+      assertTrue(leaves.backlog() < FEW_PAGES, leaves.backlog() + " bytes");
+    }
+  }
+
+  @Test
+  void aSnapshotOutlastsAFlushButNotTheNewKeysAfterIt() {
+    List.of("a", "b", "s").forEach(this::setLong);
+
+    try (FrozenLeaves leaves = tables.leaves(LENGTH + LENGTH / 2)) {
+      state.apply(call("setbit a 0 1"), call("flushall"));
+      assertTrue(leaves.backlog() < FEW_PAGES, leaves.backlog() + " bytes");
+      setLong("c");
+      assertEquals(LENGTH, leaves.backlog(), 2 * FEW_PAGES);
+      setLong("d");
+
+      assertThrows(FrozenLeaves.Overtaken.class, leaves::next);
+    }
+  }
+
+  @Test
   void aSnapshotIsGivenUpOnceManyPagesHaveChanged() {
     setLong("s");
 
