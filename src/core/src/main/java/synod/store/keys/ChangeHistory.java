@@ -2,6 +2,7 @@ package synod.store.keys;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.store.encoding.ByteReader;
@@ -29,10 +29,11 @@ import synod.store.tables.LongValue;
  *
  * <pre>
  *   version (8 bytes), event, database plus 1 (varint), key,
- *   then the record, which is empty if the key is gone
+ *   the head of the record, which is empty if the key is gone,
+ *   the number of its tail in the segment (varint), or 0
  * </pre>
  *
- * <p>The change of a long string has a segment of its own, which shares the pages of the value.
+ * <p>The tail of a long string shares its pages with the state, and counts in full.
  */
 public final class ChangeHistory {
   private static final int SEGMENT_BYTES = 256 << 10;
@@ -57,20 +58,18 @@ public final class ChangeHistory {
   private final Map<String, Bytes> events = new LinkedHashMap<>();
 
   private static final class Segment {
-    private final byte[] array;
+    private final List<LongValue> tails = new ArrayList<>(0);
+    private byte[] array;
     private int end;
+    private long tailBytes;
     private long lastVersion;
 
-    /** The rest of the only record. */
-    private final @Nullable LongValue tail;
-
-    Segment(byte[] array, @Nullable LongValue tail) {
+    Segment(byte[] array) {
       this.array = array;
-      this.tail = tail;
     }
 
-    int tailBytes() {
-      return tail == null ? 0 : tail.length();
+    long bytes() {
+      return array.length + tailBytes;
     }
   }
 
@@ -120,51 +119,56 @@ public final class ChangeHistory {
         continue;
       }
       Bytes event = events.computeIfAbsent(change.event(), Bytes::utf8);
-      int size = sizeOf(change, event);
-      LongValue tail = change.record().tail();
-      Segment segment = tail == null ? withRoom(size) : segmentOf(size, tail);
-      encode(change, event, new ByteWriter(segment.array, segment.end));
-      segment.end += size;
-      segment.lastVersion = change.version();
+      add(change, event);
     }
     next = nextVersion;
   }
 
-  private Segment withRoom(int size) {
+  private void add(KeyChange change, Bytes event) {
+    LongValue tail = change.record().tail();
+    int tailBytes = tail == null ? 0 : tail.length();
+    int size = sizeOf(change, event);
+    Segment segment = withRoom(size, tailBytes);
+    if (tail != null) {
+      segment.tails.add(tail);
+      segment.tailBytes += tailBytes;
+      bytes += tailBytes;
+    }
+    ByteWriter to = new ByteWriter(segment.array, segment.end);
+    encode(change, event, to.putLong(change.version()));
+    to.varint(tail == null ? 0 : segment.tails.size());
+    segment.end += size;
+    segment.lastVersion = change.version();
+    while (bytes > maxBytes && segments.size() > 1) {
+      forgetOldest();
+    }
+  }
+
+  private Segment withRoom(int size, int tailBytes) {
     Segment last = segments.peekLast();
-    if (last != null && last.array.length - last.end >= size) {
+    if (last != null && last.array.length - last.end - last.tailBytes >= size + tailBytes) {
       return last;
     }
-    int length = Math.max(size, SEGMENT_BYTES);
-    byte[] array = makeRoom(length);
-    // A segment outlives several collections, so each new array would fill the old generation.
-    return added(new Segment(array.length == length ? array : new byte[length], null));
-  }
-
-  private Segment segmentOf(int size, LongValue tail) {
-    makeRoom(size + tail.length());
-    return added(new Segment(new byte[size], tail));
-  }
-
-  private Segment added(Segment segment) {
-    segments.add(segment);
-    bytes += segment.array.length + segment.tailBytes();
-    return segment;
-  }
-
-  /** Returns the array of the last segment that it has forgotten, or an empty one. */
-  private byte[] makeRoom(int length) {
+    if (last != null && last.end < last.array.length / 8 * 7) {
+      bytes -= last.array.length - last.end;
+      last.array = Arrays.copyOf(last.array, last.end);
+    }
+    int length = size + tailBytes > SEGMENT_BYTES ? size : SEGMENT_BYTES;
     byte[] array = {};
     while (bytes + length > maxBytes && !segments.isEmpty()) {
       array = forgetOldest();
     }
-    return array;
+    // A segment outlives several collections, so each new array would fill the old generation.
+    Segment added = new Segment(array.length == length ? array : new byte[length]);
+    segments.add(added);
+    bytes += length;
+    return added;
   }
 
   private byte[] forgetOldest() {
     Segment oldest = segments.remove();
     forgotten++;
-    bytes -= oldest.array.length + oldest.tailBytes();
+    bytes -= oldest.bytes();
     knownFrom = oldest.lastVersion + 1;
     return oldest.array;
   }
@@ -190,7 +194,7 @@ public final class ChangeHistory {
     }
     List<KeyChange> found = new ArrayList<>();
     long version = from.version();
-    int read = 0;
+    long read = 0;
     long number = forgotten;
     for (Segment segment : segments) {
       int start = number == from.segment() ? from.offset() : 0;
@@ -204,11 +208,11 @@ public final class ChangeHistory {
             return Optional.of(new Page(lastOfEachCommand(found), rest, false));
           }
           version = Math.max(version, next);
-          decode(next, reader, segment.tail, isWanted)
+          decode(next, reader, segment.tails, isWanted)
               .filter(change -> next >= from.version())
               .ifPresent(found::add);
         }
-        read += segment.end - start + segment.tailBytes();
+        read += segment.end - start + segment.tailBytes;
       }
       number++;
     }
@@ -242,26 +246,28 @@ public final class ChangeHistory {
         + ByteWriter.bytesSize(event)
         + ByteWriter.varintSize(change.database() + 1L)
         + ByteWriter.bytesSize(change.key())
-        + ByteWriter.bytesSize(change.record().head());
+        + ByteWriter.bytesSize(change.record().head())
+        + 1; // a segment has fewer than 128 tails
   }
 
   private static void encode(KeyChange change, Bytes event, ByteWriter to) {
-    to.putLong(change.version()).bytes(event).varint(change.database() + 1L).bytes(change.key());
+    to.bytes(event).varint(change.database() + 1L).bytes(change.key());
     to.bytes(change.record().head());
   }
 
   /** Reads a change, and copies it only if its key is wanted. */
   private static Optional<KeyChange> decode(
-      long version, ByteReader from, @Nullable LongValue tail, Predicate<Bytes> isWanted) {
+      long version, ByteReader from, List<LongValue> tails, Predicate<Bytes> isWanted) {
     ByteReader event = from.readPart();
     int database = (int) from.readVarint() - 1;
     Bytes key = from.readBytes();
     ByteReader record = from.readPart();
+    int tail = (int) from.readVarint();
     if (key.size() > 0 && !isWanted.test(key)) {
       return Optional.empty();
     }
     Bytes head = record.readRest();
-    KeyRecord whole = tail == null ? KeyRecord.of(head) : KeyRecord.of(head, tail);
+    KeyRecord whole = tail == 0 ? KeyRecord.of(head) : KeyRecord.of(head, tails.get(tail - 1));
     KeyChange change = new KeyChange(version, event.readRest().utf8(), database, key, whole);
     return Optional.of(change).filter(found -> found.isOfAllKeys() || isWanted.test(key));
   }

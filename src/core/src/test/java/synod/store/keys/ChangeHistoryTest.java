@@ -134,4 +134,21 @@ class ChangeHistoryTest {
     assertEquals("unknown", from(known));
     assertEquals("", from(state.machine().changes().next()));
   }
+
+  @Test
+  void longStringsBetweenShortChangesCostNoMoreThanTheirBytes() {
+    state.machine().changes().limitTo(2 << 20);
+    StringBuilder expected = new StringBuilder();
+    for (int i = 1; i <= 80; i++) {
+      String value = Integer.toString(i % 10).repeat(20_000);
+      state.apply(Command.Call.of("set", "long", value), Command.Call.of("incr", "n"));
+      expected.append("set long=20000 bytes; incrby n=").append(i).append("; ");
+    }
+
+    assertEquals(expected.toString(), from(start));
+    for (int i = 0; i < 30; i++) {
+      state.call("append long x");
+    }
+    assertEquals("unknown", from(start));
+  }
 }
