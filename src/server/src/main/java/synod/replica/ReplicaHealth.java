@@ -27,6 +27,7 @@ final class ReplicaHealth {
   private final Supplier<Optional<Instant>> certificateEnds;
   private final StateMemory memory;
   private final DiskGuard space;
+  private final LargeWriteQuota largeWrites;
   private final RefusalLog refusals = new RefusalLog(ReplicaHealth::log);
   private final Pauses pauses;
   private final LeaderlessWarning leaderless;
@@ -41,6 +42,7 @@ final class ReplicaHealth {
     this.certificateEnds = certificateEnds;
     this.memory = new StateMemory(parts.storage().machine(), parts.capacities());
     this.space = new DiskGuard(memory::used, disk);
+    this.largeWrites = new LargeWriteQuota(memory::isFull);
     this.leaderless =
         new LeaderlessWarning(parts.settings().liveness().suspect(), millis(), LOG::warn);
     this.pauses =
@@ -53,8 +55,13 @@ final class ReplicaHealth {
     return space;
   }
 
+  LargeWriteQuota largeWrites() {
+    return largeWrites;
+  }
+
   void checkResources() {
     space.check();
+    largeWrites.refill();
     refusals.check(
         memory
             .shortage()

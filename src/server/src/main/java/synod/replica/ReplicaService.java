@@ -134,7 +134,11 @@ final class ReplicaService implements Replica, AutoCloseable {
     if (!isReport && refusesAll(then)) {
       return;
     }
-    Optional<NotDone> refusal = space.refusal(command).or(() -> oldLimit.refusal(command));
+    Optional<NotDone> refusal =
+        space
+            .refusal(command)
+            .or(() -> oldLimit.refusal(command))
+            .or(() -> health.largeWrites().refusal(command));
     Optional<Command> admitted =
         refusal.isEmpty()
             ? Optional.of(command)
