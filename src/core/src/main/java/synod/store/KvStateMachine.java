@@ -256,12 +256,16 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   /** Whether the last slot has left expired, flushed or cached keys, or elements, to later ones. */
   public boolean hasBacklog() {
-    return storage.tables().size(Table.GARBAGE) > 0
+    return hasGarbage()
         || nextExpiry() < time()
         || hasDueHolder(time())
         || caches().hasBacklog()
-        || (storage.tables().size(Table.IMPORTS) > 0 && runner.expiry().hasBacklog())
-        || SpaceDirectory.hasDropped(storage.tables());
+        || (storage.tables().size(Table.IMPORTS) > 0 && runner.expiry().hasBacklog());
+  }
+
+  @Override
+  public boolean hasGarbage() {
+    return storage.tables().size(Table.GARBAGE) > 0 || SpaceDirectory.hasDropped(storage.tables());
   }
 
   // ---------------------------------------------------------------- snapshots

@@ -66,6 +66,9 @@ public interface StoreReader {
   /** The memory of the state as all replicas count it. The limit applies to this. */
   long footprint();
 
+  /** Whether later slots will free the elements of deleted keys, or the keys of a database. */
+  boolean hasGarbage();
+
   /** What all members have announced that they can hold. */
   Capacity capacity();
 

@@ -184,6 +184,11 @@ final class TableReader implements StoreReader {
   }
 
   @Override
+  public boolean hasGarbage() {
+    return machine.hasGarbage();
+  }
+
+  @Override
   public Capacity capacity() {
     return machine.capacities().agreed();
   }

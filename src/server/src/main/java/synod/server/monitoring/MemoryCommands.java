@@ -1,5 +1,6 @@
 package synod.server.monitoring;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.ServerStats;
+import synod.transport.EventLoopThread;
 
 /** The subcommands of {@code MEMORY} about the whole replica. */
 public final class MemoryCommands {
@@ -20,9 +22,13 @@ public final class MemoryCommands {
   private static final Reply NO_ALLOCATOR =
       new Reply.Verbatim("Stats not supported for the current allocator");
 
+  /** A snapshot that has just begun shows its progress after this time. */
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
   private final Diagnostics replica;
   private final ServerStats stats;
   private final Accounts clients;
+  private boolean isPurging;
 
   public MemoryCommands(Diagnostics replica, ServerStats stats, Accounts clients) {
     this.replica = replica;
@@ -41,8 +47,29 @@ public final class MemoryCommands {
 
   /** It waits for its turn among the replies, so that it follows a delete in the same pipeline. */
   private void purge(Call call) {
-    call.afterAnswer(() -> ProcessHeap.shrinkTo(replica.state().memory()));
+    call.afterAnswer(
+        () -> {
+          if (!isPurging) {
+            isPurging = true;
+            purgeWhenIdle(call.connection().loop());
+          }
+        });
     call.answer(Reply.OK);
+  }
+
+  /** A snapshot keeps deleted keys until it ends, and later slots free those of a database. */
+  private void purgeWhenIdle(EventLoopThread loop) {
+    var unused =
+        loop.after(
+            PAUSE,
+            () -> {
+              if (replica.upkeep().progress().isEmpty() && !replica.state().hasGarbage()) {
+                isPurging = false;
+                ProcessHeap.shrinkTo(replica.state().memory());
+              } else {
+                purgeWhenIdle(loop);
+              }
+            });
   }
 
   private static CommandSpec spec(String name, String summary, Supplier<Reply> answer) {
