@@ -50,7 +50,7 @@ final class ClassArchives {
   private final List<String> layout;
 
   ClassArchives(Installation installation, HeapOptions.Share share) {
-    this.layout = HeapOptions.onThisMachine(Jvm.given(installation)).layout(share);
+    this.layout = Jvm.heap(installation).layout(share);
     this.installation = installation;
     Path target = installation.home().resolve("target");
     // Of a checkout that belongs to another user, each user has archives of its own.

@@ -34,6 +34,7 @@ record HeapOptions(String given, LongSupplier machine) {
   private static final long LARGEST_COMPRESSED = (32L << 30) - (64 << 20);
 
   private static final long SMALL_START = 96 << 20;
+  private static final long LEAST_ADVISED = 512 << 20;
 
   private static final Pattern LAYOUT =
       Pattern.compile("-XX:[+-]Use(CompressedOops|CompactObjectHeaders)\\b");
@@ -90,6 +91,27 @@ record HeapOptions(String given, LongSupplier machine) {
     return options;
   }
 
+  /** The greatest size of the heap. */
+  long bytes(Share share) {
+    return size(HEAP).orElseGet(() -> addSize(share, new ArrayList<>()));
+  }
+
+  /**
+   * Has the JVM name a larger heap before it ends for lack of memory. No Java code can run then, so
+   * a shell prints the advice, and the JVM ends that line with its own words. A log that was
+   * written for a larger heap ends the replica earlier, with a {@link synod.store.HeapTooSmall}.
+   */
+  String adviceWhenFull(Share share) {
+    long mebibytes = bytes(share) >> 20;
+    // The text is in two parts so that a list of processes shows only one -Xmx.
+    return String.format(
+        Locale.ROOT,
+        "-XX:OnOutOfMemoryError=printf %%s 'the heap of %d MiB is too small, and nothing is lost:"
+            + " if the machine has the memory, try SYNOD_JAVA_OPTS=-X' 'mx%dm. '",
+        mebibytes,
+        Math.max(LEAST_ADVISED >> 20, 2 * mebibytes));
+  }
+
   /** These collectors keep a third of the heap for new objects, and a full state needs that. */
   private boolean hasLargeYoungGeneration() {
     return last(FIXED_GENERATIONS).isPresent() && last(YOUNG).isEmpty();
@@ -98,8 +120,7 @@ record HeapOptions(String given, LongSupplier machine) {
   /** Options for an unusual layout of objects. A class-data archive fits only one layout. */
   List<String> layout(Share share) {
     List<String> options = new ArrayList<>();
-    long heap = size(HEAP).orElseGet(() -> addSize(share, new ArrayList<>()));
-    if (heap > LARGEST_COMPRESSED || given.contains("-XX:+UseZGC")) {
+    if (bytes(share) > LARGEST_COMPRESSED || given.contains("-XX:+UseZGC")) {
       options.add("-XX:-UseCompressedOops");
     }
     LAYOUT.matcher(given).results().map(MatchResult::group).forEach(options::add);

@@ -26,10 +26,13 @@ final class Jvm {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
+  static HeapOptions heap(Installation installation) {
+    return HeapOptions.onThisMachine(given(installation));
+  }
+
   /** The options of a replica: its heap, small stacks, no files in /tmp. */
   static List<String> replica(Installation installation, HeapOptions.Share share) {
-    List<String> options =
-        new ArrayList<>(HeapOptions.onThisMachine(given(installation)).options(share));
+    List<String> options = new ArrayList<>(heap(installation).options(share));
     options.addAll(
         List.of(
             "-Xss512k",
@@ -93,6 +96,9 @@ final class Jvm {
       Installation installation, HeapOptions.Share share, String id, List<String> properties)
       throws IOException {
     List<String> line = new ArrayList<>(replica(installation, share));
+    if (!Installation.isWindows()) {
+      line.add(heap(installation).adviceWhenFull(share));
+    }
     line.addAll(new ClassArchives(installation, share).option());
     line.addAll(userOptions(installation));
     line.addAll(properties);
