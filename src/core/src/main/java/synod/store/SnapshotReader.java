@@ -41,6 +41,11 @@ public final class SnapshotReader {
     return new SnapshotReader(ignored -> {});
   }
 
+  /** Creates a reader that hands over the records of each block. */
+  public static SnapshotReader to(Consumer<Records> records) {
+    return new SnapshotReader(records);
+  }
+
   /** Creates a reader that fills empty tables. */
   public static SnapshotReader into(Tables tables) {
     return new SnapshotReader(tables::put);

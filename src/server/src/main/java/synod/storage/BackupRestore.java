@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import synod.base.Invariant;
 import synod.base.StoreException;
 import synod.base.UserText;
@@ -45,6 +46,7 @@ public final class BackupRestore {
   /** Two restores above one token have the same time. They differ by up to so many ms instead. */
   private static final int SPREAD_MS = 1 << 12;
 
+  private final TrimmedBackup backup;
   private final Tables tables;
   private final StateSummary state;
 
@@ -103,7 +105,12 @@ public final class BackupRestore {
 
   /** Restores this state, and changes it. */
   public BackupRestore(Tables tables) {
-    this.tables = tables;
+    this(TrimmedBackup.whole(tables));
+  }
+
+  private BackupRestore(TrimmedBackup backup) {
+    this.backup = backup;
+    this.tables = backup.tables();
     this.state = StateSummary.read(tables);
     long sessions = ExactlyOnce.load(tables).lastSession();
     this.used = Math.max(state.applied(), sessions * RestoreOffset.SLOTS_PER_SESSION);
@@ -115,6 +122,20 @@ public final class BackupRestore {
    * @throws StoreException if the file is not a backup, or damaged
    */
   public static BackupRestore read(Path file) {
+    return read(file, whole -> TrimmedBackup.whole(whole.load(From.CACHE, () -> false)));
+  }
+
+  /**
+   * The same for replicas whose keys may take so many bytes. Cached keys are left out as far as the
+   * state is much larger. The {@linkplain #sign signed} number of the cluster says which, so the
+   * first machine decides for all.
+   */
+  public static BackupRestore read(Path file, long limit, OptionalLong clusterId) {
+    OptionalLong step = clusterId.stream().map(id -> id >>> SIGNED_BITS).findAny();
+    return read(file, whole -> TrimmedBackup.read(whole, limit, step));
+  }
+
+  private static BackupRestore read(Path file, Function<SnapshotFile, TrimmedBackup> load) {
     if (DirectoryContent.identity(file).isPresent()) {
       throw new StoreException(
           file + " is a data directory: start a replica on it, or see 'recover'");
@@ -134,7 +155,7 @@ public final class BackupRestore {
               + ": name one that 'backup' has written");
     }
     try {
-      return new BackupRestore(SnapshotFile.ofBackup(file).load(From.CACHE, () -> false));
+      return new BackupRestore(load.apply(SnapshotFile.ofBackup(file)));
     } catch (MalformedException e) {
       throw new StoreException(
           "cannot restore "
@@ -149,6 +170,11 @@ public final class BackupRestore {
   /** The content of the backup. */
   public StateSummary state() {
     return state;
+  }
+
+  /** The number of cached keys that the backup has, and {@link #state} lacks. */
+  public long leftOut() {
+    return backup.leftOut();
   }
 
   /**
@@ -238,7 +264,7 @@ public final class BackupRestore {
    * mistakes, not against forgery.
    */
   public long sign(long clusterId, DataDirectory.Owner first) {
-    long rest = clusterId >>> SIGNED_BITS;
+    long rest = backup.mark(clusterId >>> SIGNED_BITS);
     String owner = first.cluster() + " " + first.replica() + " of " + first.members();
     long hash =
         owner.chars().asLongStream().reduce(Hash64.mix(state.checksum(), rest), Hash64::mix);

@@ -109,15 +109,18 @@ public final class Cache {
   }
 
   /**
-   * This entry was evicted. If tags have displaced all other keys, half of them go. Otherwise each
-   * new key would be evicted at once.
+   * This entry was evicted for another one. If tags have displaced all other keys, half of them go.
+   * Otherwise each new key would be evicted at once.
    */
   void lost(CacheEntry entry) {
-    if (entry.isTag()) {
-      surplusTags = Math.max(0, surplusTags - 1);
-    } else if (hasOnlyTags() && surplusTags == 0) {
+    if (!entry.isTag() && hasOnlyTags() && surplusTags == 0) {
       surplusTags = tags / 2;
     }
+  }
+
+  /** An entry has left the index for good. */
+  void removed(CacheEntry entry) {
+    surplusTags -= entry.isTag() && surplusTags > 0 ? 1 : 0;
   }
 
   /** An entry comes (1) or goes (-1). */
@@ -125,7 +128,6 @@ public final class Cache {
     long ofIndex = CacheEntry.footprint(name);
     keys += sign;
     tags += entry.isTag() ? sign : 0;
-    surplusTags = Math.min(surplusTags, tags);
     indexBytes += sign * ofIndex;
     bytes += sign * (ofIndex + entry.bytes());
   }

@@ -93,6 +93,7 @@ final class CacheIndex {
 
   void remove(Cache cache, Bytes name, CacheEntry old) {
     cache.count(-1, name, old);
+    cache.removed(old);
     table.delete(key(cache, old.isTag(), name));
   }
 

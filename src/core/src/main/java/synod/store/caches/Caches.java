@@ -158,6 +158,20 @@ public final class Caches {
     return copy;
   }
 
+  /** The same caches for a state that has lost their index, and its elements without a key. */
+  Caches withoutIndex() {
+    Caches bare = new Caches();
+    bare.policy = policy;
+    bare.lastId = lastId;
+    bare.hasBacklog = true;
+    for (Cache cache : all) {
+      Cache empty = cache.copy();
+      empty.restart(cache.id);
+      bare.all.add(empty);
+    }
+    return bare;
+  }
+
   void add(Cache cache) {
     restart(cache);
     all.add(cache);

@@ -59,7 +59,7 @@ final class Eviction {
   void run() {
     for (Cache cache : caches.all()) {
       while (cache.isTooLarge() && quota.isLeft() && mayLose(cache)) {
-        evict(victims.among(List.of(cache)));
+        displace(victims.among(List.of(cache)));
       }
     }
     while (isOverLimit() && quota.isLeft()) {
@@ -67,7 +67,7 @@ final class Eviction {
       if (first.isEmpty()) {
         break;
       }
-      evict(victims.among(first));
+      displace(victims.among(first));
     }
     account();
   }
@@ -128,12 +128,16 @@ final class Eviction {
     return named.isEmpty() && !expectsNamed ? others : named;
   }
 
+  private void displace(Victim victim) {
+    evict(victim);
+    victim.cache().lost(victim.entry());
+  }
+
   /** The entry may be older than its key while the cache {@linkplain Cache#isCounting counts}. */
   void evict(Victim victim) {
     Cache cache = victim.cache();
     Optional<SlotKeys.Key> key = keys.find(cache.database(), victim.name());
     index.remove(cache, victim.name(), victim.entry());
-    cache.lost(victim.entry());
     quota.spend(victim.entry().recordBytes());
     if (key.isPresent() && Entries.mayEvict(cache, key.get())) {
       cache.evicted += keys.evict(cache.database(), victim.name()) ? 1 : 0;

@@ -5,7 +5,10 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import synod.base.Bytes;
 import synod.base.Rules;
+import synod.commands.Database.DataType;
+import synod.commands.Imports;
 import synod.commands.Lifetime;
+import synod.store.tables.StoredValue;
 
 /** What the caches need of the keys in a slot. They use it only between commands. */
 public interface SlotKeys {
@@ -18,8 +21,20 @@ public interface SlotKeys {
    * @param mustStay it is a lock, or a value that an import still gathers
    * @param isSet it is a set or a sorted set
    */
-  record Key(
-      long recordBytes, long elementBytes, long expiresAt, boolean mustStay, boolean isSet) {}
+  record Key(long recordBytes, long elementBytes, long expiresAt, boolean mustStay, boolean isSet) {
+    private static final Bytes UNFINISHED_IMPORT = Bytes.utf8(Imports.UNFINISHED);
+
+    /** {@code record} may lack the value of a string. */
+    public static Key of(Bytes name, Bytes record, long recordBytes, long elementBytes) {
+      DataType type = StoredValue.type(record);
+      return new Key(
+          recordBytes,
+          elementBytes,
+          StoredValue.expiresAt(record),
+          StoredValue.isLock(record) || name.startsWith(UNFINISHED_IMPORT),
+          type == DataType.SET || type == DataType.SORTED_SET);
+    }
+  }
 
   Rules rules();
 

@@ -14,7 +14,7 @@
  *       reads of its clients, but they matter only once the log has their summary.
  *   <li>Only a key of a cache is evicted. A lock never is, nor a key that an import holds.
  *   <li>Under the default policy, a cache loses a tag only while it has no other key that it may
- *       evict. So no item outlives its tag.
+ *       evict. So no item outlives a tag that has listed it.
  *   <li>Memory that eviction can free counts as free when a command is admitted.
  *   <li>The work of a slot is bounded. If eviction falls behind, commands are deferred and not
  *       refused.

@@ -9,8 +9,6 @@ import java.util.function.BiPredicate;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Arguments;
-import synod.commands.Database.DataType;
-import synod.commands.Imports;
 import synod.commands.RefusalCode;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
@@ -23,15 +21,12 @@ import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.tables.KeyRecord;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.SpaceDirectory;
-import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 
 /**
  * Connects a slot with its {@link StagedCaches}: it shows them the keys, and tells them changes.
  */
 final class CachedKeys implements SlotKeys {
-  private static final Bytes UNFINISHED_IMPORT = Bytes.utf8(Imports.UNFINISHED);
-
   /** So many of the values that one command discards are measured, and stand for all. */
   private static final int MOST_MEASURED = 4096;
 
@@ -205,14 +200,11 @@ final class CachedKeys implements SlotKeys {
   }
 
   private static Key describe(StagedSpace space, Bytes name, KeyRecord record, int draftBytes) {
-    Bytes header = record.head();
-    DataType type = StoredValue.type(header);
-    return new Key(
+    return Key.of(
+        name,
+        record.head(),
         space.footprintOfRecords(name, record, draftBytes),
-        space.footprintOfElements(header),
-        StoredValue.expiresAt(header),
-        StoredValue.isLock(header) || name.startsWith(UNFINISHED_IMPORT),
-        type == DataType.SET || type == DataType.SORTED_SET);
+        space.footprintOfElements(record.head()));
   }
 
   @Override

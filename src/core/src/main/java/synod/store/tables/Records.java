@@ -56,7 +56,7 @@ public record Records(Table table, Bytes packed) {
   }
 
   /** The same for their {@link Footprint}s. */
-  long footprint() {
+  public long footprint() {
     long sum = 0;
     for (int at = 0; at < packed.size(); at = end(at)) {
       sum += Footprint.of(keyBytes(at), valueBytes(at));

@@ -27,14 +27,15 @@ import synod.store.log.Command.OfCaches;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.EvictionPolicy;
+import synod.store.tables.Tables;
 
 /** A state machine with a limit of memory. Like a gateway, it repeats deferred commands. */
 public final class CacheFixture {
-  final MemoryState store = new MemoryState();
+  final MemoryState store;
   final List<Batch> log = new ArrayList<>();
   final List<SlotEvents.KeyChange> evictions = new ArrayList<>();
   final List<SlotEvents.Notification> notifications = new ArrayList<>();
-  private final KvStateMachine machine = KvStateMachine.open(store);
+  private final KvStateMachine machine;
   private final int level;
   private long number = 1;
   private long now = StateMachineFixture.NOW;
@@ -47,8 +48,22 @@ public final class CacheFixture {
   }
 
   CacheFixture(long limit, int level) {
-    this.level = level;
+    this(new Tables(), level);
     limitTo(limit);
+  }
+
+  /** A fixture that goes on with other tables, which were made from these. */
+  CacheFixture continueWith(Tables tables) {
+    CacheFixture next = new CacheFixture(tables, level);
+    next.number = number;
+    next.now = now;
+    return next;
+  }
+
+  private CacheFixture(Tables tables, int level) {
+    this.store = new MemoryState(tables);
+    this.machine = KvStateMachine.open(store);
+    this.level = level;
     machine.follow(
         new KvStateMachine.Follower() {
           @Override

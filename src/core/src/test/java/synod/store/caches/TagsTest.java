@@ -104,6 +104,16 @@ class TagsTest {
     assertEquals("0", state.read(1, "dbsize"));
   }
 
+  @Test
+  void anItemThatIsLargerThanItsCacheCostsNoTag() {
+    state.addCache(1, "", 5000);
+    state.writeAll(1, "sadd tag# item", 5);
+
+    state.write(1, "set item " + "x".repeat(6000));
+
+    assertEquals(5, state.count(1, "tag", 5));
+  }
+
   /** The tags come first in the order of the names, in which a new cache counts its keys. */
   @Test
   void aCacheThatStillCountsItsKeysEvictsNoTag() {

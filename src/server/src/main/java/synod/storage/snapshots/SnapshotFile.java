@@ -27,6 +27,7 @@ import synod.store.SnapshotLoader;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
 import synod.store.encoding.MalformedException;
+import synod.store.tables.Records;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 
@@ -141,6 +142,17 @@ public record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
     }
     requireComplete(reader.isComplete());
     return new SnapshotFile(path, reader.name(), isCompressed);
+  }
+
+  /**
+   * Reads the whole file, and keeps nothing.
+   *
+   * @throws MalformedException if a block is damaged
+   */
+  public void forEach(Consumer<Records> records) {
+    SnapshotReader reader = SnapshotReader.to(records);
+    read(From.CACHE, reader::accept, () -> false);
+    requireComplete(reader.isComplete());
   }
 
   private void read(From from, Consumer<Bytes> to, Job job) {

@@ -14,9 +14,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.backup.replay.Options.WrongUse;
+import synod.config.Settings;
 import synod.storage.files.FileKind;
 import synod.tools.console.shell.HelpTable;
 import synod.tools.offline.RunningReplicas;
+import synod.tools.offline.Surroundings;
 
 /** The commands that run in a JVM of their own, in the foreground. */
 record Programs(Installation installation) {
@@ -72,6 +74,7 @@ record Programs(Installation installation) {
               + RunningReplicas.FOR_ONE_DISK);
       List<String> options = large();
       options.add(EXPLAINS_FULL_HEAP);
+      options.add("-D" + Surroundings.HEAP + "=" + leastHeapOfReplica());
       int exitCode = run(options, Forked.RESTORE, configured(arguments));
       if (exitCode == 0) {
         new Clean(installation.run()).protect();
@@ -79,6 +82,16 @@ record Programs(Installation installation) {
       }
       return exitCode;
     }
+  }
+
+  /** Replicas that share a host get less than a program that runs alone. */
+  private long leastHeapOfReplica() throws Refused {
+    Settings settings = installation.settings();
+    HeapOptions heap = Jvm.heap(installation);
+    return settings.replicas().stream()
+        .mapToLong(member -> heap.bytes(HeapOptions.Share.of(settings, member)))
+        .min()
+        .orElseThrow();
   }
 
   int recover(List<String> arguments) throws Refused, IOException {

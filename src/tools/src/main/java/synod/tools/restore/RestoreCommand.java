@@ -16,7 +16,9 @@ import synod.backup.replay.RestoreTarget;
 import synod.backup.replay.Times;
 import synod.base.StoreException;
 import synod.base.UserText;
+import synod.config.LiveSettings;
 import synod.config.Settings;
+import synod.heap.HeapPlan;
 import synod.paxos.ReplicaId;
 import synod.storage.BackupRestore;
 import synod.storage.BackupRestore.Known;
@@ -97,12 +99,21 @@ public final class RestoreCommand {
   private Source read() {
     Path backup = arguments.backup();
     if (arguments.target() instanceof RestoreTarget.Newest && !BackupDirectory.isOne(backup)) {
-      return new Source(BackupRestore.read(backup), Optional.empty());
+      return new Source(
+          BackupRestore.read(backup, roomForKeys(), arguments.clusterId()), Optional.empty());
     }
     Catalog catalog = Catalog.of(backup, times);
     settings.backup().directory().ifPresent(own -> catalog.requireCluster(settings.cluster(), own));
     PastRestore past = new PastRestore(catalog, arguments.target(), around.errors()::println);
     return new Source(past.restoration(), Optional.of(past));
+  }
+
+  /** A replica evicts down to a lower limit by itself, and chooses better. */
+  private long roomForKeys() {
+    long heap = around.heap().applyAsLong(owners.size());
+    long limit =
+        Math.min(settings.live().maxMemory().bytes(heap), LiveSettings.Memory.MOST.bytes(heap));
+    return Math.max(HeapPlan.fullState(heap), limit);
   }
 
   // ---------------------------------------------------------------- the cluster id
@@ -189,10 +200,21 @@ public final class RestoreCommand {
             BackupRestore.nextSlot(clusterId),
             clusterId,
             isFirstOfSeveral ? forOthers(past, clusterId) : "");
+    if (source.restoration().leftOut() > 0) {
+      around.out().println(leftOut(source.restoration().leftOut()));
+    }
     past.ifPresent(moment -> around.out().println(moment.describe(times)));
     if (isFirstOfSeveral) {
       around.out().println("This is a new cluster. " + RunningReplicas.FOR_ONE_DISK);
     }
+  }
+
+  private String leftOut(long keys) {
+    return keys
+        + " keys of caches were left out, "
+        + (arguments.clusterId().isPresent()
+            ? "as on the first machine"
+            : "since a replica has only " + (roomForKeys() >> 20) + " MiB for keys here");
   }
 
   private String forOthers(Optional<PastState> past, long clusterId) {

@@ -43,6 +43,7 @@ public final class OperatorDirectory implements AutoCloseable {
   private final HandReplicas replicas;
   private Settings settings;
   private Instant now = WrittenHistory.START;
+  private long heap = 1L << 30;
   private int names;
 
   /** A command of the launcher. */
@@ -93,6 +94,11 @@ public final class OperatorDirectory implements AutoCloseable {
 
   public HandReplicas replicas() {
     return replicas;
+  }
+
+  /** The next commands run on a machine whose replicas have this heap. */
+  public void useHeap(long bytes) {
+    heap = bytes;
   }
 
   public void pass(Duration time) {
@@ -164,7 +170,8 @@ public final class OperatorDirectory implements AutoCloseable {
     Clock clock = Clock.fixed(now, ZoneOffset.UTC);
     int exitCode = 0;
     try {
-      program.run(on(disk), new Surroundings(disk.path(root), clock, replicas, out, out));
+      program.run(
+          on(disk), new Surroundings(disk.path(root), clock, replicas, out, out, any -> heap));
     } catch (BadSettings | WrongUse e) {
       exitCode = 2;
       out.println(e.getMessage());

@@ -400,7 +400,9 @@ class RecoverTest {
             file.members().replicas().stream()
                 .collect(Collectors.toMap(id -> id, id -> Presence.ABSENT));
     new RecoverCommand(
-            settings, List.of(arguments), new Surroundings(root, Clock.systemUTC(), none, out, out))
+            settings,
+            List.of(arguments),
+            new Surroundings(root, Clock.systemUTC(), none, out, out, any -> 1L << 30))
         .run();
     return said.toString(UTF_8);
   }

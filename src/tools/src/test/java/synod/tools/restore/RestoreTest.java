@@ -6,16 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import synod.base.Bytes;
 import synod.fixtures.QuickSyncs;
+import synod.store.SnapshotWriter;
+import synod.store.StateMachineFixture;
+import synod.store.log.Command;
 import synod.tools.offline.HandReplicas;
 import synod.tools.offline.OperatorDirectory;
 import synod.tools.offline.OperatorFixture;
@@ -96,6 +105,42 @@ class RestoreTest extends OperatorFixture {
 
     site.startAll();
     assertEquals(Set.of("k1"), replicas.serving().orElseThrow().keys());
+  }
+
+  /** A backup with a job, and 1 MB of cached keys. */
+  private void backUpACache() throws IOException {
+    StateMachineFixture state = new StateMachineFixture();
+    state.apply(new Command.OfCaches.Add(0, Bytes.utf8("page:"), 0));
+    state.call("set job 1");
+    IntStream.range(0, 1000).forEach(i -> state.call("setrange page:" + i + " 1000 x"));
+    nightly = site.fresh("cache");
+    try (SnapshotWriter writer = new SnapshotWriter(state.store.tables());
+        OutputStream file = Files.newOutputStream(site.root().resolve(nightly))) {
+      for (Optional<Bytes> piece = writer.next(); piece.isPresent(); piece = writer.next()) {
+        file.write(piece.get().array());
+      }
+    }
+  }
+
+  private static String restoredState(OperatorDirectory.Result result) {
+    return result.said().substring(0, result.said().indexOf(", for replica"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1000, true", "1, 2, true", "1000, 1, false"})
+  void theFirstMachineDecidesWhichCachedKeysAllLeaveOut(long first, long second, boolean trims)
+      throws IOException {
+    backUpACache();
+    site.lose(1, 2, 3);
+    site.useHeap(first << 20);
+    OperatorDirectory.Result one = restore("1").is(0);
+
+    site.useHeap(second << 20);
+    OperatorDirectory.Result two = restore("2 --cluster-id " + one.clusterId().orElseThrow()).is(0);
+
+    assertEquals(restoredState(one), restoredState(two));
+    assertEquals(trims, one.said().contains("keys of caches were left out"), one::said);
+    assertEquals(trims, !restoredState(one).contains(" 1001 keys"), one::said);
   }
 
   /** One id in 2^18 fits by chance, so the test allows for one. */
