@@ -228,6 +228,15 @@ public final class Processes implements AutoCloseable {
     launcher = List.of(arguments);
   }
 
+  /** From now on run-cluster.sh starts them, with its own options of the JVM and these. */
+  public void launchAsAServer(String javaOptions) {
+    String line =
+        "SYNOD_CONF=${@: -2:1}; export SYNOD_CONF SYNOD_RUN=${SYNOD_CONF%/*}/run"
+            + " SYNOD_NO_ARCHIVE=1 SYNOD_JAVA_OPTS=$1; exec \"$0\" replica \"${@: -1}\"";
+    Path script = Path.of(System.getProperty("synod.home", "."), "run-cluster.sh");
+    launchWith("bash", "-c", line, script.toAbsolutePath().toString(), javaOptions);
+  }
+
   public void start(int id, Path configuration) {
     List<String> program = new ArrayList<>(launcher);
     List<String> all = new ArrayList<>(List.of(options));
