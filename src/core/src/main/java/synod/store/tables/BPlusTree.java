@@ -1,6 +1,5 @@
 package synod.store.tables;
 
-import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -254,6 +253,19 @@ final class BPlusTree {
     return steps;
   }
 
+  /** Valid for one scan. */
+  TreeScan scan(Tables.Visitor visitor) {
+    steps++;
+    int before = edits;
+    return new TreeScan(
+        root,
+        visitor,
+        () -> {
+          steps++;
+          return edits == before;
+        });
+  }
+
   /** The only leaf that may contain the key. */
   private LeafNode leafOf(byte[] key) {
     Node node = root;
@@ -442,7 +454,6 @@ final class BPlusTree {
     inner.addToFootprint(child, footprint - oldFootprint);
     inner.addToSize(child, size - before);
     inner.insertAfter(child, uppers);
-    inner.renewSeparator(child);
     if (!uppers.isEmpty() || footprint < oldFootprint || merges != oldMerges) {
       mergeThin(inner, child, child + uppers.size());
     }
@@ -537,92 +548,5 @@ final class BPlusTree {
       size -= end - from;
     }
     return leaf.count() == 0;
-  }
-
-  /**
-   * Visits the records from one key to before another.
-   *
-   * @param end null for the end of the tree
-   * @return false if the visitor has ended the scan
-   */
-  boolean scan(Bytes from, @Nullable Bytes end, Tables.Visitor visitor) {
-    steps++;
-    byte[] key = from.array();
-    for (LeafNode leaf = leafFrom(key); leaf != null; leaf = leafFrom(key)) {
-      for (int i = leaf.rank(key); i < leaf.count(); i++) {
-        if (end != null && leaf.compare(i, end.array()) >= 0) {
-          return true;
-        }
-        if (!visit(leaf, i, visitor)) {
-          return false;
-        }
-      }
-      key = after(leaf);
-    }
-    return true;
-  }
-
-  /** The same for the records before a key, the last one first. */
-  boolean scanDown(Bytes before, Tables.Visitor visitor) {
-    steps++;
-    byte[] key = before.array();
-    for (LeafNode leaf = leafBefore(root, key); leaf != null; leaf = leafBefore(root, key)) {
-      for (int i = leaf.rank(key) - 1; i >= 0; i--) {
-        if (!visit(leaf, i, visitor)) {
-          return false;
-        }
-      }
-      key = leaf.key(0);
-    }
-    return true;
-  }
-
-  private boolean visit(LeafNode leaf, int record, Tables.Visitor visitor) {
-    steps++;
-    int before = edits;
-    Bytes key = Bytes.of(leaf.key(record));
-    Bytes head = Bytes.of(leaf.head(record));
-    LongValue tail = leaf.tail();
-    boolean goesOn = tail == null ? visitor.visit(key, head) : visitor.visit(key, head, tail);
-    if (goesOn && edits != before) {
-      throw new ConcurrentModificationException("a visitor has changed the tree");
-    }
-    return goesOn;
-  }
-
-  /** Returns the last leaf that contains a lower key than this one. */
-  private static @Nullable LeafNode leafBefore(Node node, byte[] key) {
-    if (node instanceof LeafNode leaf) {
-      int found = leaf.find(key);
-      return found > 0 || found < -1 ? leaf : null;
-    }
-    InnerNode inner = (InnerNode) node;
-    LeafNode before = null;
-    for (int i = inner.childOf(key); i >= 0 && before == null; i--) {
-      before = leafBefore(inner.child(i), key);
-    }
-    return before;
-  }
-
-  /** The lowest key that may follow the last key of the leaf. */
-  private static byte[] after(LeafNode leaf) {
-    return Tables.after(Bytes.of(leaf.key(leaf.count() - 1))).array();
-  }
-
-  /** Returns the first leaf that contains this key or a higher one. */
-  private @Nullable LeafNode leafFrom(byte[] key) {
-    return leafFrom(root, key);
-  }
-
-  private static @Nullable LeafNode leafFrom(Node node, byte[] key) {
-    if (node instanceof LeafNode leaf) {
-      return leaf.count() > 0 && -1 - leaf.find(key) < leaf.count() ? leaf : null;
-    }
-    InnerNode inner = (InnerNode) node;
-    LeafNode found = null;
-    for (int i = inner.childOf(key); i < inner.count() && found == null; i++) {
-      found = leafFrom(inner.child(i), key);
-    }
-    return found;
   }
 }

@@ -12,8 +12,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
-import synod.base.Prices;
-import synod.base.Rules;
 import synod.base.StoreException;
 import synod.store.tables.BPlusTree.Removal;
 
@@ -23,13 +21,8 @@ import synod.store.tables.BPlusTree.Removal;
  * only.
  */
 public final class Tables {
-  /** For the allowance of a read, which is no part of a slot. */
-  private static final Prices.Steps STEPS = Rules.NEWEST.prices().steps();
-
   /** The memory that a record takes beside its key and its value, in bytes. */
   public static final int RECORD_OVERHEAD = LeafNode.HEADER + 2 * Integer.BYTES;
-
-  private static final long UNLIMITED = Long.MAX_VALUE;
 
   private static final List<Table> ALL = List.of(Table.values());
 
@@ -58,8 +51,7 @@ public final class Tables {
   /** A slot has failed after some of its changes. */
   private boolean isTorn;
 
-  /** What the present {@linkplain #readWithin read} may still do, in steps of a script. */
-  private long allowance = UNLIMITED;
+  private final ReadAllowance allowance = new ReadAllowance();
 
   private boolean lacksKeys;
 
@@ -133,8 +125,10 @@ public final class Tables {
   }
 
   public synchronized Optional<Bytes> get(Table table, Bytes key) {
-    spend(STEPS.search());
-    return paid(tree(table).get(key));
+    allowance.search();
+    Optional<Bytes> value = tree(table).get(key);
+    allowance.copy(LoggedTable.sizeOf(value));
+    return value;
   }
 
   /** The value of a record, and its place for a {@linkplain #set change}. */
@@ -142,9 +136,9 @@ public final class Tables {
 
   /** Like {@link #get}, for a record that may change. */
   public synchronized Optional<Found> find(Table table, Bytes key) {
-    spend(STEPS.search());
+    allowance.search();
     Optional<Found> found = tree(table).find(key);
-    paid(found.map(Found::value));
+    allowance.copy(found.isPresent() ? found.get().value().size() : 0);
     return found;
   }
 
@@ -155,9 +149,9 @@ public final class Tables {
 
   /** Like {@link #find}, in the table of a {@link Space}. It copies no long string. */
   public synchronized FoundKey findKey(Table table, Bytes key) {
-    spend(STEPS.search());
+    allowance.search();
     FoundKey found = tree(table).findKey(key);
-    spend(found.record().size() / STEPS.copiedBytesPerStep());
+    allowance.copy(found.record().size());
     return found;
   }
 
@@ -176,7 +170,7 @@ public final class Tables {
 
   /** Visits all records from this key on, atomically. The visitor must not change the tables. */
   public synchronized void scan(Table table, Bytes from, Visitor visitor) {
-    tree(table).scan(from, null, paying(visitor));
+    scan(table, from, null, visitor);
   }
 
   /**
@@ -186,12 +180,12 @@ public final class Tables {
    * @return false if the visitor has ended the scan
    */
   public synchronized boolean scan(Table table, Bytes from, @Nullable Bytes end, Visitor visitor) {
-    return tree(table).scan(from, end, paying(visitor));
+    return tree(table).scan(allowance.charging(visitor)).up(from, end);
   }
 
   /** The same for the records before a key, the last one first. */
   synchronized boolean scanDown(Table table, Bytes before, Visitor visitor) {
-    return tree(table).scanDown(before, paying(visitor));
+    return tree(table).scan(allowance.charging(visitor)).down(before);
   }
 
   /** Runs several reads between two slots. */
@@ -207,53 +201,17 @@ public final class Tables {
    */
   public synchronized <T> T readWithin(long steps, Function<Tables, T> reads) {
     requireWhole();
-    allowance = steps;
+    allowance.limitTo(steps);
     try {
       return reads.apply(this);
     } finally {
-      allowance = UNLIMITED;
+      allowance.lift();
     }
   }
 
   /** Counts work of a read. Throws if that has used up its {@linkplain #readWithin allowance}. */
   public void spend(long steps) {
-    if (allowance < 0) {
-      throw new TooLongForLock();
-    }
-    allowance -= allowance == UNLIMITED ? 0 : steps;
-  }
-
-  private Optional<Bytes> paid(Optional<Bytes> value) {
-    spend(LoggedTable.sizeOf(value) / STEPS.copiedBytesPerStep());
-    return value;
-  }
-
-  private Visitor paying(Visitor visitor) {
-    return allowance == UNLIMITED ? visitor : new Paying(visitor);
-  }
-
-  private final class Paying implements Visitor {
-    private final Visitor visitor;
-
-    Paying(Visitor visitor) {
-      this.visitor = visitor;
-    }
-
-    @Override
-    public boolean visit(Bytes key, Bytes value) {
-      pay(key, value.size());
-      return visitor.visit(key, value);
-    }
-
-    @Override
-    public boolean visit(Bytes key, Bytes head, LongValue tail) {
-      pay(key, tail.length());
-      return visitor.visit(key, head, tail);
-    }
-
-    private void pay(Bytes key, int valueBytes) {
-      spend(STEPS.visit() + (key.size() + valueBytes) / STEPS.copiedBytesPerStep());
-    }
+    allowance.spend(steps);
   }
 
   /**
@@ -310,7 +268,7 @@ public final class Tables {
 
   /** The key with this number in the order of a table; the first one has the number 0. */
   public synchronized Bytes keyAt(Table table, long number) {
-    spend(STEPS.search());
+    allowance.search();
     return tree(table).keyAt(number);
   }
 

@@ -1,0 +1,70 @@
+package synod.store.tables;
+
+import synod.base.Bytes;
+import synod.base.Prices;
+import synod.base.Rules;
+import synod.store.tables.Tables.Visitor;
+
+/**
+ * The work that a {@linkplain Tables#readWithin read} may still do while it holds the lock of the
+ * tables, in steps of a script. It is unlimited at other times, and decides no result.
+ */
+final class ReadAllowance {
+  private static final Prices.Steps STEPS = Rules.NEWEST.prices().steps();
+  private static final long UNLIMITED = Long.MAX_VALUE;
+
+  private long left = UNLIMITED;
+
+  void limitTo(long steps) {
+    left = steps;
+  }
+
+  void lift() {
+    left = UNLIMITED;
+  }
+
+  /** Throws {@link TooLongForLock} if earlier work has used up the allowance. */
+  void spend(long steps) {
+    if (left < 0) {
+      throw new TooLongForLock();
+    }
+    left -= left == UNLIMITED ? 0 : steps;
+  }
+
+  void search() {
+    spend(STEPS.search());
+  }
+
+  void copy(int bytes) {
+    spend(bytes / STEPS.copiedBytesPerStep());
+  }
+
+  /** Returns a visitor that spends steps for each record. */
+  Visitor charging(Visitor visitor) {
+    return left == UNLIMITED ? visitor : new Charging(visitor);
+  }
+
+  private final class Charging implements Visitor {
+    private final Visitor visitor;
+
+    Charging(Visitor visitor) {
+      this.visitor = visitor;
+    }
+
+    @Override
+    public boolean visit(Bytes key, Bytes value) {
+      charge(key, value.size());
+      return visitor.visit(key, value);
+    }
+
+    @Override
+    public boolean visit(Bytes key, Bytes head, LongValue tail) {
+      charge(key, tail.length());
+      return visitor.visit(key, head, tail);
+    }
+
+    private void charge(Bytes key, int valueBytes) {
+      spend(STEPS.visit() + (key.size() + valueBytes) / STEPS.copiedBytesPerStep());
+    }
+  }
+}
