@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.AbstractList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +29,8 @@ import synod.process.Processes;
 /**
  * Fills the heap that the launcher chooses for a machine of 512 MiB, and changes all keys during a
  * snapshot. {@code -Dheap.machine=3g} tries all shapes for that size, with the default timeouts of
- * elections, and {@code -Dheap.replicas=3} on a cluster. That needs a quiet machine.
+ * elections, and {@code -Dheap.replicas=3} on a cluster. That needs a quiet machine. {@code
+ * -Dheap.shapes} is a pattern for the names of the shapes.
  */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -151,9 +150,9 @@ class FullHeapIT {
 
   /** Those with millions of records take minutes, and {@code OccupancyTest} has their kind. */
   static Stream<Shape> shapes() {
-    Set<Shape> slow =
-        EnumSet.of(Shape.TINY_KEYS, Shape.SMALL_HASHES, Shape.ONE_SORTED_SET, Shape.QUEUES);
-    return Stream.of(Shape.values()).filter(shape -> !MACHINE.isEmpty() || !slow.contains(shape));
+    String quick = "HALF_A_LEAF|JUST_OVER_A_PAGE|LONG_NAMES|BITMAPS|LARGE_FIELDS";
+    String wanted = System.getProperty("heap.shapes", MACHINE.isEmpty() ? quick : ".*");
+    return Stream.of(Shape.values()).filter(shape -> shape.name().matches(wanted));
   }
 
   @ParameterizedTest
