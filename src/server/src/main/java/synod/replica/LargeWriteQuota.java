@@ -11,8 +11,8 @@ import synod.store.log.Outcome.NotDone;
 /**
  * Flow control for a store that the log has found full. The log refuses each write that adds data,
  * but only after all replicas have synced it. Clients that repeat large ones would keep the links
- * and disks busy, and delay the clients that empty the store. So only a few MiB a second of such
- * writes go to the log, and the others get its answer at once.
+ * and disks busy, and delay the clients that empty the store. So only about one MiB a second of
+ * such writes go to the log, and the others get its answer at once.
  */
 final class LargeWriteQuota {
   private static final long BURST = 8 << 20;
