@@ -476,6 +476,52 @@ class ArchitectureTest {
     rule.check(CLASSES);
   }
 
+  private static final Pattern CLOCK_TIMER_OR_THREAD =
+      Pattern.compile(
+          String.join(
+              "|",
+              "java.lang.System.(nanoTime|currentTimeMillis)[(].*",
+              "java.time.\\w+.(now|system\\w*)[(].*",
+              "java.lang.Thread.(<init>|sleep)[(].*",
+              "java.util.Timer[.].*",
+              "java.util.concurrent.(Executors|\\w*ThreadPoolExecutor|ForkJoinPool)[.].*",
+              "java.util.concurrent.locks.LockSupport[.].*",
+              "java.util.concurrent.CompletableFuture.(orTimeout|completeOnTimeout)[(].*",
+              "io.netty[.].*[.]schedule\\w*[(].*",
+              "synod.transport.(Clock.MACHINE|EventLoopThread.*|WorkerThread.*)"));
+
+  /** The classes that only a real process runs: a simulation has other ones in their place. */
+  private static final List<String> OF_A_REAL_PROCESS =
+      List.of(
+          "synod.replica.Auditor",
+          "synod.replica.DiskThread",
+          "synod.replica.MissedChange",
+          "synod.replica.RunningReplica",
+          "synod.replica.actors.AcceptorThreads",
+          "synod.replica.actors.EventLoopExecutor",
+          "synod.replica.actors.RoleActor",
+          "synod.server.Server",
+          "synod.server.monitoring.MetricsFile",
+          "synod.server.monitoring.ProcessUsage");
+
+  @Test
+  void theServerAndTheReplicaGetTimeTimersAndThreadsFromTheirEventLoop() {
+    List<String> found =
+        CLASSES.stream()
+            .filter(type -> type.getName().matches("synod[.](server|replica)[.].*"))
+            .filter(
+                type ->
+                    type.getAccessesFromSelf().stream()
+                        .map(access -> access.getTarget().getFullName())
+                        .anyMatch(CLOCK_TIMER_OR_THREAD.asMatchPredicate()))
+            .map(type -> type.getName().split("[$]", 2)[0])
+            .distinct()
+            .sorted()
+            .toList();
+
+    assertEquals(OF_A_REAL_PROCESS, found);
+  }
+
   /** A loop over one of these goes another way in the next run, and the simulator with it. */
   @Test
   void pureMeansNoCollectionWhoseOrderDiffersBetweenRuns() {

@@ -22,6 +22,7 @@ import synod.storage.Backups;
 import synod.storage.DataDirectory;
 import synod.storage.OtherMembersException;
 import synod.storage.files.OtherFiles;
+import synod.transport.Clock;
 
 /**
  * Owns the data directory of a replica, and the thread for all disk work that is not the
@@ -126,7 +127,7 @@ final class DiskThread implements ReplicaParts.Disk {
         directory.journal(),
         directory.machine(),
         directory.incarnation().number(),
-        ReplicaParts.machineClock(),
+        ReplicaParts.logClock(Clock.MACHINE),
         disk,
         directory.joins() || otherMembers.isPresent());
   }

@@ -3,7 +3,7 @@ package synod.replica;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import synod.config.Settings;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 
 /**
  * Ticks the roles of a replica, and less often while the replica is idle. An idle replica only
@@ -31,12 +31,11 @@ final class IdleTicker {
     /** Runs the task at once if the caller is on this thread, else soon. */
     void run(Runnable task);
 
-    static Timer of(EventLoopThread loop) {
+    static Timer of(EventLoop loop) {
       return new Timer() {
         @Override
         public Runnable after(Duration delay, Runnable task) {
-          var future = loop.after(delay, task);
-          return () -> future.cancel(false);
+          return loop.after(delay, task)::cancel;
         }
 
         @Override

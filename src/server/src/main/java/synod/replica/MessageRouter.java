@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -26,6 +25,7 @@ import synod.paxos.proposer.BusyReplicas;
 import synod.replica.actors.Roles;
 import synod.replica.actors.TraceRecorder;
 import synod.replica.remote.AkkaCluster;
+import synod.transport.Clock;
 import synod.transport.TcpNetwork;
 
 /**
@@ -44,11 +44,12 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(MessageRouter.class);
 
   private final ReplicaId self;
+  private final Clock clock;
   private final EpochGate gate;
   private final PeerChecks checks;
   private final TraceRecorder trace;
   private final TokenPaths tokenPaths = new TokenPaths();
-  private final LongSlots longSlots = new LongSlots(MessageRouter::now);
+  private final LongSlots longSlots;
   private final LargeMessages largeMessages = new LargeMessages();
   private volatile List<ReplicaId> cutPeers = List.of();
   private volatile Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> electors = Map.of();
@@ -58,7 +59,10 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   private volatile BiConsumer<Duration, Runnable> timer = (delay, task) -> {};
   private volatile LongSupplier applied = () -> 0;
 
-  MessageRouter(ReplicaId self, EpochGate gate, PeerChecks checks, TraceRecorder trace) {
+  MessageRouter(
+      ReplicaId self, EpochGate gate, PeerChecks checks, TraceRecorder trace, Clock clock) {
+    this.clock = clock;
+    this.longSlots = new LongSlots(clock::nowMs);
     this.self = self;
     this.gate = gate;
     this.checks = checks;
@@ -153,7 +157,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
     if (patience.isEmpty()) {
       return true;
     }
-    var verdict = largeMessages.judge(envelope.to(), envelope.message(), now());
+    var verdict = largeMessages.judge(envelope.to(), envelope.message(), clock.nowMs());
     if (verdict == LargeMessages.Verdict.FIRST
         && envelope.message() instanceof Message.Accept accept) {
       longSlots.transfers(patience.get());
@@ -162,10 +166,6 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
       }
     }
     return verdict != LargeMessages.Verdict.TOO_EARLY;
-  }
-
-  private static long now() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   private void sendByTcp(Envelope<?> envelope) {
@@ -228,7 +228,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
 
   /** Whether the pong answers a probe of {@link TokenPaths}. Any other may cause the next probe. */
   private boolean endsProbe(ReplicaId peer, Message.Pong pong) {
-    long now = now();
+    long now = clock.nowMs();
     if (pong.at() == TokenPaths.PROBE.at()) {
       tokenPaths.answered(peer, now);
       return true;

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +23,7 @@ import synod.paxos.acceptor.admission.StateComparison;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.ring.ClockRates;
 import synod.store.KvStateMachine;
+import synod.transport.Clock;
 
 /**
  * Checks that this replica and its peers have one history. It connects {@link ClusterId}, {@link
@@ -37,6 +37,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
   private static final long LEADER_HEARD_MS = 2_000;
 
   private final ReplicaId self;
+  private final Clock clock;
   private final ReplicaParts.Storage storage;
   private final KvStateMachine machine;
   private final Membership membership;
@@ -52,7 +53,8 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
   private List<ReplicaId> toldDiffering = List.of();
   private boolean toldApart;
 
-  PeerChecks(ReplicaId self, ReplicaParts.Storage storage, Membership membership) {
+  PeerChecks(ReplicaId self, ReplicaParts.Storage storage, Membership membership, Clock clock) {
+    this.clock = clock;
     this.self = self;
     this.storage = storage;
     this.machine = storage.machine();
@@ -94,7 +96,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
 
   /** A message has come over a link. Returns it as a role takes it; empty if no role may. */
   Optional<Envelope<?>> hear(Envelope<?> envelope) {
-    long now = millis();
+    long now = clock.nowMs();
     if (cluster.hear(envelope, now)) {
       Optional<Envelope<?>> heard = comparison.hear(envelope, now);
       heard.ifPresent(this::compareClocks);
@@ -186,7 +188,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
   // ---------------------------------------------------------------- for the operator
 
   StateComparison.Verdict verdict(ReplicaId other) {
-    return comparison.verdict(other, millis());
+    return comparison.verdict(other, clock.nowMs());
   }
 
   /** Whether the state here is not that of the cluster, so that no client may see it. */
@@ -196,7 +198,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
 
   Status.Comparison status() {
     String why = comparison.divergence().map(this::describe).orElse("");
-    return new Status.Comparison(why, comparison.differing(millis()));
+    return new Status.Comparison(why, comparison.differing(clock.nowMs()));
   }
 
   /** See {@link Status#clockRate}. */
@@ -233,7 +235,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
   Map<ReplicaId, String> refusals() {
     long own = cluster.number();
     Map<ReplicaId, String> refusals = new TreeMap<>();
-    for (ClusterId.Stranger stranger : cluster.strangers(millis())) {
+    for (ClusterId.Stranger stranger : cluster.strangers(clock.nowMs())) {
       if (comparison.divergence().filter(PeerChecks::isWrongGuess).isPresent()) {
         refusals.put(
             stranger.replica(), "this replica has the wrong data: " + describeWrongGuess());
@@ -275,7 +277,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
           }
         });
     toldRefusals = refusals;
-    List<ReplicaId> differing = comparison.differing(millis());
+    List<ReplicaId> differing = comparison.differing(clock.nowMs());
     if (!toldDiffering.containsAll(differing) && !isDiverged()) {
       LOG.error(
           "the state of replica {} differs from this one: 'status' says which is wrong",
@@ -301,9 +303,5 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
 
   private static String text(long id) {
     return String.format(Locale.ROOT, "%016x", id);
-  }
-
-  private static long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 }

@@ -16,6 +16,7 @@ import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
 import synod.storage.Backups;
+import synod.transport.Clock;
 
 /** Watches the memory, disk, pauses and leader of a replica, for its log and its status. */
 final class ReplicaHealth {
@@ -29,6 +30,7 @@ final class ReplicaHealth {
   private final DiskGuard space;
   private final LargeWriteQuota largeWrites;
   private final RefusalLog refusals = new RefusalLog(ReplicaHealth::log);
+  private final Clock clock;
   private final Pauses pauses;
   private final LeaderlessWarning leaderless;
   private final Optional<BackupThread> backupThread;
@@ -37,6 +39,7 @@ final class ReplicaHealth {
   /** {@code certificateEnds}: see {@link Upkeep}. */
   ReplicaHealth(
       ReplicaParts parts, FlightRecorder recorder, Supplier<Optional<Instant>> certificateEnds) {
+    this.clock = parts.clock();
     this.disk = parts.storage().disk();
     this.recorder = recorder;
     this.certificateEnds = certificateEnds;
@@ -44,10 +47,12 @@ final class ReplicaHealth {
     this.space = new DiskGuard(memory::used, disk);
     this.largeWrites = new LargeWriteQuota(memory::isFull);
     this.leaderless =
-        new LeaderlessWarning(parts.settings().liveness().suspect(), millis(), LOG::warn);
+        new LeaderlessWarning(parts.settings().liveness().suspect(), clock.nowMs(), LOG::warn);
     this.pauses =
         new Pauses(
-            parts.settings().liveness().suspect().toMillis() / 2, millis(), ReplicaHealth::log);
+            parts.settings().liveness().suspect().toMillis() / 2,
+            clock.nowMs(),
+            ReplicaHealth::log);
     this.backupThread = ScheduledBackups.start(parts, space);
   }
 
@@ -66,8 +71,8 @@ final class ReplicaHealth {
         memory
             .shortage()
             .or(() -> space.describeShortage().map(why -> "its disk is almost full: " + why)),
-        millis());
-    backupState().ifPresent(state -> backupLog.check(state, millis()));
+        clock.nowMs());
+    backupState().ifPresent(state -> backupLog.check(state, clock.nowMs()));
   }
 
   Optional<BackupState> backupState() {
@@ -85,16 +90,12 @@ final class ReplicaHealth {
 
   /** Runs with each tick. */
   void checkPauses() {
-    pauses.check(millis(), THREADS.getCurrentThreadCpuTime());
+    pauses.check(clock.nowMs(), THREADS.getCurrentThreadCpuTime());
   }
 
   /** Runs with each tick. */
   void checkLeader(boolean lacksLeader) {
-    leaderless.check(millis(), lacksLeader);
-  }
-
-  private static long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    leaderless.check(clock.nowMs(), lacksLeader);
   }
 
   private static void log(boolean begin, String text) {
@@ -111,7 +112,7 @@ final class ReplicaHealth {
         memory.limit(),
         diskHealth(),
         memory.isFull() ? "memory" : space.isShort() ? "disk" : "",
-        pauses.describe(millis()));
+        pauses.describe(clock.nowMs()));
   }
 
   /** {@code right}, or a description of the problem. */

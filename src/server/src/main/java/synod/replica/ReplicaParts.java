@@ -21,11 +21,13 @@ import synod.paxos.time.LogClock;
 import synod.storage.Backups;
 import synod.storage.OtherMembersException;
 import synod.store.KvStateMachine;
+import synod.transport.Clock;
 
 /**
  * The parts that a replica is built from. In production the storage is a data directory; tests use
  * memory, and place hooks between the parts.
  *
+ * @param clock that of its event loop
  * @param fatal is called with the reason when the replica cannot go on
  */
 record ReplicaParts(
@@ -37,18 +39,29 @@ record ReplicaParts(
     Accounts accounts,
     Storage storage,
     Hooks hooks,
+    Clock clock,
     Consumer<String> fatal) {
   ReplicaParts(
-      ReplicaId self, Settings settings, Storage storage, Hooks hooks, Consumer<String> fatal) {
-    this(self, new Membership(self, settings, storage), storage, hooks, fatal);
+      ReplicaId self,
+      Settings settings,
+      Storage storage,
+      Hooks hooks,
+      Clock clock,
+      Consumer<String> fatal) {
+    this(self, new Membership(self, settings, storage), storage, hooks, clock, fatal);
   }
 
   private ReplicaParts(
-      ReplicaId self, Membership membership, Storage storage, Hooks hooks, Consumer<String> fatal) {
+      ReplicaId self,
+      Membership membership,
+      Storage storage,
+      Hooks hooks,
+      Clock clock,
+      Consumer<String> fatal) {
     this(
         self,
         membership,
-        new PeerChecks(self, storage, membership),
+        new PeerChecks(self, storage, membership, clock),
         new ReadLease(
             storage.clock().source(), storage.machine()::applied, storage.machine()::begun),
         new OwnCapacity(membership.configured()),
@@ -58,6 +71,7 @@ record ReplicaParts(
                     .clients()),
         storage,
         hooks,
+        clock,
         fatal);
   }
 
@@ -182,9 +196,9 @@ record ReplicaParts(
     }
   }
 
-  /** The log's clock on top of the clocks of this machine. */
-  static LogClock machineClock() {
-    return new LogClock(new MachineClock());
+  /** The log's clock on top of the clocks of a machine. */
+  static LogClock logClock(Clock machine) {
+    return new LogClock(new MachineClock(machine));
   }
 
   /**
@@ -192,17 +206,24 @@ record ReplicaParts(
    * the monotonic clock. Later changes of the wall clock do not affect it.
    */
   private static final class MachineClock implements LogClock.Source {
-    private final long startedAt = System.currentTimeMillis();
-    private final long startNanos = System.nanoTime();
+    private final Clock clock;
+    private final long startedAt;
+    private final long startNanos;
+
+    MachineClock(Clock clock) {
+      this.clock = clock;
+      this.startedAt = clock.timeOfDay().toEpochMilli();
+      this.startNanos = clock.now();
+    }
 
     @Override
     public long elapsed() {
-      return startedAt + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+      return startedAt + TimeUnit.NANOSECONDS.toMillis(clock.now() - startNanos);
     }
 
     @Override
     public long timeOfDay() {
-      return System.currentTimeMillis();
+      return clock.timeOfDay().toEpochMilli();
     }
   }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.config.Settings;
@@ -70,7 +69,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final StoreReader reader;
   private final Auditor auditor;
   private final CutOffWatch cuts;
-  private final long startedAt = System.nanoTime();
+  private final long startedAt;
 
   ReplicaService(
       ReplicaParts parts,
@@ -80,6 +79,7 @@ final class ReplicaService implements Replica, AutoCloseable {
       IdleTicker ticker,
       ReplicaHealth health) {
     this.parts = parts;
+    this.startedAt = parts.clock().nowMs();
     this.storage = parts.storage();
     this.machine = storage.machine();
     this.log = new AppliedLog(storage.journal(), machine);
@@ -277,7 +277,7 @@ final class ReplicaService implements Replica, AutoCloseable {
         state.wholeDigest(),
         parts.settings().replicas().stream().map(this::peer).toList(),
         storage.incarnation(),
-        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt),
+        parts.clock().nowMs() - startedAt,
         board.commands(),
         parts.settings().quorums(),
         router.cutPeers(),

@@ -39,6 +39,7 @@ import synod.replica.remote.WireCodec;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.tls.PemFiles;
+import synod.transport.Clock;
 import synod.transport.EventLoopThread;
 import synod.transport.TcpNetwork;
 import synod.transport.Tls;
@@ -96,22 +97,27 @@ public final class RunningReplica implements AutoCloseable {
   private long expiryCheckedAt;
   private long learnedSyncedAt;
 
-  private long joinAt = millis() + JOIN_AFTER_START_MS;
+  private long joinAt;
   private boolean joinedCluster;
 
   private RunningReplica(ReplicaParts parts, EventLoopThread loop) {
     Settings settings = parts.settings();
     this.parts = parts;
+    this.joinAt = parts.clock().nowMs() + JOIN_AFTER_START_MS;
     this.followed = parts.membership().epoch();
     this.board = new StatusBoard(parts.self());
     this.recorder =
         new FlightRecorder(
-            settings.members().replicas(), microsSince1970(), settings.live().slowerThan());
+            settings.members().replicas(),
+            microsSince1970(parts.clock()),
+            settings.live().slowerThan());
     recorder.watchDisk(parts.storage().disk()::waitsForDisk);
     Events events = new Events(board, recorder);
-    TraceRecorder trace = new TraceRecorder(parts.self(), parts.storage().incarnation());
+    TraceRecorder trace =
+        new TraceRecorder(parts.self(), parts.storage().incarnation(), parts.clock());
     MessageRouter router =
-        new MessageRouter(parts.self(), parts.membership().gate(), parts.checks(), trace);
+        new MessageRouter(
+            parts.self(), parts.membership().gate(), parts.checks(), trace, parts.clock());
     router.connectState(parts.storage().machine()::applied);
     router.connectTimer(IdleTicker.Timer.of(loop)::after);
     this.tls = tls(parts);
@@ -163,7 +169,9 @@ public final class RunningReplica implements AutoCloseable {
     RunningReplica replica;
     try {
       replica =
-          start(new ReplicaParts(self, settings, storage, ReplicaParts.Hooks.none(), fatal), loop);
+          start(
+              new ReplicaParts(self, settings, storage, ReplicaParts.Hooks.none(), loop, fatal),
+              loop);
     } catch (RuntimeException e) {
       storage.disk().close();
       throw e;
@@ -232,7 +240,7 @@ public final class RunningReplica implements AutoCloseable {
 
   /** The action runs on the event loop, inside the slot. */
   private static void onLongSlot(ReplicaParts parts, Runnable action) {
-    parts.storage().machine().follow(new BusyNotices(RunningReplica::millis, action));
+    parts.storage().machine().follow(new BusyNotices(parts.clock()::nowMs, action));
   }
 
   private static Outages outages(ReplicaParts parts) {
@@ -240,7 +248,7 @@ public final class RunningReplica implements AutoCloseable {
         parts.membership().others(),
         parts.membership().epoch().voters(),
         parts.settings().liveness().suspect(),
-        millis(),
+        parts.clock().nowMs(),
         RunningReplica::logOutage);
   }
 
@@ -256,7 +264,7 @@ public final class RunningReplica implements AutoCloseable {
   // ---------------------------------------------------------------- timers
 
   private void tick() {
-    long now = millis();
+    long now = parts.clock().nowMs();
     roles.tick();
     health.checkPauses();
     service.cuts().check(now);
@@ -315,15 +323,11 @@ public final class RunningReplica implements AutoCloseable {
     return board.leader().isEmpty() || board.openSlots() > 0;
   }
 
-  private static long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   /** Reads the wall clock once, and then follows the monotonic clock. */
-  private static LongSupplier microsSince1970() {
-    long startedAt = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
-    long startNanos = System.nanoTime();
-    return () -> startedAt + TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startNanos);
+  private static LongSupplier microsSince1970(Clock clock) {
+    long startedAt = TimeUnit.MILLISECONDS.toMicros(clock.timeOfDay().toEpochMilli());
+    long startNanos = clock.now();
+    return () -> startedAt + TimeUnit.NANOSECONDS.toMicros(clock.now() - startNanos);
   }
 
   /**

@@ -45,8 +45,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
 
   /** {@code settings} are those of this port. */
   SentinelPort(ServerSettings settings, Replica replica, StoreEvents events) {
-    var stats = new ServerStats();
-    var connections = new Connections(settings.limits(), stats);
+    var stats = new ServerStats(events.loop());
+    var connections = new Connections(settings.limits(), stats, events.loop());
     var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {});
     int offset = settings.discovery().sentinelPortOffset();
     var sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, offset);
@@ -55,7 +55,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
     var holds = new Holds();
     var commands = new CommandTable(List.of(sentinel.spec()));
     commands.add(PubSubCommands.subscriptionSpecs());
-    commands.add(new SentinelPortCommands(replica, settings, sentinel, connections).specs());
+    commands.add(
+        new SentinelPortCommands(replica, settings, sentinel, connections, events.loop()).specs());
     RequestLimits limits = RequestLimits.of(settings.limits(), Level.NEWEST, 0);
     this.shared =
         new ConnectionHandler.Shared(
@@ -65,7 +66,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             holds,
             this,
             pubSub,
-            new Tracking(replica, accounts),
+            new Tracking(replica, accounts, events.loop()),
             events,
             stats,
             () -> limits,

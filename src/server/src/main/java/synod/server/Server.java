@@ -6,39 +6,27 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.WriteBufferWaterMark;
-import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import synod.replica.api.Replica;
 import synod.server.call.ServerSettings;
-import synod.server.call.ServerSettings.Encryption;
 import synod.server.monitoring.MetricsFile;
-import synod.server.net.ConnectionHandler;
-import synod.server.net.TlsDetector;
 import synod.server.settings.Host;
 import synod.server.settings.RunningSettings;
 import synod.transport.EventLoopThread;
 import synod.transport.Sockets;
 import synod.transport.Tls;
 
-/** Serves Redis clients over TCP, in front of a replica. */
+/** Listens for Redis clients on TCP, and gives their sockets to a {@link ClientService}. */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
 public final class Server implements AutoCloseable {
   /** The most bytes of one read. After each read the server checks its limits. */
   private static final int MAX_READ = 32 * 1024;
-
-  /** Unread replies fill the client's and the kernel's buffers first, then this one. */
-  private static final WriteBufferWaterMark WRITE_BUFFER =
-      new WriteBufferWaterMark(64 * 1024, 128 * 1024);
 
   /** Events that a client follows can fill all buffers, and replies come after them. */
   private static final int MAX_UNSENT = 128 * 1024;
@@ -49,32 +37,20 @@ public final class Server implements AutoCloseable {
   /** So long it then waits until the log has the reports on pops. An election fits into it. */
   private static final long MAX_REPORT_MS = 3000;
 
-  private static final long SWEEP_MS = 500;
-
   private final EventLoopThread loop;
-  private final Future<?> sweeps;
-  private final ServerParts parts;
-  private final Channel channel;
+  private final ClientService service;
   private final Optional<Tls> tls;
-  private final Optional<MetricsFile> metrics;
-  private final Optional<Sentinel> sentinel;
 
-  /** The port that is only a sentinel, and its socket. */
-  private record Sentinel(SentinelPort port, Channel channel) {}
+  /** The client port, and then the one that is only a sentinel. */
+  private final List<Channel> listeners = new ArrayList<>();
 
-  private Server(
-      ServerParts parts, Channel channel, Optional<Sentinel> sentinel, Optional<Tls> tls) {
-    this.loop = parts.shared().events().loop();
-    this.sentinel = sentinel;
-    this.parts = parts;
-    this.channel = channel;
+  private Optional<MetricsFile> metrics = Optional.empty();
+  private boolean isClosed;
+
+  private Server(EventLoopThread loop, ClientService service, Optional<Tls> tls) {
+    this.loop = loop;
+    this.service = service;
     this.tls = tls;
-    this.metrics = parts.writeMetrics();
-    sentinel.ifPresent(open -> parts.running().follow(open.port().shared().connections()::apply));
-    this.sweeps =
-        loop.group()
-            .scheduleWithFixedDelay(
-                () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, MILLISECONDS);
   }
 
   /** The server cannot listen. The message says where, why, and what to do. */
@@ -121,39 +97,30 @@ public final class Server implements AutoCloseable {
     Optional<Tls> tls =
         settings.access().encryption().map(encryption -> Tls.forClients(encryption.files(), name));
     ServerParts parts = new ServerParts(settings, replica, loop, host);
-    loop.await(() -> parts.start(replica));
-    Channel channel = null;
+    Server server = new Server(loop, loop.call(() -> new ClientService(parts, replica, tls)), tls);
     try {
-      channel = listen(loop.group(), parts.shared(), tls);
-      Optional<Sentinel> sentinel =
-          settings
-              .ofSentinelPort()
-              .map(own -> loop.call(() -> new SentinelPort(own, replica, parts.shared().events())))
-              .map(port -> new Sentinel(port, listen(loop.group(), port.shared(), tls)));
-      Channel listener = channel;
-      return loop.call(() -> new Server(parts, listener, sentinel, tls));
+      server.listen(settings, server.service::accept);
+      settings
+          .ofSentinelPort()
+          .ifPresent(own -> server.listen(own, server.service::acceptAsSentinel));
     } catch (StartException e) {
-      if (channel != null) {
-        channel.close().awaitUninterruptibly();
-      }
-      tls.ifPresent(Tls::close);
+      server.close();
       throw e;
     }
+    server.metrics = loop.call(parts::writeMetrics);
+    return server;
   }
 
-  private static Channel listen(
-      EventLoopGroup loops, ConnectionHandler.Shared shared, Optional<Tls> tls) {
-    ServerSettings settings = shared.settings();
+  private void listen(ServerSettings settings, Consumer<Channel> accept) {
     ServerBootstrap listener =
         new ServerBootstrap()
-            .group(loops)
+            .group(loop.group())
             .channel(Sockets.serverChannel())
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.SO_BACKLOG, 511)
             .option(ChannelOption.RECVBUF_ALLOCATOR, Sockets.acceptingMany())
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER)
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new AdaptiveRecvByteBufAllocator(512, 4096, MAX_READ))
@@ -161,7 +128,8 @@ public final class Server implements AutoCloseable {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel accepted) {
-                    accept(accepted, shared, tls);
+                    Sockets.limitUnsentBytes(accepted, MAX_UNSENT);
+                    accept.accept(accepted);
                   }
                 });
     ChannelFuture bound =
@@ -171,63 +139,22 @@ public final class Server implements AutoCloseable {
     if (!bound.isSuccess()) {
       throw StartException.of(settings, bound.cause());
     }
-    return bound.channel();
-  }
-
-  private static void accept(Channel channel, ConnectionHandler.Shared shared, Optional<Tls> tls) {
-    Sockets.limitUnsentBytes(channel, MAX_UNSENT);
-    ConnectionHandler connection = new ConnectionHandler(channel, shared);
-    Optional<String> refusal = shared.executor().greet(connection.client());
-    if (tls.isEmpty() && refusal.isPresent()) {
-      refuse(channel, refusal.get());
-    } else if (shared.connections().add(connection)) {
-      if (tls.isPresent()) {
-        Supplier<SslHandler> handshake = () -> handshake(tls.get(), shared.settings());
-        channel.pipeline().addLast(new TlsDetector(handshake, connection.client()));
-      }
-      channel.pipeline().addLast(connection);
-    } else {
-      refuse(channel, "ERR max number of clients reached");
-    }
-  }
-
-  private static SslHandler handshake(Tls tls, ServerSettings settings) {
-    boolean isMutual = settings.access().encryption().filter(Encryption::isMutual).isPresent();
-    return tls.handler(isMutual ? tls.fromKnownClient() : tls.fromClient());
-  }
-
-  private static void refuse(Channel channel, String error) {
-    byte[] line = ("-" + error + "\r\n").getBytes(StandardCharsets.US_ASCII);
-    channel
-        .writeAndFlush(channel.alloc().buffer(line.length).writeBytes(line))
-        .addListener(ChannelFutureListener.CLOSE);
-  }
-
-  /** Does all that depends on time. {@code now}: by {@link System#nanoTime}. */
-  void sweep(long now) {
-    parts.sweep(now);
-    sweep(parts.shared(), now);
-    sentinel.ifPresent(open -> sweep(open.port().shared(), now));
-  }
-
-  private static void sweep(ConnectionHandler.Shared shared, long now) {
-    shared.connections().all().forEach(connection -> connection.sweep(now));
-    shared.accounts().sweep();
+    listeners.add(bound.channel());
   }
 
   /** The settings that can change while the server runs. */
   public RunningSettings settings() {
-    return parts.running();
+    return service.settings();
   }
 
   /** The port that clients connect to. */
   public int port() {
-    return portOf(channel);
+    return portOf(listeners.get(0));
   }
 
   /** The port that is only a sentinel, if there is one. */
   public Optional<Integer> sentinelPort() {
-    return sentinel.map(open -> portOf(open.channel()));
+    return listeners.stream().skip(1).map(Server::portOf).findAny();
   }
 
   private static int portOf(Channel listener) {
@@ -240,23 +167,17 @@ public final class Server implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (sweeps.isCancelled()) {
+    if (isClosed) {
       return;
     }
+    isClosed = true;
     metrics.ifPresent(MetricsFile::close);
-    sweeps.cancel(false);
-    channel.close().awaitUninterruptibly();
-    sentinel.ifPresent(open -> open.channel().close().awaitUninterruptibly());
-    loop.call(this::finishConnections)
-        .completeOnTimeout(null, MAX_FAREWELL_MS, MILLISECONDS)
+    listeners.forEach(listener -> listener.close().awaitUninterruptibly());
+    loop.call(service::finish).completeOnTimeout(null, MAX_FAREWELL_MS, MILLISECONDS).join();
+    loop.call(service::closeConnections)
+        .completeOnTimeout(null, MAX_REPORT_MS, MILLISECONDS)
         .join();
-    loop.call(parts::closeConnections).completeOnTimeout(null, MAX_REPORT_MS, MILLISECONDS).join();
-    loop.await(parts::close);
+    loop.await(service::close);
     tls.ifPresent(Tls::close);
-  }
-
-  private CompletableFuture<Void> finishConnections() {
-    sentinel.ifPresent(open -> open.port().close());
-    return parts.finish();
   }
 }

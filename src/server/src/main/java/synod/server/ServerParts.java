@@ -26,7 +26,6 @@ import synod.server.call.Holds;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.server.call.StoreEvents;
-import synod.server.call.WorkerThread;
 import synod.server.data.BlockedClients;
 import synod.server.data.CacheReads;
 import synod.server.data.DatabaseSelection;
@@ -73,16 +72,17 @@ import synod.server.settings.RunningSettings;
 import synod.server.tracking.Tracking;
 import synod.server.tracking.TrackingCommands;
 import synod.store.StoreReader;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 import synod.transport.Turns;
 
 /**
  * Makes the parts of a server that all connections share, and gives each the others that it needs.
- * Only {@link Server} uses it.
+ * A {@link ClientService} runs them.
  */
 final class ServerParts implements AutoCloseable {
   private final ServerSettings settings;
-  private final ServerStats stats = new ServerStats();
+  private final EventLoop loop;
+  private final ServerStats stats;
   private final StoreReader state;
   private final Accounts memory;
   private final Connections connections;
@@ -90,7 +90,7 @@ final class ServerParts implements AutoCloseable {
   private final StartupHold startupHold;
   private final Pause pause;
   private final CommandTable commands = new CommandTable(List.of());
-  private final AuditLog audit = new AuditLog(commands);
+  private final AuditLog audit;
   private final RunningSettings running;
   private final AccessControl access;
   private final Logins logins;
@@ -105,18 +105,22 @@ final class ServerParts implements AutoCloseable {
   private final Metrics metrics;
   private final SentinelCommands sentinel;
 
-  ServerParts(ServerSettings settings, Replica replica, EventLoopThread loop, Host host) {
+  ServerParts(ServerSettings settings, Replica replica, EventLoop loop, Host host) {
     this.settings = settings;
+    this.loop = loop;
+    this.stats = new ServerStats(loop);
+    this.audit = new AuditLog(commands, loop);
     this.running =
         new RunningSettings(
             settings,
             host,
             OpenFiles.mostClients(settings.ofSentinelPort().isPresent() ? 2 : 1),
-            () -> replica.status().resources().maxMemory());
+            () -> replica.status().resources().maxMemory(),
+            loop.worker("settings"));
     this.state = replica.state();
     this.memory = replica.accounts();
     loop.await(() -> memory.serve(loop::post, settings.limits().maxMemoryBytes()));
-    this.connections = new Connections(settings.limits(), stats);
+    this.connections = new Connections(settings.limits(), stats, loop);
     running.follow(connections::apply);
     this.events = new StoreEvents(loop, memory, stats);
     this.startupHold = new StartupHold(replica, events, this::triedToCatchUp);
@@ -129,10 +133,11 @@ final class ServerParts implements AutoCloseable {
             stats,
             connections,
             memory,
-            commands);
+            commands,
+            loop);
     Passwords passwords = new Passwords();
     Users users = new Users(replica, passwords, settings.access(), this::updateRights);
-    this.access = new AccessControl(users, commands, settings.access().isProtected());
+    this.access = new AccessControl(users, commands, settings.access().isProtected(), loop);
     this.logins = new Logins(replica, events, access, passwords, connections);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
     var reads = new StoreRead.Starter(replica, stats, new CacheReads(replica, loop));
@@ -140,9 +145,9 @@ final class ServerParts implements AutoCloseable {
     this.store = new StoreAccess(replica, access, settings.limits(), reads, databases, blocked);
     this.subscribers = new SubscriberCounts(replica, replica, events);
     PubSub pubSub = new PubSub(replica.changes(), subscribers);
-    this.tracking = new Tracking(replica, memory);
+    this.tracking = new Tracking(replica, memory, loop);
     this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, 0);
-    this.costs = new Costs(replica.self(), System::nanoTime);
+    this.costs = new Costs(replica.self(), loop::now);
     this.shared =
         new ConnectionHandler.Shared(
             settings,
@@ -155,7 +160,7 @@ final class ServerParts implements AutoCloseable {
             events,
             stats,
             store::requestLimits,
-            new WorkerThread("slow-reads"),
+            loop.worker("slow-reads"),
             Turns.of(loop),
             new PipelineLimits(replica),
             memory);
@@ -188,10 +193,10 @@ final class ServerParts implements AutoCloseable {
 
   /** Fills the table of commands. */
   private CommandExecutor executor(Replica replica, PubSub pubSub) {
-    var monitor = new CommandMonitor(replica.self(), stats, commands);
+    var monitor = new CommandMonitor(replica.self(), stats, commands, loop);
     events.add(monitor);
     running.follow(monitor::apply);
-    var locks = new LockHolders(replica);
+    var locks = new LockHolders(replica, loop);
     var transactions = new TransactionCommands(replica, store, events);
     var subscriptions = new PubSubCommands(pubSub, subscribers, store);
     commands.add(store.specs());
@@ -208,7 +213,7 @@ final class ServerParts implements AutoCloseable {
         List.of(new ClientCommands(connections, access.users(), pause, blocked).spec(caches)));
     commands.add(new LoginCommands(access, logins, role, replica).specs());
     commands.add(new AclCommands(replica, events, access, logins, commands).specs());
-    var saves = new SaveCommands(replica, replica, events::changes);
+    var saves = new SaveCommands(replica, replica, events::changes, loop);
     commands.add(saves.specs());
     InfoText info = info(replica, pubSub, role, saves);
     commands.add(new ServerCommands(commands, info, stats).specs());
@@ -240,7 +245,7 @@ final class ServerParts implements AutoCloseable {
 
   private InfoText info(Replica replica, PubSub pubSub, ReplicationRole role, SaveCommands saves) {
     return new InfoText(
-        new ReplicaInfo(replica, settings, stats),
+        new ReplicaInfo(replica, settings, stats, loop),
         new ClientInfo(connections, memory, stats, access.log(), tracking, pubSub, blocked),
         new CommandInfo(commands),
         role::info,
@@ -251,7 +256,7 @@ final class ServerParts implements AutoCloseable {
     return running;
   }
 
-  /** Does all that depends on time. {@code now}: by {@link System#nanoTime}. */
+  /** Does all that depends on time. {@code now}: by the clock of the loop. */
   void sweep(long now) {
     stats.sampleRates(now);
     stats.peakMemory(state.footprint());
@@ -267,7 +272,7 @@ final class ServerParts implements AutoCloseable {
         .monitoring()
         .metrics()
         .directory()
-        .map(directory -> new MetricsFile(directory, metrics, events.loop()));
+        .map(directory -> new MetricsFile(directory, metrics, loop));
   }
 
   ConnectionHandler.Shared shared() {

@@ -1,32 +1,30 @@
 package synod.transport;
 
-import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
-import synod.base.Invariant;
 
 /**
  * The thread that runs the sockets of a replica, and all roles that never wait for a disk. A
  * command passes from the socket of a client through the roles to the socket of a peer without a
  * switch of threads.
- *
- * <p>Tasks on this thread must not block.
  */
-public final class EventLoopThread implements AutoCloseable {
+public final class EventLoopThread implements EventLoop, AutoCloseable {
   private static final int CLOSE_TIMEOUT_SECONDS = 5;
 
   private final EventLoopGroup group;
-  private final EventLoop loop;
+  private final io.netty.channel.EventLoop loop;
 
   private EventLoopThread(EventLoopGroup group) {
     this.group = group;
@@ -44,19 +42,12 @@ public final class EventLoopThread implements AutoCloseable {
     return loop;
   }
 
-  /** Whether the caller is on this thread. */
+  @Override
   public boolean isCurrent() {
     return loop.inEventLoop();
   }
 
-  /** Asserts that the caller is on this thread. */
-  public void check() {
-    if (!isCurrent()) {
-      Invariant.check(false, "%s uses what the event loop owns", Thread.currentThread().getName());
-    }
-  }
-
-  /** Runs the task soon, and never inside the caller. A loop that has closed drops it. */
+  @Override
   public void post(Runnable task) {
     try {
       loop.execute(task);
@@ -65,7 +56,7 @@ public final class EventLoopThread implements AutoCloseable {
     }
   }
 
-  /** Runs the task on this thread, and waits for its result or its exception. */
+  @Override
   public <T> T call(Supplier<T> task) {
     if (isCurrent()) {
       return task.get();
@@ -77,17 +68,7 @@ public final class EventLoopThread implements AutoCloseable {
     }
   }
 
-  /** The same for a task without a result. */
-  public void await(Runnable task) {
-    var unused =
-        call(
-            () -> {
-              task.run();
-              return this;
-            });
-  }
-
-  /** Runs the task at once if the caller is on this thread, else soon. */
+  @Override
   public void run(Runnable task) {
     if (isCurrent()) {
       task.run();
@@ -96,9 +77,30 @@ public final class EventLoopThread implements AutoCloseable {
     }
   }
 
-  /** Runs the task after a delay. */
-  public Future<?> after(Duration delay, Runnable task) {
-    return loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+  @Override
+  public Timer after(Duration delay, Runnable task) {
+    Future<?> scheduled = loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return () -> scheduled.cancel(false);
+  }
+
+  @Override
+  public long now() {
+    return Clock.MACHINE.now();
+  }
+
+  @Override
+  public Instant timeOfDay() {
+    return Clock.MACHINE.timeOfDay();
+  }
+
+  @Override
+  public Worker worker(String name) {
+    return new WorkerThread(name);
+  }
+
+  @Override
+  public Executor pool() {
+    return ForkJoinPool.commonPool();
   }
 
   /** For Netty's bootstraps. */

@@ -1,5 +1,6 @@
 package synod.transport;
 
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -29,10 +30,8 @@ public final class Turns {
     this.clock = clock;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // a pass is never cancelled
-  public static Turns of(EventLoopThread loop) {
-    return new Turns(
-        task -> loop.group().schedule(task, 0, TimeUnit.MILLISECONDS), System::nanoTime);
+  public static Turns of(EventLoop loop) {
+    return new Turns(task -> loop.after(Duration.ZERO, task), loop::now);
   }
 
   /** Whether a turn would have to wait. */

@@ -22,6 +22,7 @@ import synod.paxos.Role;
 import synod.replica.actors.AcceptorThreads;
 import synod.replica.actors.ControlMessage;
 import synod.replica.actors.TraceRecorder;
+import synod.transport.Clock;
 import synod.transport.EventLoopThread;
 
 /** Rule 21: the acceptor does nothing on the event loop that may wait for the disk. */
@@ -32,7 +33,8 @@ class AcceptorThreadsTest {
   void theEventLoopGetsNoMessageFromTheFirstOnThatMayWaitForTheDisk() {
     ReplicaId one = new ReplicaId(1);
     var confirm = new Envelope<>(one, one, new Message.Confirm(new Ballot(3, one), 1));
-    Object traced = new ControlMessage.Traced<>("id", confirm, new TraceRecorder(one, 1));
+    Object traced =
+        new ControlMessage.Traced<>("id", confirm, new TraceRecorder(one, 1, Clock.MACHINE));
     Object flush = new ControlMessage.Flush<>();
     try (EventLoopThread loop = EventLoopThread.start("loop")) {
       AcceptorThreads.Inbox inbox = new AcceptorThreads.Inbox(1 << 20, loop);

@@ -37,6 +37,7 @@ import synod.replica.remote.AkkaCluster;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.transport.Clock;
 
 /** The guardian of a single replica: when actors stop, and which outcomes clients get. */
 class GuardianTest {
@@ -76,7 +77,11 @@ class GuardianTest {
 
   private MessageRouter router() {
     return new MessageRouter(
-        ONE, new EpochGate(settings.firstEpoch()), parts().checks(), new TraceRecorder(ONE, 1));
+        ONE,
+        new EpochGate(settings.firstEpoch()),
+        parts().checks(),
+        new TraceRecorder(ONE, 1, Clock.MACHINE),
+        Clock.MACHINE);
   }
 
   private ReplicaParts parts() {
@@ -86,6 +91,7 @@ class GuardianTest {
         new ReplicaParts.Storage(
             journal, KvStateMachine.open(state), 1, Clocks.standing(), Runnable::run),
         faults.of(1),
+        Clock.MACHINE,
         fatal::add);
   }
 

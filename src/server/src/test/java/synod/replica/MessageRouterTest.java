@@ -23,6 +23,7 @@ import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.replica.actors.TraceRecorder;
 import synod.store.KvStateMachine;
+import synod.transport.Clock;
 
 /** The admission of election messages, which bypass the check of the TCP greeting. */
 class MessageRouterTest {
@@ -32,14 +33,20 @@ class MessageRouterTest {
   private static final Members MEMBERS = Members.of(THREE);
 
   private final MessageRouter router =
-      new MessageRouter(ONE, new EpochGate(Epoch.of(MEMBERS)), checks(), new TraceRecorder(ONE, 1));
+      new MessageRouter(
+          ONE,
+          new EpochGate(Epoch.of(MEMBERS)),
+          checks(),
+          new TraceRecorder(ONE, 1, Clock.MACHINE),
+          Clock.MACHINE);
 
   private static PeerChecks checks() {
     var journal = new MemoryJournal(new Incarnation(1, 1), DiskStatus.of(DiskStatus.Kind.VOTING));
     var storage =
         new ReplicaParts.Storage(
             journal, KvStateMachine.open(new MemoryState()), 1, Clocks.standing(), Runnable::run);
-    return new PeerChecks(ONE, storage, new Membership(ONE, TestSettings.of(3, ""), storage));
+    return new PeerChecks(
+        ONE, storage, new Membership(ONE, TestSettings.of(3, ""), storage), Clock.MACHINE);
   }
 
   private static Envelope<?> coordinator(ReplicaId from, Members members) {

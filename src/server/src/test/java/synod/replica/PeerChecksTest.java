@@ -19,6 +19,7 @@ import synod.paxos.Incarnation;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
+import synod.transport.Clock;
 
 class PeerChecksTest {
   private static final ReplicaId ONE = new ReplicaId(1);
@@ -33,7 +34,8 @@ class PeerChecksTest {
     var machine = KvStateMachine.open(new MemoryState());
     var storage =
         new ReplicaParts.Storage(journal, machine, 1, Clocks.by(() -> now), Runnable::run);
-    return new PeerChecks(ONE, storage, new Membership(ONE, TestSettings.of(3, ""), storage));
+    return new PeerChecks(
+        ONE, storage, new Membership(ONE, TestSettings.of(3, ""), storage), Clock.MACHINE);
   }
 
   /** The clock of replica 2 counts so many ms between two pings, and this one 500. */

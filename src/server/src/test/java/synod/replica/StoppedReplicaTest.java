@@ -21,6 +21,7 @@ import synod.replica.api.Replica;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.transport.Clock;
 import synod.transport.EventLoopThread;
 
 /** The order in which a replica under load is closed. */
@@ -109,7 +110,7 @@ class StoppedReplicaTest {
             watched,
             machine,
             1,
-            ReplicaParts.machineClock(),
+            ReplicaParts.logClock(Clock.MACHINE),
             new ReplicaParts.Disk() {
               @Override
               public void run(Runnable task) {
@@ -122,6 +123,7 @@ class StoppedReplicaTest {
                 answered = outcomes.stream().filter(CompletableFuture::isDone).count();
               }
             });
-    return new ReplicaParts(ONE, settings, memory, hooks, why -> note("fatal: " + why));
+    return new ReplicaParts(
+        ONE, settings, memory, hooks, Clock.MACHINE, why -> note("fatal: " + why));
   }
 }

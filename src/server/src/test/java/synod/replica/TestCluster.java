@@ -40,6 +40,7 @@ import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
 import synod.store.members.StoredCapacities;
+import synod.transport.Clock;
 import synod.transport.EventLoopThread;
 
 /**
@@ -150,10 +151,11 @@ final class TestCluster implements AutoCloseable {
                 disk.journal,
                 KvStateMachine.open(disk.state),
                 disk.incarnation,
-                ReplicaParts.machineClock(),
+                ReplicaParts.logClock(Clock.MACHINE),
                 Runnable::run,
                 joins),
             hooksOf(id),
+            Clock.MACHINE,
             why -> fatal.put(id, why));
     running.put(id, RunningReplica.start(parts, loop(id)));
   }

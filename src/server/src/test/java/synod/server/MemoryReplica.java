@@ -57,7 +57,7 @@ import synod.store.log.CommandId;
 import synod.store.log.Outcome;
 import synod.store.log.SessionId;
 import synod.store.tables.StateSummary;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 
 /**
  * An in-memory store with the interface of a replica. After {@link #hold} its requests wait until
@@ -108,7 +108,7 @@ public final class MemoryReplica implements Replica {
   }
 
   /** Applies commands and calls back on the event loop, as a server needs it. */
-  public MemoryReplica(EventLoopThread loop) {
+  public MemoryReplica(EventLoop loop) {
     this.thread = loop::await;
   }
 

@@ -1,6 +1,5 @@
 package synod.server;
 
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import synod.server.call.ServerSettings;
@@ -33,10 +32,5 @@ public abstract class ServerFixture {
 
   public ServerSettings.Limits limits() {
     return ExampleSettings.limits(64, MIB, 4 * MIB, 16 * MIB, 64, 64);
-  }
-
-  /** The server looks at its timeouts as if this time had passed. */
-  public void sweepAfter(Duration time) {
-    loop.await(() -> server.sweep(System.nanoTime() + time.toNanos()));
   }
 }

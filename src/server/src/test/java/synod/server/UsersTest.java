@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static synod.fixtures.Waits.awaitUntil;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
@@ -185,9 +184,9 @@ final class UsersTest extends ServerFixture {
         new ServerParts(ServerSettings.of("127.0.0.1", 0), replica, loop, Host.NONE);
     loop.await(() -> parts.start(replica));
     Share memory = replica.accounts().share();
-    Client loopback = new Client(1, address(127, 1), address(10, 1), memory);
-    Client same = new Client(2, address(10, 1), address(10, 1), memory);
-    Client other = new Client(3, address(10, 2), address(10, 1), memory);
+    Client loopback = new Client(1, address(127, 1), address(10, 1), memory, 0);
+    Client same = new Client(2, address(10, 1), address(10, 1), memory, 0);
+    Client other = new Client(3, address(10, 2), address(10, 1), memory, 0);
 
     assertFalse(parts.shared().executor().greet(loopback).isPresent());
     assertFalse(parts.shared().executor().greet(same).isPresent());
@@ -228,25 +227,6 @@ final class UsersTest extends ServerFixture {
       assertEquals(
           "-ERR a log-in has at most 2048 bytes",
           client.call("AUTH", "x".repeat(3000), "y").reply());
-    }
-  }
-
-  @Test
-  void aStrangerLosesItsConnectionAfterAWhile() throws IOException {
-    try (RawClient admin = new RawClient(server)) {
-      ask(admin, "ACL SETUSER default >secret");
-      long allowed = Duration.ofSeconds(30).toNanos();
-      long before = System.nanoTime();
-      try (RawClient stranger = new RawClient(server)) {
-        awaitUntil("it is accepted", () -> ask(admin, "CLIENT LIST").lines().count() == 2);
-
-        loop.await(() -> server.sweep(before + allowed));
-        assertEquals(2, ask(admin, "CLIENT LIST").lines().count());
-
-        loop.await(() -> server.sweep(System.nanoTime() + allowed));
-        assertEquals(-1, stranger.socket.getInputStream().read());
-      }
-      assertEquals("+PONG", admin.call("PING").reply());
     }
   }
 

@@ -18,6 +18,7 @@ import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
 import synod.replica.remote.AkkaCluster;
+import synod.transport.Clock;
 
 /**
  * Records the trace of one replica for its followers. Without followers, a message costs one look
@@ -37,12 +38,14 @@ public final class TraceRecorder {
   private static final int INCARNATION_SHIFT = 40;
 
   private final ReplicaId self;
+  private final Clock clock;
   private final long incarnation;
   private final List<Consumer<Entry>> followers = new CopyOnWriteArrayList<>();
   private long entries;
   private long messages;
 
-  public TraceRecorder(ReplicaId self, long incarnation) {
+  public TraceRecorder(ReplicaId self, long incarnation, Clock clock) {
+    this.clock = clock;
     this.self = self;
     this.incarnation = incarnation;
   }
@@ -183,7 +186,7 @@ public final class TraceRecorder {
   private synchronized void write(Fact fact) {
     entries++;
     long number = (incarnation << INCARNATION_SHIFT) + entries;
-    long micros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    long micros = ChronoUnit.MICROS.between(Instant.EPOCH, clock.timeOfDay());
     Entry entry = new Entry(self.number(), number, micros, fact);
     followers.forEach(follower -> follower.accept(entry));
   }

@@ -21,8 +21,8 @@ import synod.replica.api.Diagnostics;
 public final class BackupFields {
   private BackupFields() {}
 
-  public static Map<String, String> of(Diagnostics replica) {
-    return replica.backupState().map(state -> of(state, Instant.now())).orElseGet(Map::of);
+  public static Map<String, String> of(Diagnostics replica, Instant now) {
+    return replica.backupState().map(state -> of(state, now)).orElseGet(Map::of);
   }
 
   static Map<String, String> of(BackupState state, Instant now) {

@@ -1,6 +1,7 @@
 package synod.server.admin;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +124,7 @@ public final class MemberCommands {
   }
 
   /** The fields of {@code SYNOD STATUS}, with the non-voting members. */
-  public static Map<String, String> statusFields(Diagnostics replica, Status status) {
+  public static Map<String, String> statusFields(Diagnostics replica, Status status, Instant now) {
     Map<String, String> fields = StatusFields.of(status);
     String nonVoters =
         replica.members().members().stream()
@@ -137,7 +138,7 @@ public final class MemberCommands {
     fields.put("disk_wait_ms", Long.toString(replica.flightRecorder().waitsForDisk() / 1_000));
     fields.put("progress", String.join("; ", replica.upkeep().progress()));
     fields.putAll(EpochCommands.leaseFields(replica));
-    fields.putAll(BackupFields.of(replica));
+    fields.putAll(BackupFields.of(replica, now));
     if (isNonVoting(replica)) {
       fields.computeIfPresent(
           "role.acceptor", (name, line) -> "learning" + line.substring(line.indexOf(' ')));

@@ -21,6 +21,7 @@ import synod.replica.api.Administration.CopyResult;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
+import synod.transport.Clock;
 
 /**
  * The commands of Redis about durability. An acknowledged write is on the disks of a quorum, so
@@ -31,11 +32,12 @@ public final class SaveCommands {
   private static final Logger LOG = LoggerFactory.getLogger(SaveCommands.class);
 
   private final ReplicatedStore store;
+  private final Clock clock;
   private final Administration replica;
   private final LongSupplier changes;
   private final Job save = new Job();
   private final Job rewrite = new Job();
-  private Instant savedAt = Instant.now();
+  private Instant savedAt;
   private long savedChanges;
 
   /** Redis runs saves and rewrites apart, and reports each in {@code INFO}. */
@@ -47,7 +49,10 @@ public final class SaveCommands {
   }
 
   /** {@code changes} counts the changes of keys. */
-  public SaveCommands(ReplicatedStore store, Administration replica, LongSupplier changes) {
+  public SaveCommands(
+      ReplicatedStore store, Administration replica, LongSupplier changes, Clock clock) {
+    this.clock = clock;
+    this.savedAt = clock.timeOfDay();
     this.changes = changes;
     this.store = store;
     this.replica = replica;
@@ -151,7 +156,7 @@ public final class SaveCommands {
               : "Background append only file rewriting already in progress");
     }
     job.isRunning = true;
-    long began = System.nanoTime();
+    long began = clock.now();
     store.read(
         outcome -> {
           long included = changes.getAsLong();
@@ -163,12 +168,12 @@ public final class SaveCommands {
   private Optional<String> end(Job job, long began, long includedChanges, CopyResult result) {
     job.isRunning = false;
     job.hasFailed = result instanceof CopyResult.Refused;
-    job.lastSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
+    job.lastSeconds = TimeUnit.NANOSECONDS.toSeconds(clock.now() - began);
     job.runs++;
     if (result instanceof CopyResult.Refused refused) {
       return Optional.of(refused.why());
     }
-    savedAt = Instant.now();
+    savedAt = clock.timeOfDay();
     savedChanges = Math.max(savedChanges, includedChanges);
     return Optional.empty();
   }

@@ -20,6 +20,7 @@ import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Transaction;
+import synod.transport.Clock;
 
 /**
  * Logs the acts of operators: see {@link CommandSpec#isAct}. A line is written when the outcome is
@@ -30,12 +31,14 @@ public final class AuditLog implements AutoCloseable {
   private static final Reply WATCH_FAILED = Reply.error("a watched key has changed");
 
   private final CommandTable commands;
+  private final Clock clock;
   private final LineQuota quota = new LineQuota(AuditLog::write);
 
   /** A queued act, and the place of its reply among those of {@code EXEC}. */
   private record Queued(int index, Request request, int database) {}
 
-  public AuditLog(CommandTable commands) {
+  public AuditLog(CommandTable commands, Clock clock) {
+    this.clock = clock;
     this.commands = commands;
   }
 
@@ -129,7 +132,7 @@ public final class AuditLog implements AutoCloseable {
   }
 
   private void log(Act act) {
-    if (quota.admits(act, System.nanoTime())) {
+    if (quota.admits(act, clock.now())) {
       withFields(act).log("{}", act.line());
     }
   }
@@ -166,6 +169,6 @@ public final class AuditLog implements AutoCloseable {
 
   @Override
   public void close() {
-    quota.flush(System.nanoTime());
+    quota.flush(clock.now());
   }
 }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * Limits the lines of one kind: {@link #BURST} at once, and then one a minute. The others are
  * counted. Each user, command and outcome is a kind of its own, so a program that repeats one act
- * hides no other. Times are those of {@link System#nanoTime}.
+ * hides no other. Times are those of the clock of the loop.
  */
 final class LineQuota {
   static final int BURST = 100;

@@ -15,6 +15,7 @@ import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Connection;
+import synod.transport.Clock;
 
 /**
  * Decides which commands a client may run.
@@ -36,12 +37,13 @@ public final class AccessControl {
   private final Users users;
   private final CommandTable commands;
   private final boolean isProtected;
-  private final AccessLog log = new AccessLog();
+  private final AccessLog log;
 
   /**
    * @param isProtected whether clients from other machines need a password
    */
-  public AccessControl(Users users, CommandTable commands, boolean isProtected) {
+  public AccessControl(Users users, CommandTable commands, boolean isProtected, Clock clock) {
+    this.log = new AccessLog(clock);
     this.users = users;
     this.commands = commands;
     this.isProtected = isProtected;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import synod.commands.Reply;
+import synod.transport.Clock;
 
 /** The requests that were refused for lack of a password or a right, as in {@code ACL LOG}. */
 public final class AccessLog {
@@ -32,12 +33,17 @@ public final class AccessLog {
   /** By the names in {@code INFO}. */
   private final Map<String, Long> totals = new TreeMap<>();
 
+  private final Clock clock;
   private long nextId;
+
+  AccessLog(Clock clock) {
+    this.clock = clock;
+  }
 
   /** Adds a refusal. {@code client} describes the connection, as in {@code CLIENT LIST}. */
   void add(Refusal refusal, String client) {
     totals.merge(refusal.reason().equals("command") ? "cmd" : refusal.reason(), 1L, Long::sum);
-    long now = System.currentTimeMillis();
+    long now = clock.timeOfDay().toEpochMilli();
     Optional<Entry> same =
         entries.stream()
             .filter(entry -> entry.refusal().equals(refusal) && now - entry.updatedAt() < SAME_MS)
@@ -62,11 +68,11 @@ public final class AccessLog {
 
   /** The newest entries first. */
   Reply latest(int count) {
-    return new Reply.Array(entries.stream().limit(count).map(AccessLog::reply).toList());
+    return new Reply.Array(entries.stream().limit(count).map(this::reply).toList());
   }
 
-  private static Reply reply(Entry entry) {
-    double age = (System.currentTimeMillis() - entry.createdAt()) / 1000.0;
+  private Reply reply(Entry entry) {
+    double age = (clock.timeOfDay().toEpochMilli() - entry.createdAt()) / 1000.0;
     Map<String, Reply> fields = new LinkedHashMap<>();
     fields.put("count", new Reply.Int(entry.count()));
     fields.put("reason", Reply.text(entry.refusal().reason()));

@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.base.Bytes;
 import synod.base.UserText;
+import synod.transport.Clock;
 
 /** Counts the failed log-ins of each origin, and makes the next ones wait. */
 final class FailedLogins {
@@ -48,8 +49,14 @@ final class FailedLogins {
   /** How many log-ins of an origin are being checked. */
   private final Map<Origin, Integer> checked = new HashMap<>();
 
-  private long loggedAt = System.nanoTime() - LOG_NANOS;
+  private final Clock clock;
+  private long loggedAt;
   private long notLogged;
+
+  FailedLogins(Clock clock) {
+    this.clock = clock;
+    this.loggedAt = clock.now() - LOG_NANOS;
+  }
 
   private Optional<Failures> find(Origin origin, long now) {
     return Optional.ofNullable(failed.get(origin))
@@ -63,7 +70,7 @@ final class FailedLogins {
    * @return how many ms it has to wait
    */
   long reserve(Origin origin) {
-    long now = System.nanoTime();
+    long now = clock.now();
     Optional<Failures> found = find(origin, now);
     if (found.isEmpty()) {
       return 0;
@@ -83,7 +90,7 @@ final class FailedLogins {
    * tell it by the time of the answer, and try thousands a second.
    */
   boolean isTrusted(Origin origin) {
-    return !checked.containsKey(origin) && find(origin, System.nanoTime()).isEmpty();
+    return !checked.containsKey(origin) && find(origin, clock.now()).isEmpty();
   }
 
   void begin(Origin origin) {
@@ -100,7 +107,7 @@ final class FailedLogins {
   }
 
   private void add(Origin origin) {
-    long now = System.nanoTime();
+    long now = clock.now();
     Failures before = find(origin, now).orElse(new Failures(0, now, now));
     failed.remove(origin);
     failed.put(origin, new Failures(before.count() + 1, now, before.nextAt()));

@@ -17,7 +17,7 @@ import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.StoreEvents;
-import synod.server.call.WorkerThread;
+import synod.transport.EventLoop;
 
 /**
  * Checks the passwords of clients that log in.
@@ -36,10 +36,10 @@ public final class Logins implements AutoCloseable {
   private final Users users;
   private final Passwords passwords;
   private final Connections connections;
-  private final FailedLogins failures = new FailedLogins();
+  private final FailedLogins failures;
 
   /** Passwords are checked one after the other. Each connection has one at most that waits. */
-  private final WorkerThread worker = new WorkerThread("passwords");
+  private final EventLoop.Worker worker;
 
   /** The attempts whose check has not ended. */
   private final Map<Guess, List<Attempt>> waiting = new HashMap<>();
@@ -55,6 +55,8 @@ public final class Logins implements AutoCloseable {
     this.connections = connections;
     this.replica = replica;
     this.events = events;
+    this.failures = new FailedLogins(events.loop());
+    this.worker = events.loop().worker("passwords");
     this.access = access;
     this.users = access.users();
     this.passwords = passwords;

@@ -68,7 +68,7 @@ public final class StartupHold implements Hold {
       return isDone;
     }
     isReading = true;
-    long beganAt = System.nanoTime();
+    long beganAt = events.loop().now();
     replica.read(events.after(outcome -> end(outcome, beganAt)));
     return isDone;
   }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -317,15 +316,15 @@ public final class Call {
 
   /** The client has waited until now for something that was not there. */
   public void endWait() {
-    workBegan = System.nanoTime();
+    workBegan = connection.loop().now();
   }
 
-  /** Since when the store has worked on the call, by {@link System#nanoTime}. */
+  /** Since when the store has worked on the call, by the clock of the loop. */
   public long workBegan() {
     return workBegan;
   }
 
-  /** The arrival of the request, by {@link System#nanoTime}. */
+  /** The arrival of the request, by the clock of the loop. */
   public long arrivedAt() {
     return arrivedAt;
   }
@@ -387,7 +386,7 @@ public final class Call {
 
   /** Runs a step of the command after a delay. */
   public void after(Duration delay, Runnable step) {
-    var unused = connection.loop().after(delay, () -> run(step));
+    connection.loop().after(delay, () -> run(step));
   }
 
   /**
@@ -411,7 +410,7 @@ public final class Call {
 
   /** Computes the reply on another thread, because it may read the log and the disk may hang. */
   public void answerAsync(Supplier<Reply> answer) {
-    compute(ForkJoinPool.commonPool(), () -> readLog(answer), this::answer);
+    compute(connection.loop().pool(), () -> readLog(answer), this::answer);
   }
 
   private static Reply readLog(Supplier<Reply> answer) {

@@ -34,7 +34,7 @@ public final class Client {
   private final Share memory;
   private final Transaction transaction;
   private final ModeProbe modeProbe = new ModeProbe();
-  private final long connectedAt = System.nanoTime();
+  private final long connectedAt;
   private int protocol = 2;
   private int database;
   private long session;
@@ -54,7 +54,9 @@ public final class Client {
   private Optional<ClientTracker> tracker = Optional.empty();
   private Optional<Feed> invalidations = Optional.empty();
 
-  public Client(long id, SocketAddress address, SocketAddress localAddress, Share memory) {
+  public Client(
+      long id, SocketAddress address, SocketAddress localAddress, Share memory, long connectedAt) {
+    this.connectedAt = connectedAt;
     this.memory = memory;
     this.transaction = new Transaction(memory);
     this.id = id;
@@ -84,6 +86,11 @@ public final class Client {
   /** Whether the client is on this machine. The address of its server is that of both then. */
   public boolean isLocal() {
     return isLocal;
+  }
+
+  /** By the clock of the loop. */
+  public long connectedAt() {
+    return connectedAt;
   }
 
   public long id() {
@@ -318,7 +325,14 @@ public final class Client {
    * @param memory for all of these
    */
   public record Traffic(
-      long idle, int channels, int patterns, int shards, long unread, long unsent, long memory) {}
+      long age,
+      long idle,
+      int channels,
+      int patterns,
+      int shards,
+      long unread,
+      long unsent,
+      long memory) {}
 
   /**
    * The fields of CLIENT LIST, with all those of Redis 7: some libraries need them. Those about the
@@ -331,7 +345,7 @@ public final class Client {
     fields.put("laddr", localAddress);
     fields.put("fd", 0);
     fields.put("name", name);
-    fields.put("age", (System.nanoTime() - connectedAt) / 1_000_000_000);
+    fields.put("age", traffic.age());
     fields.put("idle", traffic.idle());
     fields.put("flags", flags(traffic));
     fields.put("db", database);

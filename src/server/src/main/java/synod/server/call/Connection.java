@@ -5,14 +5,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.gateway.Pipeline;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 
 /** The connection of a client, as commands see it. */
 public interface Connection {
   Client client();
 
   /** The thread that owns this connection. */
-  EventLoopThread loop();
+  EventLoop loop();
 
   /** The reads of the store that have no reply yet. */
   Pipeline pipeline();
@@ -68,7 +68,7 @@ public interface Connection {
    */
   void rightsChanged();
 
-  /** Closes the connection if it has been idle for too long, by {@link System#nanoTime}. */
+  /** Closes the connection if it has been idle for too long, by the clock of the loop. */
   void sweep(long now);
 
   /**

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.config.LiveSettings;
+import synod.transport.Clock;
 
 /** All connections of a server, and the most that it takes. */
 public final class Connections {
@@ -20,9 +21,10 @@ public final class Connections {
   private static final long HTTP_WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final ServerStats stats;
+  private final Clock clock;
   private final Map<Long, Connection> open = new LinkedHashMap<>();
   private long lastId;
-  private long lastHttpWarning = System.nanoTime() - 2 * HTTP_WARNING_NANOS;
+  private long lastHttpWarning;
 
   /** Whether the log says that the server refuses new clients. */
   private boolean refusalLogged;
@@ -30,7 +32,9 @@ public final class Connections {
   private int max;
   private Duration idleLimit;
 
-  public Connections(ServerSettings.Limits limits, ServerStats stats) {
+  public Connections(ServerSettings.Limits limits, ServerStats stats, Clock clock) {
+    this.clock = clock;
+    this.lastHttpWarning = clock.now() - 2 * HTTP_WARNING_NANOS;
     this.max = limits.maxConnections();
     this.idleLimit = limits.idleLimit();
     this.stats = stats;
@@ -99,7 +103,7 @@ public final class Connections {
   }
 
   public void warnOfHttp(Client client) {
-    long now = System.nanoTime();
+    long now = clock.now();
     if (now - lastHttpWarning > HTTP_WARNING_NANOS) {
       lastHttpWarning = now;
       LOG.warn(

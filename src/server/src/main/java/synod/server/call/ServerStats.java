@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 import synod.base.UserText;
+import synod.transport.Clock;
 
 /** Counters of a server since its start or reset, and rates of some of them. */
 public final class ServerStats {
@@ -42,9 +43,13 @@ public final class ServerStats {
 
   private static final String OTHER_CODES = "ERRORSTATS_OVERFLOW";
 
-  private final long startedAt = System.currentTimeMillis();
+  private final long startedAt;
   private final Map<String, Long> errors = new TreeMap<>();
   private long peakMemory;
+
+  public ServerStats(Clock clock) {
+    this.startedAt = clock.timeOfDay().toEpochMilli();
+  }
 
   /** Takes a sample of the memory of the state, and returns the greatest one so far. */
   public long peakMemory(long used) {

@@ -16,7 +16,7 @@ import synod.store.KvStateMachine;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 
 /**
  * The only way from the state machine to the clients of a server. While a slot is applied, its
@@ -41,7 +41,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
   /** Beyond this, queued changes lose their values. The history of changes still has them. */
   private static final long MAX_VALUE_BYTES = 4 << 20;
 
-  private final EventLoopThread loop;
+  private final EventLoop loop;
   private final Accounts accounts;
   private final ServerStats stats;
   private final List<Listener> listeners = new ArrayList<>();
@@ -98,13 +98,13 @@ public final class StoreEvents implements KvStateMachine.Follower {
     }
   }
 
-  public StoreEvents(EventLoopThread loop, Accounts accounts, ServerStats stats) {
+  public StoreEvents(EventLoop loop, Accounts accounts, ServerStats stats) {
     this.stats = stats;
     this.loop = loop;
     this.accounts = accounts;
   }
 
-  public EventLoopThread loop() {
+  public EventLoop loop() {
     return loop;
   }
 
@@ -132,7 +132,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
   @Override
   public void scriptsCalled(OptionalLong session, CalledCommands called) {
-    called.limit().ifPresent(met -> stats.scriptLimits.add(met, System.nanoTime()));
+    called.limit().ifPresent(met -> stats.scriptLimits.add(met, loop.now()));
     if (any(listener -> listener.wantsScripts(session))) {
       if (queuedBytes + called.memory() > MAX_VALUE_BYTES) {
         called.unlist();

@@ -17,7 +17,7 @@ import synod.store.StoreReader;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 import synod.waiting.Waiters;
 import synod.waiting.WaitingClient;
 import synod.waiting.WaitingHost;
@@ -26,14 +26,13 @@ import synod.waiting.WaitingHost;
  * Runs the role {@link Waiters} on the event loop, and connects it with the replica and the clock.
  * Each step passes through {@link StoreEvents}, which runs one at a time.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a tick that is not needed any more does nothing
 public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   private final ReplicatedStore replica;
-  private final EventLoopThread loop;
+  private final EventLoop loop;
   private final StoreEvents events;
   private final Orphans orphans;
   private final Waiters role = new Waiters(this);
-  private final long startedAt = System.nanoTime();
+  private final long startedAt;
   private long plannedTick = Long.MAX_VALUE;
   private Optional<CompletableFuture<Void>> settled = Optional.empty();
   private boolean isInUse;
@@ -42,6 +41,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   public BlockedClients(ReplicatedStore replica, StoreEvents events, Orphans orphans) {
     this.replica = replica;
     this.loop = events.loop();
+    this.startedAt = loop.now();
     this.orphans = orphans;
     this.events = events;
   }
@@ -109,7 +109,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   private void step(Runnable step) {
     // A step may apply a slot, by a write or a read that the replica answers at once.
     isInUse = true;
-    long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
+    long now = TimeUnit.NANOSECONDS.toMillis(loop.now() - startedAt);
     try {
       role.tick(now);
       step.run();

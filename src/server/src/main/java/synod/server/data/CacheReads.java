@@ -8,20 +8,20 @@ import synod.store.StoreReader;
 import synod.store.caches.Caches;
 import synod.store.caches.ReadReporter;
 import synod.store.keys.Query;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 
 /** Runs the {@link ReadReporter} of this replica. One report at most is on its way to the log. */
 public final class CacheReads {
   private static final Duration PAUSE = Duration.ofMillis(ReadReporter.PAUSE_MS);
 
   private final ReplicatedStore replica;
-  private final EventLoopThread loop;
+  private final EventLoop loop;
   private final ReadReporter reporter;
 
   /** A timer runs, or a report has no outcome yet. */
   private boolean isBusy;
 
-  public CacheReads(ReplicatedStore replica, EventLoopThread loop) {
+  public CacheReads(ReplicatedStore replica, EventLoop loop) {
     this.replica = replica;
     this.loop = loop;
     this.reporter = new ReadReporter(replica.self().number());
@@ -43,7 +43,6 @@ public final class CacheReads {
     }
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the timer ends with the loop
   private void reportLater() {
     isBusy = reporter.hasReads();
     if (isBusy) {

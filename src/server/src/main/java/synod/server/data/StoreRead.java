@@ -56,15 +56,15 @@ public final class StoreRead {
       tracker.get().track(query.keys());
     }
     shared.cacheReads.count(call, query);
-    long began = System.nanoTime();
-    return counted(read.reply(shared.replica.state()), System.nanoTime() - began);
+    long began = call.connection().loop().now();
+    return counted(read.reply(shared.replica.state()), call.connection().loop().now() - began);
   }
 
   /** Runs on another thread, so it leaves the counting to the event loop. */
   private Reply readSlowly(Reply.Slow slow) {
-    long began = System.nanoTime();
+    long began = call.connection().loop().now();
     Reply reply = slow.read().get();
-    long nanos = System.nanoTime() - began;
+    long nanos = call.connection().loop().now() - began;
     return new Reply.Deferred(() -> counted(reply, nanos));
   }
 

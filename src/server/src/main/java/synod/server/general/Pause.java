@@ -17,7 +17,7 @@ import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 
 /**
  * Holds back the requests of this server's clients for a time: {@code CLIENT PAUSE}. As in Redis, a
@@ -28,11 +28,11 @@ public final class Pause implements Hold {
 
   private final Holds holds;
   private final ReplicatedStore store;
-  private final EventLoopThread loop;
+  private final EventLoop loop;
   private final Runnable ended;
 
-  /** The pause lasts until then, by {@link System#nanoTime}. */
-  private long end = System.nanoTime();
+  /** The pause lasts until then, by the clock of the loop. */
+  private long end;
 
   private boolean isOfWrites;
 
@@ -60,9 +60,10 @@ public final class Pause implements Hold {
    * @param holds contains this one during a pause
    * @param ended wakes all connections
    */
-  public Pause(Holds holds, ReplicatedStore store, EventLoopThread loop, Runnable ended) {
+  public Pause(Holds holds, ReplicatedStore store, EventLoop loop, Runnable ended) {
     this.store = store;
     this.loop = loop;
+    this.end = loop.now();
     this.holds = holds;
     this.ended = ended;
   }
@@ -100,7 +101,7 @@ public final class Pause implements Hold {
   }
 
   private long remainingNanos() {
-    return end - System.nanoTime();
+    return end - loop.now();
   }
 
   void begin(long ms, boolean onlyWrites) {
@@ -110,7 +111,7 @@ public final class Pause implements Hold {
     isOfWrites = onlyWrites && (isOfWrites || remainingNanos() <= 0);
     end += Math.max(0, TimeUnit.MILLISECONDS.toNanos(ms) - remainingNanos());
     holds.add(this);
-    var unused = loop.after(Duration.ofMillis(ms + 1), this::endIfOver);
+    loop.after(Duration.ofMillis(ms + 1), this::endIfOver);
   }
 
   private void endIfOver() {
@@ -120,7 +121,7 @@ public final class Pause implements Hold {
   }
 
   void end() {
-    end = System.nanoTime();
+    end = loop.now();
     holds.remove(this);
     ended.run();
   }

@@ -17,6 +17,7 @@ import synod.server.call.Subcommands;
 import synod.server.discovery.SentinelCommands;
 import synod.server.monitoring.InfoText;
 import synod.server.monitoring.ReplicaInfo;
+import synod.transport.Clock;
 
 /**
  * The commands with which a client greets the port that is only a sentinel. Many libraries send the
@@ -31,10 +32,13 @@ public final class SentinelPortCommands {
       Diagnostics replica,
       ServerSettings settings,
       SentinelCommands sentinel,
-      Connections connections) {
+      Connections connections,
+      Clock clock) {
     this.replica = replica;
     this.cluster = settings.cluster();
-    info.add("Server", new ReplicaInfo(replica, settings, new ServerStats())::sentinelServer);
+    info.add(
+        "Server",
+        new ReplicaInfo(replica, settings, new ServerStats(clock), clock)::sentinelServer);
     info.add("Clients", () -> Map.of("connected_clients", connections.present().count()));
     info.add("Sentinel", sentinel::info);
   }

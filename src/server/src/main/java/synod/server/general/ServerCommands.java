@@ -58,7 +58,7 @@ public final class ServerCommands {
   }
 
   private static void time(Call call) {
-    Instant now = Instant.now();
+    Instant now = call.connection().loop().timeOfDay();
     call.answer(
         Reply.texts(
             List.of(Long.toString(now.getEpochSecond()), Long.toString(now.getNano() / 1000))));

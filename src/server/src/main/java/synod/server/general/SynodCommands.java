@@ -135,7 +135,9 @@ public final class SynodCommands {
   }
 
   private void status(Call call) {
-    Map<String, String> fields = MemberCommands.statusFields(replica, replica.status());
+    Map<String, String> fields =
+        MemberCommands.statusFields(
+            replica, replica.status(), call.connection().loop().timeOfDay());
     String paused = pause.describe();
     fields.put("busy", paused.isEmpty() ? costs.loudest() : paused);
     call.answer(Reply.fields(fields));

@@ -30,6 +30,7 @@ import synod.server.call.ServerStats;
 import synod.server.call.StoreEvents;
 import synod.server.data.DoCommand;
 import synod.store.log.SessionId;
+import synod.transport.Clock;
 
 /**
  * Observes the commands of a server's clients and of their scripts: their statistics, the slow log
@@ -41,6 +42,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
       long id, long unixSeconds, long micros, List<Bytes> arguments, Client client) {}
 
   private final ReplicaId self;
+  private final Clock clock;
   private final ServerStats totals;
   private final CommandTable commands;
   private final Map<String, Optional<CommandSpec>> scripted = new HashMap<>();
@@ -51,7 +53,8 @@ public final class CommandMonitor implements StoreEvents.Listener {
   private LiveSettings settings = LiveSettings.DEFAULTS;
   private long slowNanos = settings.slowerThan().toNanos();
 
-  public CommandMonitor(ReplicaId self, ServerStats totals, CommandTable commands) {
+  public CommandMonitor(ReplicaId self, ServerStats totals, CommandTable commands, Clock clock) {
+    this.clock = clock;
     this.self = self;
     this.commands = commands;
     this.totals = totals;
@@ -102,8 +105,8 @@ public final class CommandMonitor implements StoreEvents.Listener {
    * Formats a command as Redis does: {@code 1339518083.107412 [0 127.0.0.1:60866] "keys" "*"}. The
    * arguments are truncated because lines wait in memory for slow readers.
    */
-  private static String line(int database, String source, List<Bytes> shown) {
-    long ms = System.currentTimeMillis();
+  private String line(int database, String source, List<Bytes> shown) {
+    long ms = clock.timeOfDay().toEpochMilli();
     String arguments = shown.stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
     String time = String.format(Locale.ROOT, "%d.%03d000", ms / 1000, ms % 1000);
     return time + " [" + database + " " + source + "] " + arguments;
@@ -162,7 +165,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
       stats.recordRejection();
       return;
     }
-    long nanos = System.nanoTime() - call.workBegan();
+    long nanos = clock.now() - call.workBegan();
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
     stats.recordCall(micros, call.failure().isEmpty());
     if (nanos > slowNanos) {
@@ -171,7 +174,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
   }
 
   private void addSlow(Call call, long micros) {
-    long now = System.currentTimeMillis();
+    long now = clock.timeOfDay().toEpochMilli();
     long arrived = TimeUnit.MILLISECONDS.toSeconds(now - TimeUnit.MICROSECONDS.toMillis(micros));
     List<Bytes> arguments = shown(call);
     slow.addFirst(new SlowCommand(nextId++, arrived, micros, arguments, call.client()));

@@ -1,5 +1,7 @@
 package synod.server.monitoring;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -156,7 +158,11 @@ final class ExplainFields {
   }
 
   private void status(Diagnostics replica, Status status) {
-    fields.putAll(MemberCommands.statusFields(replica, status));
+    fields.putAll(
+        MemberCommands.statusFields(
+            replica,
+            status,
+            Instant.EPOCH.plus(replica.flightRecorder().now(), ChronoUnit.MICROS)));
     status.roles().forEach(role -> put(role.name().toString(), role.state()));
     List<ReplicaId> ring = status.ring().stream().map(Status.Peer::id).toList();
     put("replicas", ReplicaId.join(" ", ring));

@@ -15,6 +15,7 @@ import synod.commands.usage.Usage;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Client;
+import synod.transport.Clock;
 
 /**
  * Remembers which client of this server took which lock. The store knows only the name that the
@@ -31,6 +32,7 @@ public final class LockHolders {
   private static final int MAX_OWNERS = 8;
 
   private final ReplicatedStore replica;
+  private final Clock clock;
   private final Map<DatabaseKey, Holder> holders = new LinkedHashMap<>();
 
   /**
@@ -43,7 +45,8 @@ public final class LockHolders {
    */
   record Holder(long id, String label, Bytes owner, long atMs) {}
 
-  public LockHolders(ReplicatedStore replica) {
+  public LockHolders(ReplicatedStore replica, Clock clock) {
+    this.clock = clock;
     this.replica = replica;
   }
 
@@ -66,7 +69,7 @@ public final class LockHolders {
     Optional<Bytes> owner = owner(database, claim);
     if (owner.isPresent()) {
       Holder holder =
-          new Holder(client.id(), client.label(), owner.get(), System.currentTimeMillis());
+          new Holder(client.id(), client.label(), owner.get(), clock.timeOfDay().toEpochMilli());
       // The newest is the last one to be forgotten.
       holders.remove(key);
       holders.put(key, holder);

@@ -14,7 +14,7 @@ import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.ServerStats;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 
 /** The subcommands of {@code MEMORY} about the whole replica. */
 public final class MemoryCommands {
@@ -58,18 +58,17 @@ public final class MemoryCommands {
   }
 
   /** A snapshot keeps deleted keys until it ends, and later slots free those of a database. */
-  private void purgeWhenIdle(EventLoopThread loop) {
-    var unused =
-        loop.after(
-            PAUSE,
-            () -> {
-              if (replica.upkeep().progress().isEmpty() && !replica.state().hasGarbage()) {
-                isPurging = false;
-                ProcessHeap.shrinkTo(replica.state().memory());
-              } else {
-                purgeWhenIdle(loop);
-              }
-            });
+  private void purgeWhenIdle(EventLoop loop) {
+    loop.after(
+        PAUSE,
+        () -> {
+          if (replica.upkeep().progress().isEmpty() && !replica.state().hasGarbage()) {
+            isPurging = false;
+            ProcessHeap.shrinkTo(replica.state().memory());
+          } else {
+            purgeWhenIdle(loop);
+          }
+        });
   }
 
   private static CommandSpec spec(String name, String summary, Supplier<Reply> answer) {

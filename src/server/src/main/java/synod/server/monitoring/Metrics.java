@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import synod.commands.Reply;
@@ -32,6 +33,7 @@ import synod.server.call.CommandStats;
 import synod.server.call.CommandTable;
 import synod.server.call.Connections;
 import synod.server.call.ServerStats;
+import synod.transport.Clock;
 
 /**
  * The metrics of one replica. {@link #ALL} is the one table of them: {@code
@@ -50,6 +52,7 @@ public final class Metrics {
   private static final double MICROS = 1_000_000;
 
   private final String cluster;
+  private final Clock clock;
   private final Diagnostics replica;
   private final ServerStats stats;
   private final Connections connections;
@@ -62,7 +65,9 @@ public final class Metrics {
       ServerStats stats,
       Connections connections,
       Accounts memory,
-      CommandTable commands) {
+      CommandTable commands,
+      Clock clock) {
+    this.clock = clock;
     this.cluster = cluster;
     this.replica = replica;
     this.stats = stats;
@@ -107,7 +112,7 @@ public final class Metrics {
               "synod_alive_timestamp_seconds",
               "When this replica last ran. An old time means that it has died, hangs or is paused,"
                   + " and that its other metrics are old as well",
-              now -> System.currentTimeMillis() / MILLIS),
+              now -> now.of.clock.timeOfDay().toEpochMilli() / MILLIS),
           gauge(
               "synod_start_timestamp_seconds",
               "When this replica was started",
@@ -326,15 +331,15 @@ public final class Metrics {
               "synod_restorable_age_seconds",
               "The age of the newest point that can be restored from `backup.directory`. +Inf if"
                   + " there is none; missing without that setting",
-              state ->
+              (state, time) ->
                   state
-                      .age(Instant.now())
+                      .age(time)
                       .map(age -> age.toMillis() / 1000.0)
                       .orElse(Double.POSITIVE_INFINITY)),
           ofBackups(
               "synod_backup_failing",
               "1 while this replica cannot keep `backup.directory` current, else 0",
-              state -> state.problem().isPresent() ? 1 : 0),
+              (state, time) -> state.problem().isPresent() ? 1 : 0),
           time(
               "synod_certificate_expiry_timestamp_seconds",
               "When the certificate of this replica expires, or that of its authority if it is"
@@ -345,13 +350,17 @@ public final class Metrics {
     return new Metric(name, GAUGE, help, (now, to) -> to.sample(value.applyAsDouble(now)));
   }
 
-  private static Metric ofBackups(String name, String help, ToDoubleFunction<BackupState> value) {
+  private static Metric ofBackups(
+      String name, String help, ToDoubleBiFunction<BackupState, Instant> value) {
     return new Metric(
         name,
         GAUGE,
         help,
         (now, to) ->
-            now.replica().backupState().ifPresent(state -> to.sample(value.applyAsDouble(state))));
+            now.replica()
+                .backupState()
+                .ifPresent(
+                    state -> to.sample(value.applyAsDouble(state, now.of.clock.timeOfDay()))));
   }
 
   private static Metric counter(String name, String help, ToDoubleFunction<Reading> value) {

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import synod.server.call.WorkerThread;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
+import synod.transport.WorkerThread;
 
 /**
  * Writes the metrics of a replica to a file, for the textfile collector of Prometheus' node
@@ -38,7 +38,7 @@ public final class MetricsFile implements AutoCloseable {
   private final Path file;
   private final Path draft;
   private final Metrics metrics;
-  private final EventLoopThread loop;
+  private final EventLoop loop;
 
   /** Whether the log says that the file cannot be written. Only the thread uses it. */
   private boolean isFailing;
@@ -47,7 +47,7 @@ public final class MetricsFile implements AutoCloseable {
    * @param directory exists already: one that is not mounted must not be mistaken for an empty one
    */
   @SuppressWarnings("FutureReturnValueIgnored") // the task catches everything
-  public MetricsFile(Path directory, Metrics metrics, EventLoopThread loop) {
+  public MetricsFile(Path directory, Metrics metrics, EventLoop loop) {
     this.file = directory.resolve(metrics.name() + ".prom");
     this.draft = directory.resolve(metrics.name() + ".prom.tmp");
     this.metrics = metrics;

@@ -22,6 +22,7 @@ import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.store.caches.Caches;
 import synod.store.tables.SpaceDirectory;
+import synod.transport.Clock;
 
 /** The sections of INFO about the process, the replica and its data. */
 public final class ReplicaInfo {
@@ -31,11 +32,13 @@ public final class ReplicaInfo {
       Set.of("redis_version", "redis_mode", "run_id", "tcp_port", "uptime_in_seconds");
 
   private final Diagnostics replica;
+  private final Clock clock;
   private final ServerSettings settings;
   private final ServerStats stats;
   private final ProcessUsage usage = new ProcessUsage();
 
-  public ReplicaInfo(Diagnostics replica, ServerSettings settings, ServerStats stats) {
+  public ReplicaInfo(Diagnostics replica, ServerSettings settings, ServerStats stats, Clock clock) {
+    this.clock = clock;
     this.stats = stats;
     this.settings = settings;
     this.replica = replica;
@@ -59,7 +62,7 @@ public final class ReplicaInfo {
     String run = settings.cluster() + " " + status.self() + " " + status.incarnation();
     lines.put("run_id", Sha1.hex(Bytes.utf8(run)).utf8());
     lines.put("tcp_port", settings.port());
-    lines.put("server_time_usec", ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+    lines.put("server_time_usec", ChronoUnit.MICROS.between(Instant.EPOCH, clock.timeOfDay()));
     lines.put("replica_id", status.self());
     lines.put("incarnation", status.incarnation());
     lines.put("uptime_in_seconds", status.uptimeMs() / 1000);
@@ -130,7 +133,7 @@ public final class ReplicaInfo {
     StatusFields.of(replica.status())
         .forEach((name, value) -> lines.put(name.replace('.', '_'), value));
     lines.putAll(EpochCommands.leaseFields(replica));
-    lines.putAll(BackupFields.of(replica));
+    lines.putAll(BackupFields.of(replica, clock.timeOfDay()));
     return lines;
   }
 

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.CodecException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,7 @@ import synod.server.net.ConnectionTimeouts.Timeout;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.Subscriptions;
 import synod.server.tracking.Tracking;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 import synod.transport.Turns;
 
 /**
@@ -73,7 +74,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   private boolean isScheduled;
 
-  private long readAt = System.nanoTime();
+  private long readAt;
 
   /** What all connections of a server share. */
   public record Shared(
@@ -95,11 +96,16 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public ConnectionHandler(Channel channel, Shared shared) {
     this.channel = channel;
     this.shared = shared;
+    this.readAt = shared.events().loop().now();
     this.memory = shared.accounts().share();
     this.writer = new ConnectionWriter(channel, memory, shared, this::processLater);
     this.client =
         new Client(
-            shared.connections().nextId(), channel.remoteAddress(), channel.localAddress(), memory);
+            shared.connections().nextId(),
+            channel.remoteAddress(),
+            channel.localAddress(),
+            memory,
+            readAt);
     this.input = new ConnectionReader(this, shared, channel.alloc());
     this.requests = new RequestQueue(shared, memory, input::next);
     this.keepAlive = KeepAlive.start(channel, shared.settings().keepAlive());
@@ -114,7 +120,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public EventLoopThread loop() {
+  public EventLoop loop() {
     return shared.events().loop();
   }
 
@@ -147,7 +153,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     int shards = subscriptions == null ? 0 : subscriptions.count(Topic.Kind.SHARD);
     return client.fields(
         new Client.Traffic(
-            TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - timeouts.lastReadAt()),
+            TimeUnit.NANOSECONDS.toSeconds(loop().now() - client.connectedAt()),
+            TimeUnit.NANOSECONDS.toSeconds(loop().now() - timeouts.lastReadAt()),
             subscriptions == null ? 0 : subscriptions.count() - patterns - shards,
             patterns,
             shards,
@@ -186,7 +193,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (!inBatch) {
       inBatch = true;
-      readAt = System.nanoTime();
+      readAt = loop().now();
       timeouts.hasRead(readAt);
     }
     ByteBuf bytes = (ByteBuf) message;
@@ -285,7 +292,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     inBatch = true;
     if (input.hasBacklog() && parses()) {
       input.advance();
-      readAt = System.nanoTime();
+      readAt = loop().now();
     }
     writer.beginTurn();
     do {
@@ -319,7 +326,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
             isScheduled = false;
             shared.turns().take(turn);
           };
-      channel.eventLoop().schedule(task, 0, TimeUnit.MILLISECONDS);
+      loop().after(Duration.ZERO, task);
     }
   }
 
@@ -363,7 +370,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isStalled() {
-    return timeouts.isStalled(System.nanoTime(), isListening() || input.waitsForMemory())
+    return timeouts.isStalled(loop().now(), isListening() || input.waitsForMemory())
         && !(writer.unsentBytes() > 0 && keepAlive.hasSentWithin(ConnectionTimeouts.STALL_NANOS));
   }
 
@@ -471,7 +478,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isSilent() {
-    return keepAlive.isSilent(timeouts.lastReadAt());
+    return keepAlive.isSilent(loop().now() - timeouts.lastReadAt());
   }
 
   @Override

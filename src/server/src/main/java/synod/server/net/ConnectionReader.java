@@ -51,7 +51,7 @@ final class ConnectionReader {
     this.shared = shared;
     this.allocator = allocator;
     this.memory = connection.client().memory();
-    this.reader = new RequestReader(shared.requestLimits().get(), memory);
+    this.reader = new RequestReader(shared.requestLimits().get(), memory, shared.events().loop());
     this.decoder = new RequestDecoder(reader);
   }
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.server.call.Client;
 
-/** The times after which the server closes a connection, by {@link System#nanoTime}. */
+/** The times after which the server closes a connection, by the clock of the loop. */
 final class ConnectionTimeouts {
   /** How long a client may neither send nor read while others wait for its memory. */
   static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -20,9 +20,9 @@ final class ConnectionTimeouts {
   private final Client client;
   private final RequestQueue requests;
   private final ConnectionWriter writer;
-  private final long openedAt = System.nanoTime();
-  private long lastReadAt = openedAt;
-  private long lastWaitedAt = openedAt;
+  private final long openedAt;
+  private long lastReadAt;
+  private long lastWaitedAt;
 
   enum Timeout {
     CLOSE,
@@ -36,6 +36,9 @@ final class ConnectionTimeouts {
     this.client = client;
     this.requests = requests;
     this.writer = writer;
+    this.openedAt = client.connectedAt();
+    this.lastReadAt = openedAt;
+    this.lastWaitedAt = openedAt;
   }
 
   void hasRead(long at) {

@@ -52,7 +52,7 @@ final class ConnectionWriter {
   private final Runnable goOn;
   private final Receipts receipts;
   private long unsentBytes;
-  private long lastProgressAt = System.nanoTime();
+  private long lastProgressAt;
 
   /** The bytes of requests less those of their replies, since the channel was last writable. */
   private long credit;
@@ -90,14 +90,15 @@ final class ConnectionWriter {
     this.memory = memory;
     this.shared = shared;
     this.goOn = goOn;
-    this.receipts = new Receipts(channel);
+    this.receipts = new Receipts(channel, shared.events().loop());
+    this.lastProgressAt = shared.events().loop().now();
   }
 
   long unsentBytes() {
     return unsentBytes;
   }
 
-  /** When the network last took or was given bytes, by {@link System#nanoTime}. */
+  /** When the network last took or was given bytes, by the clock of the loop. */
   long lastProgressAt() {
     return lastProgressAt;
   }
@@ -297,7 +298,7 @@ final class ConnectionWriter {
       out.release();
       return;
     }
-    lastProgressAt = System.nanoTime();
+    lastProgressAt = shared.events().loop().now();
     memory.add(Account.OUTPUT, held);
     unsentBytes += bytes;
     credit -= bytes;
@@ -309,7 +310,7 @@ final class ConnectionWriter {
   }
 
   private void sent(long bytes, long held) {
-    lastProgressAt = System.nanoTime();
+    lastProgressAt = shared.events().loop().now();
     unsentBytes -= bytes;
     memory.add(Account.OUTPUT, -held);
     if (waitsForNetwork && unsentBytes == 0) {

@@ -100,10 +100,10 @@ final class KeepAlive {
   /**
    * Whether the machine of a worker has stopped answering.
    *
-   * @param lastReadAt by {@link System#nanoTime}; a busy worker costs no system call
+   * @param quietNanos since the last read; a busy worker costs no system call
    */
-  boolean isSilent(long lastReadAt) {
-    if (!isWorker || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastReadAt) < SILENT_MS) {
+  boolean isSilent(long quietNanos) {
+    if (!isWorker || TimeUnit.NANOSECONDS.toMillis(quietNanos) < SILENT_MS) {
       return false;
     }
     try {

@@ -76,7 +76,8 @@ final class LongCommands {
     }
     Query get = Query.of(List.of(Bytes.utf8("get"), call.argument(Math.min(1, call.size() - 1))));
     long string = shared.state().bytesOfKeys(call.client().database(), get);
-    boolean hasWaited = System.nanoTime() - call.arrivedAt() > RequestReader.PATIENCE_NANOS;
+    boolean hasWaited =
+        call.connection().loop().now() - call.arrivedAt() > RequestReader.PATIENCE_NANOS;
     return Math.max(hasWaited ? 0 : USUAL * ANSWER_BYTES_PER_STEP, string);
   }
 

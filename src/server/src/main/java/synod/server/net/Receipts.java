@@ -5,10 +5,11 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.epoll.EpollTcpInfo;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import synod.transport.EventLoop;
 
 /**
  * Tells calls whether their replies have reached the socket. Only the event loop uses it.
@@ -32,6 +33,7 @@ final class Receipts {
   private static final long LOOK_MS = 5;
 
   private final Channel channel;
+  private final EventLoop loop;
 
   /** Those of the replies that end in the next buffer. */
   private List<Consumer<Boolean>> inBuffer = List.of();
@@ -41,7 +43,8 @@ final class Receipts {
 
   private Runnable afterAll = () -> {};
 
-  Receipts(Channel channel) {
+  Receipts(Channel channel, EventLoop loop) {
+    this.loop = loop;
     this.channel = channel;
   }
 
@@ -98,7 +101,7 @@ final class Receipts {
       end(receipts, socket.isActive() && tcp.state() == CLOSE_WAIT);
     } else {
       Runnable again = () -> awaitAcknowledgement(socket, receipts);
-      socket.eventLoop().schedule(again, LOOK_MS, TimeUnit.MILLISECONDS);
+      loop.after(Duration.ofMillis(LOOK_MS), again);
     }
   }
 

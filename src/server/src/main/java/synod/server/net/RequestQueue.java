@@ -17,6 +17,7 @@ import synod.server.call.Hold;
 import synod.server.call.ServerSettings;
 import synod.server.net.Demand.Effort;
 import synod.server.net.Demand.Order;
+import synod.transport.Clock;
 
 /**
  * The requests of one client that have no reply yet. Only the event loop of its connection uses it.
@@ -47,6 +48,7 @@ final class RequestQueue {
   private final Pipeline pipeline;
   private final LongCommands longCommands;
   private final Supplier<@Nullable Call> source;
+  private final Clock clock;
   private final ArrayDeque<Started> started = new ArrayDeque<>();
 
   /** The next request is parsed only when this one has started. */
@@ -69,6 +71,7 @@ final class RequestQueue {
 
   RequestQueue(ConnectionHandler.Shared shared, Share memory, Supplier<@Nullable Call> source) {
     this.source = source;
+    this.clock = shared.events().loop();
     this.executor = shared.executor();
     this.holds = shared.holds();
     this.memory = memory;
@@ -96,7 +99,7 @@ final class RequestQueue {
         break;
       }
       if (answer > 0 && !memory.takeTurn(Account.ANSWERS, answer)) {
-        inLineSince = inLineSince == null ? System.nanoTime() : inLineSince;
+        inLineSince = inLineSince == null ? clock.now() : inLineSince;
         break;
       }
       if (answer > 0 && !call.answered()) {
@@ -111,8 +114,7 @@ final class RequestQueue {
 
   /** Without a quorum, the line for answers would move up only once in each command timeout. */
   private boolean isOverdue() {
-    return inLineSince != null
-        && System.nanoTime() - inLineSince > 3 * RequestReader.PATIENCE_NANOS;
+    return inLineSince != null && clock.now() - inLineSince > 3 * RequestReader.PATIENCE_NANOS;
   }
 
   private void start(Call call, Demand demand) {

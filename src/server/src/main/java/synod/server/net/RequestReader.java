@@ -18,6 +18,7 @@ import synod.server.call.RequestLimits;
 import synod.server.net.RequestDecoder.ProtocolError;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
+import synod.transport.Clock;
 
 /**
  * Assembles requests from the pieces that the {@link RequestDecoder} finds.
@@ -40,6 +41,7 @@ final class RequestReader {
   private static final byte[] NOTHING = {};
 
   private final Share memory;
+  private final Clock clock;
   private RequestLimits limits;
   private List<Bytes> arguments = new ArrayList<>();
   private int missingArguments;
@@ -56,7 +58,8 @@ final class RequestReader {
   private boolean isWaiting;
   private long waitsSince;
 
-  RequestReader(RequestLimits limits, Share memory) {
+  RequestReader(RequestLimits limits, Share memory, Clock clock) {
+    this.clock = clock;
     this.limits = limits;
     this.memory = memory;
   }
@@ -115,8 +118,8 @@ final class RequestReader {
       argument = filled == 0 ? new byte[capacity] : Arrays.copyOf(argument, capacity);
       return;
     }
-    waitsSince = isWaiting ? waitsSince : System.nanoTime();
-    isWaiting = bytes <= Share.SMALL && System.nanoTime() - waitsSince < PATIENCE_NANOS;
+    waitsSince = isWaiting ? waitsSince : clock.now();
+    isWaiting = bytes <= Share.SMALL && clock.now() - waitsSince < PATIENCE_NANOS;
     memory.takeTurn(Account.REQUESTS, isWaiting ? whole - charged : 0);
     if (!isWaiting) {
       refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.accounts().size())));

@@ -64,7 +64,7 @@ public final class SubscriberCounts implements PubSub.Counter {
     if (isStalled || !areShared()) {
       then.run();
     } else {
-      waiters.add(new Waiter(reporter.lastChange(), nowMs(System.nanoTime()), then));
+      waiters.add(new Waiter(reporter.lastChange(), nowMs(events.loop().now()), then));
     }
     report();
   }
@@ -87,7 +87,7 @@ public final class SubscriberCounts implements PubSub.Counter {
     report();
   }
 
-  /** Checks all that depends on time. {@code nanos} is {@link System#nanoTime}. */
+  /** Checks all that depends on time. {@code nanos} is the clock of the loop. */
   public void sweep(long nanos) {
     long now = nowMs(nanos);
     hasFailed = false;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -15,8 +16,7 @@ import synod.config.LiveSettings;
 import synod.config.LiveSettings.Memory;
 import synod.config.SettingsFile;
 import synod.server.call.ServerSettings;
-import synod.server.call.WorkerThread;
-import synod.transport.EventLoopThread;
+import synod.transport.EventLoop;
 
 /** The present values of the settings that can change, and the only way to change them. */
 public final class RunningSettings {
@@ -29,7 +29,7 @@ public final class RunningSettings {
   private final List<Consumer<LiveSettings>> followers = new ArrayList<>();
 
   /** One thread reads the file, so the last reading wins. */
-  private final WorkerThread reader = new WorkerThread("settings");
+  private final Executor reader;
 
   private LiveSettings now;
   private LiveSettings ofFile;
@@ -53,7 +53,12 @@ public final class RunningSettings {
    * @param memoryOfCluster the smallest limit of all members, in bytes
    */
   public RunningSettings(
-      ServerSettings server, Host host, int mostClients, LongSupplier memoryOfCluster) {
+      ServerSettings server,
+      Host host,
+      int mostClients,
+      LongSupplier memoryOfCluster,
+      Executor reader) {
+    this.reader = reader;
     this.host = host;
     this.mostClients = mostClients;
     this.memoryOfCluster = memoryOfCluster;
@@ -132,7 +137,7 @@ public final class RunningSettings {
    * @param done runs when the change is in force
    * @param refused runs if the file is invalid; nothing has changed then
    */
-  public void reload(EventLoopThread loop, Consumer<Change> done, Consumer<BadSettings> refused) {
+  public void reload(EventLoop loop, Consumer<Change> done, Consumer<BadSettings> refused) {
     reader.execute(
         () -> {
           try {

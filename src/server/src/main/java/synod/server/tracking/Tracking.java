@@ -23,6 +23,7 @@ import synod.server.call.Connection;
 import synod.server.call.StoreEvents;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
+import synod.transport.Clock;
 
 /**
  * Tells the clients of this replica when keys in their caches change. The changes come from the
@@ -38,6 +39,7 @@ public final class Tracking implements StoreEvents.Listener {
   private static final int EVICTED_PART = 16;
 
   private final MajorityCheck majority;
+  private final Clock clock;
   private final Accounts accounts;
   private final Share memory;
   private final Map<Long, Tracker> trackers = new LinkedHashMap<>();
@@ -66,7 +68,8 @@ public final class Tracking implements StoreEvents.Listener {
       Map<Command, Set<TrackedWrite>> noLoop,
       Runnable enforceLimits) {}
 
-  public Tracking(ReplicatedStore replica, Accounts accounts) {
+  public Tracking(ReplicatedStore replica, Accounts accounts, Clock clock) {
+    this.clock = clock;
     this.majority = new MajorityCheck(replica);
     this.accounts = accounts;
     this.memory = accounts.share();
@@ -83,7 +86,7 @@ public final class Tracking implements StoreEvents.Listener {
       throw CommandError.of("the clients of this replica track too many prefixes");
     }
     if (trackers.isEmpty()) {
-      majority.begin(System.nanoTime());
+      majority.begin(clock.now());
     }
     Invalidations own = invalidationsOf(connection);
     Tracker tracker = trackers.computeIfAbsent(client.id(), id -> new Tracker(client, own, tables));

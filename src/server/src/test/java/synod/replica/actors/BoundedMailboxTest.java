@@ -19,6 +19,7 @@ import synod.paxos.Probe;
 import synod.paxos.ReplicaId;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.transport.Clock;
 
 class BoundedMailboxTest {
   private static final int BOUND = 10_000;
@@ -111,7 +112,7 @@ class BoundedMailboxTest {
   @Test
   void aTraceRecordsADroppedMessageWithItsId() {
     List<Fact> told = new ArrayList<>();
-    TraceRecorder trace = new TraceRecorder(ONE, 5);
+    TraceRecorder trace = new TraceRecorder(ONE, 5, Clock.MACHINE);
     trace.follow(entry -> told.add(entry.fact()));
     enqueue(accept(1, 2 * BOUND));
 

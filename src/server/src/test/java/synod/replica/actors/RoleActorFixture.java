@@ -34,6 +34,7 @@ import synod.ring.Elector;
 import synod.ring.ElectorSettings;
 import synod.ring.Ring;
 import synod.store.KvStateMachine;
+import synod.transport.Clock;
 
 /**
  * Runs the actor of one role, with a journal in memory, a clock that the test sets, and probes for
@@ -103,7 +104,7 @@ abstract class RoleActorFixture {
             none -> false,
             envelope -> AkkaCluster.carries(envelope.message())),
         clock::get,
-        new RoleContext.Observers(diskWaits, new TraceRecorder(ONE, 1)));
+        new RoleContext.Observers(diskWaits, new TraceRecorder(ONE, 1, Clock.MACHINE)));
   }
 
   void record(Event event) {

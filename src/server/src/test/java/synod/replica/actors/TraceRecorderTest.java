@@ -17,6 +17,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.transport.Clock;
 
 class TraceRecorderTest {
   private static final ReplicaId ONE = new ReplicaId(1);
@@ -24,8 +25,8 @@ class TraceRecorderTest {
   private static final Message PING = new Message.Ping(7);
   private static final Message TOKEN = new Message.Token(3, ONE, List.of(), false);
 
-  private final TraceRecorder one = new TraceRecorder(ONE, 5);
-  private final TraceRecorder two = new TraceRecorder(TWO, 9);
+  private final TraceRecorder one = new TraceRecorder(ONE, 5, Clock.MACHINE);
+  private final TraceRecorder two = new TraceRecorder(TWO, 9, Clock.MACHINE);
   private final List<Entry> recorded = new ArrayList<>();
 
   private static Envelope<?> envelope(ReplicaId from, ReplicaId to, Message message) {
@@ -119,7 +120,7 @@ class TraceRecorderTest {
 
   @Test
   void entryNumbersRiseFromOneProcessToTheNext() {
-    TraceRecorder next = new TraceRecorder(ONE, 6);
+    TraceRecorder next = new TraceRecorder(ONE, 6, Clock.MACHINE);
     next.follow(recorded::add);
     trace();
 

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import synod.server.auth.FailedLogins.Origin;
+import synod.transport.Clock;
 
 /** The delays that slow down the guessing of passwords. */
 final class FailedLoginsTest {
   @Test
   void eachFailureMakesTheNextLogInWaitLonger() {
-    FailedLogins failures = new FailedLogins();
+    FailedLogins failures = new FailedLogins(Clock.MACHINE);
     Origin bob = new Origin("a", "bob");
     assertEquals(0, failures.reserve(bob));
     for (int i = 0; i < 20; i++) {
@@ -32,7 +33,7 @@ final class FailedLoginsTest {
   /** The time of an answer must not tell whether a guess is right. */
   @Test
   void onlyATrustedOriginIsLetInAtOnce() {
-    FailedLogins failures = new FailedLogins();
+    FailedLogins failures = new FailedLogins(Clock.MACHINE);
     Origin bob = new Origin("a", "bob");
     assertTrue(failures.isTrusted(bob));
     failures.begin(bob);

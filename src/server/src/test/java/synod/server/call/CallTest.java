@@ -19,6 +19,8 @@ import synod.commands.Reply;
 import synod.heap.Accounts;
 import synod.server.MemoryReplica;
 import synod.store.log.Command;
+import synod.transport.Clock;
+import synod.transport.EventLoop;
 import synod.transport.EventLoopThread;
 
 /** The way of a reply through its call, and the thread on which it goes. */
@@ -26,7 +28,7 @@ final class CallTest {
   private static final Request PING = new Request(List.of(Bytes.utf8("ping")), 4, Optional.empty());
 
   private final EventLoopThread loop = EventLoopThread.start("loop");
-  private final WorkerThread worker = new WorkerThread("worker");
+  private final EventLoop.Worker worker = loop.worker("worker");
   private final Call call = new Call(connection(), PING, Optional.empty());
 
   @AfterEach
@@ -53,7 +55,8 @@ final class CallTest {
   @Test
   void noOtherThreadMayApplyASlotThatTheServerFollows() {
     MemoryReplica onThisThread = new MemoryReplica();
-    onThisThread.followStore(new StoreEvents(loop, new Accounts(() -> 1 << 20), new ServerStats()));
+    onThisThread.followStore(
+        new StoreEvents(loop, new Accounts(() -> 1 << 20), new ServerStats(Clock.MACHINE)));
 
     assertThrows(
         Invariant.Violation.class,

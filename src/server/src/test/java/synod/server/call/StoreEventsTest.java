@@ -11,6 +11,7 @@ import synod.server.RawClient;
 import synod.server.WaitingFixture;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
+import synod.transport.Clock;
 
 /** The queue between the state machine and the clients. */
 final class StoreEventsTest extends WaitingFixture {
@@ -37,7 +38,8 @@ final class StoreEventsTest extends WaitingFixture {
   @Test
   void listenersRunAfterApplyAndDespiteOneThatThrows() {
     List<String> seen = new ArrayList<>();
-    StoreEvents events = new StoreEvents(loop, new Accounts(() -> 5 * MIB), new ServerStats());
+    StoreEvents events =
+        new StoreEvents(loop, new Accounts(() -> 5 * MIB), new ServerStats(Clock.MACHINE));
     events.add(new Recorder(seen, true));
     events.add(new Recorder(seen, false));
     replica.followStore(events);

@@ -19,6 +19,8 @@ import synod.server.RawClient;
 import synod.server.Server;
 import synod.server.ServerFixture;
 import synod.server.call.ServerSettings;
+import synod.server.simulated.SimulatedClient;
+import synod.server.simulated.SimulatedServer;
 
 /**
  * A server with a password and all settings of {@code discovery} changed. It is replica 2 of three;
@@ -28,14 +30,14 @@ final class SentinelPortTest extends ServerFixture {
   @BeforeEach
   void startWithASentinelPort() {
     server.close();
+    server = Server.open(settings(), loop, replica);
+  }
+
+  private ServerSettings settings() {
     var access =
         new ServerSettings.Access(true, Optional.of("pw"), Optional.empty(), Optional.empty());
-    server =
-        Server.open(
-            ExampleSettings.withDiscovery(
-                limits(), access, new ServerSettings.Discovery(19378, true, false)),
-            loop,
-            replica);
+    return ExampleSettings.withDiscovery(
+        limits(), access, new ServerSettings.Discovery(19378, true, false));
   }
 
   private RawClient atSentinel() throws IOException {
@@ -73,19 +75,19 @@ final class SentinelPortTest extends ServerFixture {
   }
 
   @Test
-  void keepsTheClientsThatHaveSentARequestAlthoughTheyNeverLogIn() throws IOException {
-    try (RawClient mute = atSentinel();
-        RawClient asking = atSentinel();
-        RawClient subscriber = atSentinel()) {
-      asking.call("SENTINEL", "MASTERS").reply();
-      subscriber.call("SUBSCRIBE", "+switch-master").reply();
+  void keepsTheClientsThatHaveSentARequestAlthoughTheyNeverLogIn() {
+    SimulatedServer simulated = new SimulatedServer(settings());
+    SimulatedClient mute = simulated.connectToSentinel();
+    SimulatedClient asking = simulated.connectToSentinel();
+    SimulatedClient subscriber = simulated.connectToSentinel();
+    asking.ask("SENTINEL MASTERS");
+    subscriber.ask("SUBSCRIBE +switch-master");
 
-      sweepAfter(Duration.ofHours(1));
+    simulated.pass(Duration.ofHours(1));
 
-      assertTrue(mute.isClosedByServer());
-      assertEquals("+PONG", asking.call("PING").reply());
-      assertEquals("[pong, ]", subscriber.call("PING").reply());
-    }
+    assertTrue(mute.isClosedByServer());
+    assertEquals("+PONG", asking.ask("PING"));
+    assertEquals("[pong, ]", subscriber.ask("PING"));
   }
 
   @ParameterizedTest

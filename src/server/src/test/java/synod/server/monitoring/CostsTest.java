@@ -56,9 +56,9 @@ final class CostsTest extends ServerFixture {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
     Share memory = replica.accounts().share();
     List<Costs.Subject> busy =
-        List.of(new Costs.Subject("client", new Client(1, address, address, memory)));
+        List.of(new Costs.Subject("client", new Client(1, address, address, memory, 0)));
     List<Costs.Subject> slow =
-        List.of(new Costs.Subject("client", new Client(2, address, address, memory)));
+        List.of(new Costs.Subject("client", new Client(2, address, address, memory, 0)));
     for (int i = 0; i < 50_000; i++) {
       costs.add(busy, TimeUnit.MICROSECONDS.toNanos(400), false, 1);
     }

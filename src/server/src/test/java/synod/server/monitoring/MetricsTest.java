@@ -28,6 +28,7 @@ import synod.server.Server;
 import synod.server.ServerFixture;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
+import synod.transport.Clock;
 
 /** {@code SYNOD METRICS}, and the file with the same text. */
 final class MetricsTest extends ServerFixture {
@@ -109,7 +110,7 @@ final class MetricsTest extends ServerFixture {
 
   @Test
   void aScriptCannotInventAnyNumberOfCodes() {
-    ServerStats stats = new ServerStats();
+    ServerStats stats = new ServerStats(Clock.MACHINE);
 
     for (int i = 0; i < 1000; i++) {
       stats.recordError("CODE" + i + " text");

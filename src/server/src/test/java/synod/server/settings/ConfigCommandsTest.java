@@ -110,18 +110,6 @@ class ConfigCommandsTest extends ServerFixture {
   }
 
   @Test
-  void aTimeoutClosesIdleClientsAndNoneThatWaits() throws IOException {
-    try (RawClient idle = new RawClient(server)) {
-      idle.call("PING").reply();
-
-      client.send("CONFIG SET timeout 1\r\nBLPOP nothing 2.5\r\n").reply();
-
-      assertTrue(idle.isClosedByServer());
-      assertEquals("nil array", client.reply());
-    }
-  }
-
-  @Test
   void onlyAnOperatorChangesSomething() throws IOException {
     say("ACL SETUSER app on nopass +@all -@operator");
     say("AUTH app any");

@@ -13,6 +13,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
 import synod.tools.sim.world.SimulatedHost;
 import synod.tools.sim.world.SimulatedHost.HostedRole;
+import synod.transport.Clock;
 
 /** Hosts a role of the simulator by production's actor, under its supervision. */
 public final class ActorHost<M extends Message> implements SimulatedHost {
@@ -29,7 +30,8 @@ public final class ActorHost<M extends Message> implements SimulatedHost {
             new RoleContext.Filters(any -> true, none -> false, none -> false),
             hosted.clock(),
             new RoleContext.Observers(
-                new Events.DiskListener() {}, new TraceRecorder(new ReplicaId(1), 1)));
+                new Events.DiskListener() {},
+                new TraceRecorder(new ReplicaId(1), 1, Clock.MACHINE)));
     this.post = hosted.post();
     this.kit =
         BehaviorTestKit.create(

@@ -1,0 +1,141 @@
+package synod.server;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.ssl.SslHandler;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import synod.replica.api.Replica;
+import synod.server.call.ServerSettings;
+import synod.server.call.ServerSettings.Encryption;
+import synod.server.net.ConnectionHandler;
+import synod.server.net.TlsDetector;
+import synod.server.settings.Host;
+import synod.server.settings.RunningSettings;
+import synod.transport.EventLoop;
+import synod.transport.Tls;
+
+/**
+ * Serves the Redis protocol on the channels that it is given. It opens no port and waits for
+ * nothing, so it runs on any {@link EventLoop}: {@link Server} gives it real sockets. Only tasks of
+ * that loop may use it.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
+public final class ClientService implements AutoCloseable {
+  /** Unread replies fill the client's and the kernel's buffers first, then this one. */
+  private static final WriteBufferWaterMark WRITE_BUFFER =
+      new WriteBufferWaterMark(64 * 1024, 128 * 1024);
+
+  private static final Duration SWEEP = Duration.ofMillis(500);
+
+  private final EventLoop loop;
+  private final ServerParts parts;
+  private final Optional<Tls> tls;
+  private final Optional<SentinelPort> sentinel;
+  private EventLoop.Timer nextSweep;
+
+  ClientService(ServerParts parts, Replica replica, Optional<Tls> tls) {
+    this.parts = parts;
+    this.tls = tls;
+    this.loop = parts.shared().events().loop();
+    parts.start(replica);
+    this.sentinel =
+        parts
+            .shared()
+            .settings()
+            .ofSentinelPort()
+            .map(own -> new SentinelPort(own, replica, parts.shared().events()));
+    sentinel.ifPresent(port -> parts.running().follow(port.shared().connections()::apply));
+    this.nextSweep = loop.after(SWEEP, this::sweep);
+  }
+
+  /** Starts a service without TLS. */
+  public static ClientService start(ServerSettings settings, EventLoop loop, Replica replica) {
+    ServerParts parts = new ServerParts(settings, replica, loop, Host.NONE);
+    return new ClientService(parts, replica, Optional.empty());
+  }
+
+  /** A client has connected. The channel must report the end of its input by an event. */
+  public void accept(Channel channel) {
+    accept(channel, parts.shared());
+  }
+
+  /** The same for the port that is only a sentinel. The settings must have one. */
+  public void acceptAsSentinel(Channel channel) {
+    accept(channel, sentinel.orElseThrow().shared());
+  }
+
+  private void accept(Channel channel, ConnectionHandler.Shared shared) {
+    channel.config().setWriteBufferWaterMark(WRITE_BUFFER);
+    ConnectionHandler connection = new ConnectionHandler(channel, shared);
+    Optional<String> refusal = shared.executor().greet(connection.client());
+    if (tls.isEmpty() && refusal.isPresent()) {
+      refuse(channel, refusal.get());
+    } else if (shared.connections().add(connection)) {
+      if (tls.isPresent()) {
+        Supplier<SslHandler> handshake = () -> handshake(tls.get(), shared.settings());
+        channel.pipeline().addLast(new TlsDetector(handshake, connection.client()));
+      }
+      channel.pipeline().addLast(connection);
+    } else {
+      refuse(channel, "ERR max number of clients reached");
+    }
+  }
+
+  private static SslHandler handshake(Tls tls, ServerSettings settings) {
+    boolean isMutual = settings.access().encryption().filter(Encryption::isMutual).isPresent();
+    return tls.handler(isMutual ? tls.fromKnownClient() : tls.fromClient());
+  }
+
+  private static void refuse(Channel channel, String error) {
+    byte[] line = ("-" + error + "\r\n").getBytes(StandardCharsets.US_ASCII);
+    channel
+        .writeAndFlush(channel.alloc().buffer(line.length).writeBytes(line))
+        .addListener(ChannelFutureListener.CLOSE);
+  }
+
+  /** Does all that depends on time. */
+  private void sweep() {
+    nextSweep = loop.after(SWEEP, this::sweep);
+    long now = loop.now();
+    parts.sweep(now);
+    sweep(parts.shared(), now);
+    sentinel.ifPresent(port -> sweep(port.shared(), now));
+  }
+
+  private static void sweep(ConnectionHandler.Shared shared, long now) {
+    shared.connections().all().forEach(connection -> connection.sweep(now));
+    shared.accounts().sweep();
+  }
+
+  /** The settings that can change while it runs. */
+  public RunningSettings settings() {
+    return parts.running();
+  }
+
+  // ---------------------------------------------------------------- the end, in this order
+
+  /** Ends all waits and timeouts. The result completes when each client has its last reply. */
+  public CompletableFuture<Void> finish() {
+    nextSweep.cancel();
+    sentinel.ifPresent(SentinelPort::close);
+    return parts.finish();
+  }
+
+  /**
+   * Closes all connections. Unanswered requests get no reply. The result completes when the log
+   * knows which pops were delivered.
+   */
+  public CompletableFuture<Void> closeConnections() {
+    return parts.closeConnections();
+  }
+
+  @Override
+  public void close() {
+    parts.close();
+  }
+}
