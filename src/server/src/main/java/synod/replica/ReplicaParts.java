@@ -212,7 +212,7 @@ record ReplicaParts(
 
     MachineClock(Clock clock) {
       this.clock = clock;
-      this.startedAt = clock.timeOfDay().toEpochMilli();
+      this.startedAt = clock.timeOfDayMs();
       this.startNanos = clock.now();
     }
 
@@ -223,7 +223,7 @@ record ReplicaParts(
 
     @Override
     public long timeOfDay() {
-      return clock.timeOfDay().toEpochMilli();
+      return clock.timeOfDayMs();
     }
   }
 }

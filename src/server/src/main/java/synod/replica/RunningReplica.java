@@ -325,7 +325,7 @@ public final class RunningReplica implements AutoCloseable {
 
   /** Reads the wall clock once, and then follows the monotonic clock. */
   private static LongSupplier microsSince1970(Clock clock) {
-    long startedAt = TimeUnit.MILLISECONDS.toMicros(clock.timeOfDay().toEpochMilli());
+    long startedAt = TimeUnit.MILLISECONDS.toMicros(clock.timeOfDayMs());
     long startNanos = clock.now();
     return () -> startedAt + TimeUnit.NANOSECONDS.toMicros(clock.now() - startNanos);
   }

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import synod.replica.api.Replica;
 import synod.server.call.ServerSettings;
@@ -45,7 +46,7 @@ public final class Server implements AutoCloseable {
   private final List<Channel> listeners = new ArrayList<>();
 
   private Optional<MetricsFile> metrics = Optional.empty();
-  private boolean isClosed;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
 
   private Server(EventLoopThread loop, ClientService service, Optional<Tls> tls) {
     this.loop = loop;
@@ -167,10 +168,9 @@ public final class Server implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (isClosed) {
+    if (isClosed.getAndSet(true)) {
       return;
     }
-    isClosed = true;
     metrics.ifPresent(MetricsFile::close);
     listeners.forEach(listener -> listener.close().awaitUninterruptibly());
     loop.call(service::finish).completeOnTimeout(null, MAX_FAREWELL_MS, MILLISECONDS).join();

@@ -16,6 +16,11 @@ public interface Clock {
         public Instant timeOfDay() {
           return Instant.now();
         }
+
+        @Override
+        public long timeOfDayMs() {
+          return System.currentTimeMillis();
+        }
       };
 
   /** The monotonic time in ns. Only the difference between two readings has a meaning. */
@@ -23,6 +28,11 @@ public interface Clock {
 
   /** The wall clock, which may jump. */
   Instant timeOfDay();
+
+  /** The same in ms since 1970. */
+  default long timeOfDayMs() {
+    return timeOfDay().toEpochMilli();
+  }
 
   /** The monotonic time in ms. */
   default long nowMs() {

@@ -94,6 +94,11 @@ public final class EventLoopThread implements EventLoop, AutoCloseable {
   }
 
   @Override
+  public long timeOfDayMs() {
+    return Clock.MACHINE.timeOfDayMs();
+  }
+
+  @Override
   public Worker worker(String name) {
     return new WorkerThread(name);
   }

@@ -43,7 +43,7 @@ public final class AccessLog {
   /** Adds a refusal. {@code client} describes the connection, as in {@code CLIENT LIST}. */
   void add(Refusal refusal, String client) {
     totals.merge(refusal.reason().equals("command") ? "cmd" : refusal.reason(), 1L, Long::sum);
-    long now = clock.timeOfDay().toEpochMilli();
+    long now = clock.timeOfDayMs();
     Optional<Entry> same =
         entries.stream()
             .filter(entry -> entry.refusal().equals(refusal) && now - entry.updatedAt() < SAME_MS)
@@ -72,7 +72,7 @@ public final class AccessLog {
   }
 
   private Reply reply(Entry entry) {
-    double age = (clock.timeOfDay().toEpochMilli() - entry.createdAt()) / 1000.0;
+    double age = (clock.timeOfDayMs() - entry.createdAt()) / 1000.0;
     Map<String, Reply> fields = new LinkedHashMap<>();
     fields.put("count", new Reply.Int(entry.count()));
     fields.put("reason", Reply.text(entry.refusal().reason()));

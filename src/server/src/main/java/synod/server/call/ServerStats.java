@@ -48,7 +48,7 @@ public final class ServerStats {
   private long peakMemory;
 
   public ServerStats(Clock clock) {
-    this.startedAt = clock.timeOfDay().toEpochMilli();
+    this.startedAt = clock.timeOfDayMs();
   }
 
   /** Takes a sample of the memory of the state, and returns the greatest one so far. */

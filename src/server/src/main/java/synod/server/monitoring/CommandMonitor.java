@@ -106,7 +106,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
    * arguments are truncated because lines wait in memory for slow readers.
    */
   private String line(int database, String source, List<Bytes> shown) {
-    long ms = clock.timeOfDay().toEpochMilli();
+    long ms = clock.timeOfDayMs();
     String arguments = shown.stream().map(CommandMonitor::quoted).collect(Collectors.joining(" "));
     String time = String.format(Locale.ROOT, "%d.%03d000", ms / 1000, ms % 1000);
     return time + " [" + database + " " + source + "] " + arguments;
@@ -174,7 +174,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
   }
 
   private void addSlow(Call call, long micros) {
-    long now = clock.timeOfDay().toEpochMilli();
+    long now = clock.timeOfDayMs();
     long arrived = TimeUnit.MILLISECONDS.toSeconds(now - TimeUnit.MICROSECONDS.toMillis(micros));
     List<Bytes> arguments = shown(call);
     slow.addFirst(new SlowCommand(nextId++, arrived, micros, arguments, call.client()));

@@ -97,7 +97,8 @@ public final class ExplainCommands {
   private void explain(Call call) {
     String subject = call.text(2).toLowerCase(Locale.ROOT);
     if (subject.equals("leader") && call.size() == 3) {
-      call.answer(Reply.fields(ExplainFields.ofLeader(replica)));
+      call.answer(
+          Reply.fields(ExplainFields.ofLeader(replica, call.connection().loop().timeOfDay())));
     } else if (subject.equals("slot") && call.size() == 4) {
       long slot = slot(call.argument(3));
       call.answerAsync(() -> Reply.fields(ExplainFields.ofSlot(replica, slot)));

@@ -1,7 +1,6 @@
 package synod.server.monitoring;
 
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -144,10 +143,10 @@ final class ExplainFields {
 
   // ---------------------------------------------------------------- the leader
 
-  static Map<String, String> ofLeader(Diagnostics replica) {
+  static Map<String, String> ofLeader(Diagnostics replica, Instant now) {
     ExplainFields explained = new ExplainFields();
     FlightRecorder recorder = replica.flightRecorder();
-    explained.status(replica, replica.status());
+    explained.status(replica, replica.status(), now);
     if (MemberCommands.isNonVoting(replica)) {
       explained.put("acceptor", "learning");
     }
@@ -157,12 +156,8 @@ final class ExplainFields {
     return explained.fields;
   }
 
-  private void status(Diagnostics replica, Status status) {
-    fields.putAll(
-        MemberCommands.statusFields(
-            replica,
-            status,
-            Instant.EPOCH.plus(replica.flightRecorder().now(), ChronoUnit.MICROS)));
+  private void status(Diagnostics replica, Status status, Instant now) {
+    fields.putAll(MemberCommands.statusFields(replica, status, now));
     status.roles().forEach(role -> put(role.name().toString(), role.state()));
     List<ReplicaId> ring = status.ring().stream().map(Status.Peer::id).toList();
     put("replicas", ReplicaId.join(" ", ring));

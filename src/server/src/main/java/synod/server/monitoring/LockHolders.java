@@ -68,8 +68,7 @@ public final class LockHolders {
     DatabaseKey key = new DatabaseKey(database, claim.key());
     Optional<Bytes> owner = owner(database, claim);
     if (owner.isPresent()) {
-      Holder holder =
-          new Holder(client.id(), client.label(), owner.get(), clock.timeOfDay().toEpochMilli());
+      Holder holder = new Holder(client.id(), client.label(), owner.get(), clock.timeOfDayMs());
       // The newest is the last one to be forgotten.
       holders.remove(key);
       holders.put(key, holder);

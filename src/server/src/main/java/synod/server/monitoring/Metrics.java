@@ -112,7 +112,7 @@ public final class Metrics {
               "synod_alive_timestamp_seconds",
               "When this replica last ran. An old time means that it has died, hangs or is paused,"
                   + " and that its other metrics are old as well",
-              now -> now.of.clock.timeOfDay().toEpochMilli() / MILLIS),
+              now -> now.of.clock.timeOfDayMs() / MILLIS),
           gauge(
               "synod_start_timestamp_seconds",
               "When this replica was started",

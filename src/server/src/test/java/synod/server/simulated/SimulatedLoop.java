@@ -17,8 +17,8 @@ import synod.transport.EventLoop;
 public final class SimulatedLoop implements EventLoop {
   private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
-  /** Monotonic clocks begin anywhere, and this one overflows after ten seconds. */
-  private static final long FIRST_READING = Long.MAX_VALUE - 10_000_000_000L;
+  /** Monotonic clocks begin anywhere, and this one passes 0 after ten seconds. */
+  private static final long FIRST_READING = -10_000_000_000L;
 
   private static final int MOST_TASKS = 10_000_000;
 
@@ -27,6 +27,7 @@ public final class SimulatedLoop implements EventLoop {
       new TreeSet<>(Comparator.comparingLong(Due::at).thenComparingLong(Due::number));
   private long elapsed;
   private long lastNumber;
+  private boolean isInWorker;
 
   private record Due(long at, long number, Runnable task) implements Runnable {
     @Override
@@ -95,7 +96,11 @@ public final class SimulatedLoop implements EventLoop {
 
   @Override
   public void run(Runnable task) {
-    task.run();
+    if (isInWorker) {
+      post(task);
+    } else {
+      task.run();
+    }
   }
 
   @Override
@@ -105,7 +110,7 @@ public final class SimulatedLoop implements EventLoop {
 
   @Override
   public boolean isCurrent() {
-    return true;
+    return !isInWorker;
   }
 
   @Override
@@ -134,6 +139,15 @@ public final class SimulatedLoop implements EventLoop {
   /** Work beside the loop ends in a later pass. */
   @Override
   public Executor pool() {
-    return task -> after(Duration.ZERO, task);
+    return task -> after(Duration.ZERO, () -> runAsWorker(task));
+  }
+
+  private void runAsWorker(Runnable task) {
+    isInWorker = true;
+    try {
+      task.run();
+    } finally {
+      isInWorker = false;
+    }
   }
 }

@@ -95,7 +95,9 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel {
 
   private void readOnce() {
     isReadPlanned = false;
-    if (!isOpen || !config.isAutoRead()) {
+    // The end of the input follows the last byte into the kernel, and epoll then reports it anyway.
+    boolean hasEndArrived = isReset || (hasClientEnded && toServer.readableBytes() <= window);
+    if (!isOpen || !(config.isAutoRead() || hasEndArrived)) {
       return;
     }
     if (isReset) {
@@ -106,6 +108,9 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel {
       pipeline().fireChannelRead(alloc().buffer(length).writeBytes(toServer, length));
       toServer.discardSomeReadBytes();
       pipeline().fireChannelReadComplete();
+      if (hasClientEnded) {
+        doBeginRead();
+      }
     } else if (hasClientEnded && !isInputShutdown) {
       isInputShutdown = true;
       pipeline().fireChannelReadComplete();
@@ -147,8 +152,12 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel {
 
   // ---------------------------------------------------------------- the end
 
+  /** Unread input makes the kernel reset the connection, and the client loses its last bytes. */
   @Override
   protected void doClose() {
+    if (toServer.isReadable()) {
+      toClient.clear();
+    }
     isOpen = false;
   }
 
