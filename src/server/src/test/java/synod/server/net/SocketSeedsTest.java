@@ -28,7 +28,7 @@ class SocketSeedsTest {
   private static final int STEPS = 120;
 
   private final SimulatedServer server = new SimulatedServer(ServerSettings.of("127.0.0.1", 7001));
-  private final Random random = new Random();
+  private final Random random = new Random(0);
   private int lastClient;
 
   static LongStream seeds() {
