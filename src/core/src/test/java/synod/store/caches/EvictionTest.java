@@ -342,7 +342,7 @@ class EvictionTest {
     Tables rest = state.store.tables().withoutKeys();
 
     assertEquals(1, rest.size(Table.CACHES));
-    assertEquals(EvictionPolicy.ALLKEYS_LFU, Caches.read(rest).policyOf(1));
+    assertEquals(EvictionPolicy.VOLATILE_LFU, Caches.read(rest).policyOf(1));
   }
 
   @Test
