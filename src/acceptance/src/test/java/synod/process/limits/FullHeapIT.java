@@ -174,7 +174,7 @@ class FullHeapIT {
   /** The snapshot that a full store is writing keeps the old keys until it ends. */
   @Test
   void anEmptiedStoreGivesItsMemoryBack() throws IOException {
-    fill(Shape.BITMAPS);
+    fill(Shape.LARGE_FIELDS);
     long full = info(leader, "used_memory");
     long resident = info(leader, "used_memory_rss");
     cluster.call(leader, "BGSAVE");
