@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.heap.Account;
@@ -56,6 +57,19 @@ class SocketSeedsTest {
       assertEquals(0, server.replica.accounts().used(account), account.label());
     }
     assertTrue(server.connect().ask("INFO clients").contains("connected_clients:1\r"));
+  }
+
+  /** The pipelines of the seeds fit into the queue of a connection, and this one does not. */
+  @Test
+  void aLongPipelineIsReadWholeWhileItsClientReadsNothing() {
+    SimulatedClient client = server.connect(4096);
+    String value = "v".repeat(500);
+    client.ask("SET k " + value);
+
+    client.send(RawClient.frame("GET", "k").repeat(10_000));
+
+    assertTrue(client.hasSentAll());
+    IntStream.range(0, 10_000).forEach(i -> assertEquals(value, client.reply()));
   }
 
   private final class Program {
