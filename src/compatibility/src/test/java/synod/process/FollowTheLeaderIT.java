@@ -74,7 +74,7 @@ final class FollowTheLeaderIT {
   /** This one is never troubled. */
   private static final int WITNESS = 2;
 
-  /** Nearly twice what the manual says of the slowest library, since other tests run meanwhile. */
+  /** Nearly twice what the manual says of the slowest library. The build runs this test alone. */
   private static final Duration LONGEST_STALL = Duration.ofSeconds(12);
 
   private final Processes processes = new Processes();
