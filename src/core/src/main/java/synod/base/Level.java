@@ -138,6 +138,9 @@ public final class Level {
   /** A cache has a policy, and the memory of a key includes that of its elements. */
   public static final int COUNTED_MEMORY = 10;
 
+  /** A script that ends with {@code OOM} changes nothing. */
+  public static final int REFUSED_SCRIPTS = 10;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;
 

@@ -173,6 +173,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.COUNTED_MEMORY;
   }
 
+  /** A script that fails because the store is full is undone, as a transaction is. */
+  public boolean undoesRefusedScripts() {
+    return level >= Level.REFUSED_SCRIPTS;
+  }
+
   /** There are caches, and the record of a lock says that it is one. */
   public boolean evicts() {
     return level >= Level.CACHES;

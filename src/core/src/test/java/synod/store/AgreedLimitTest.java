@@ -131,6 +131,32 @@ class AgreedLimitTest {
     assertEquals("[1 1]", inReserve);
   }
 
+  private Answer moveInAFullStore(int level) {
+    run("rpush jobs a");
+    String move = "redis.call('rpush', 'done', redis.call('lpop', 'jobs'))";
+    List<Bytes> eval = Stream.of("eval", move, "0").map(Bytes::utf8).toList();
+    CallLimits full = new CallLimits(1000, 1000, Command.Room.FULL, Bytes.EMPTY);
+    Batch batch = state.batch(new Command.Call(eval, full));
+    long now = StateMachineFixture.NOW;
+    return state.apply(new Batch(level, now, now, batch.commands())).get(0);
+  }
+
+  @Test
+  void aScriptThatAFullStoreRefusesHalfWayChangesNothing() {
+    String refused = text(moveInAFullStore(Level.NEWEST));
+
+    assertTrue(refused.startsWith("OOM "), refused);
+    assertEquals(1, state.machine().summary().keys());
+  }
+
+  @Test
+  void anOldLevelKeepsTheChangesOfSuchAScript() {
+    String refused = text(moveInAFullStore(Level.REFUSED_SCRIPTS - 1));
+
+    assertTrue(refused.startsWith("OOM "), refused);
+    assertEquals(0, state.machine().summary().keys());
+  }
+
   @Test
   void anOldLevelRefusesOnlyTheCommandsOfATransactionThatAdd() {
     String answer = text(transaction(Level.APPLIED_LIMITS - 1, "set a 1", "del b"));

@@ -92,7 +92,20 @@ public final class Calls {
 
   private static Bytes call(Command.Call call, Keyspace keys) {
     keys.begin(call.limits());
-    return attempt(() -> run(new Arguments(call.arguments()), keys), keys);
+    return attempt(() -> unlessRefused(run(new Arguments(call.arguments()), keys), keys), keys);
+  }
+
+  /**
+   * Redis refuses a script for memory only before its first change. Here a later call can be
+   * refused, too, and a script that moves a job would lose it.
+   */
+  private static Reply unlessRefused(Reply reply, Keyspace keys) {
+    if (reply instanceof Reply.Failure error
+        && keys.rules().undoesRefusedScripts()
+        && error.text().startsWith(RefusalCode.NO_ROOM.format())) {
+      throw CommandError.of(error);
+    }
+    return reply;
   }
 
   /** Such a command cannot fail half way, and pays for no reply: so it was when it was applied. */
@@ -281,7 +294,7 @@ public final class Calls {
       if (keys.work() > mostWork + (credit == null ? 0 : credit.earnedSteps())) {
         throw RefusalCode.TRANSACTION_STEPS.error();
       }
-      replies.add(reply);
+      replies.add(unlessRefused(reply, keys));
     }
     return new Reply.Array(replies);
   }
