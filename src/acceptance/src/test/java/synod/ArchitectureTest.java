@@ -227,7 +227,7 @@ class ArchitectureTest {
 
   @Test
   void thePackagesOfTheReplicaHaveAnOrder() {
-    inOrder("synod.replica", ITSELF, "actors", "remote", "api");
+    inOrder("synod.replica", ITSELF, "actors", "hosting", "remote", "api");
   }
 
   /** Commands take the store, the diagnostics or the administration of a replica. */
@@ -429,9 +429,9 @@ class ArchitectureTest {
         List.of("synod", "synod.replica..", "synod.config", "synod.akka", "synod.lease"),
         "com.typesafe.config..");
     onlyIn(List.of("synod.replica.remote", "synod.tools.sim.world"), "com.fasterxml..");
-    onlyIn(List.of("synod.server", "synod.server.net", "synod.transport"), "io.netty..");
+    onlyIn(List.of("synod.server", "synod.server.net", "synod.transport", "synod.tools.sim.net"), "io.netty..");
     onlyIn(List.of("synod.tools.console", "synod.tools.console.top"), "org.jline..");
-    onlyIn(List.of("synod.logging"), "ch.qos.logback..");
+    onlyIn(List.of("synod.logging", "synod.tools.sim.world"), "ch.qos.logback..");
     onlyIn(List.of("synod.server.call", "synod.tools.load"), "org.HdrHistogram..");
   }
 
@@ -493,13 +493,11 @@ class ArchitectureTest {
   /** The classes that only a real process runs: a simulation has other ones in their place. */
   private static final List<String> OF_A_REAL_PROCESS =
       List.of(
-          "synod.replica.Auditor",
           "synod.replica.DiskThread",
           "synod.replica.MissedChange",
           "synod.replica.RunningReplica",
           "synod.replica.actors.AcceptorThreads",
           "synod.replica.actors.EventLoopExecutor",
-          "synod.replica.actors.RoleActor",
           "synod.server.Server",
           "synod.server.monitoring.MetricsFile",
           "synod.server.monitoring.ProcessUsage");

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import synod.commands.HeldPops.Orphans;
 import synod.config.BadSettings;
 import synod.config.LiveSettings;
 import synod.config.Settings;
@@ -23,13 +22,11 @@ import synod.config.SettingsFile;
 import synod.paxos.ReplicaId;
 import synod.replica.RunningReplica;
 import synod.server.Server;
+import synod.server.ServerConfiguration;
 import synod.server.audit.AuditLog;
-import synod.server.call.ServerSettings;
-import synod.server.net.OpenFiles;
 import synod.server.settings.ConfigCommands;
 import synod.server.settings.Host;
 import synod.server.settings.RunningSettings;
-import synod.tls.PemFiles;
 import synod.transport.EventLoopThread;
 import synod.transport.NotifySocket;
 
@@ -75,7 +72,8 @@ public final class Synod implements Extension, AutoCloseable {
     Set<String> fixed = log.isPresent() ? Set.of() : Host.LOGGING;
     Host host = new Host(settings.live(), file, fixed, replica::apply);
     try {
-      this.server = Server.open(serverSettings(settings, self), loop, replica.service(), host);
+      this.server =
+          Server.open(ServerConfiguration.of(settings, self), loop, replica.service(), host);
     } catch (RuntimeException e) {
       replica.close();
       loop.close();
@@ -181,67 +179,5 @@ public final class Synod implements Extension, AutoCloseable {
     }
     replica.close();
     loop.close();
-  }
-
-  // ---------------------------------------------------------------- the server
-
-  private static ServerSettings serverSettings(Settings settings, Settings.Member self) {
-    Settings.Server server = settings.server();
-    Settings.Discovery discovery = settings.discovery();
-    LiveSettings live = settings.live();
-    return new ServerSettings(
-        settings.cluster(),
-        self.listen().clientHost(),
-        self.listen().clientPort(),
-        new ServerSettings.Limits(
-            Math.toIntExact(server.maxKey()),
-            Math.toIntExact(server.maxValue()),
-            Math.toIntExact(server.maxInFlight()),
-            server.maxMemory(),
-            server.maxArguments(),
-            maxClients(live.maxConnections(), discovery.sentinelPortOffset() == 0 ? 1 : 2),
-            live.idleTimeout(),
-            Math.toIntExact(settings.links().maxMessage())),
-        new ServerSettings.Monitoring(
-            live.slowerThan(),
-            live.monitor(),
-            new ServerSettings.MetricsTarget(settings.cluster(), server.metrics())),
-        access(settings, self),
-        server.keepAlive(),
-        new ServerSettings.Discovery(
-            discovery.sentinelPortOffset(), discovery.followersAreReplicas(), discovery.cluster()),
-        server.databases(),
-        server.dropsOrphans() ? Orphans.DROP : Orphans.RETURN);
-  }
-
-  /** A client's certificate is as good as a password. */
-  private static ServerSettings.Access access(Settings settings, Settings.Member self) {
-    Settings.Server server = settings.server();
-    Settings.Security security = settings.security();
-    Optional<PemFiles> certificates =
-        security
-            .certificates()
-            .filter(directory -> security.clients() != Settings.ClientTls.OFF)
-            .map(directory -> PemFiles.ofReplica(directory, self.id().number()));
-    boolean isMutual = certificates.isPresent() && security.clients() == Settings.ClientTls.MUTUAL;
-    return new ServerSettings.Access(
-        !security.insecure() && !isMutual,
-        server.password().map(Settings.Secret::value),
-        server.rescue().map(Settings.Secret::value),
-        certificates.map(files -> new ServerSettings.Encryption(files, isMutual)));
-  }
-
-  /** The connections of each port: fewer than configured if the limit of open files is too low. */
-  private static int maxClients(int configured, int ports) {
-    int clients = Math.min(configured, OpenFiles.mostClients(ports));
-    if (clients < configured) {
-      LOG.warn(
-          "takes at most {} clients, not {} (clients.max-connections): the system allows this process"
-              + " only {} open files; raise that with ulimit -n, or LimitNOFILE in systemd",
-          clients,
-          configured,
-          OpenFiles.limit().orElseThrow());
-    }
-    return clients;
   }
 }

@@ -400,4 +400,11 @@ public sealed interface Message {
 
   /** From the own learner: the slot is applied, with these answers. */
   record Applied(long slot, List<CommandResult> results) implements ToGateway, Local {}
+
+  /** Whether a message travels around the ring. In a server, only these use Akka remoting. */
+  static boolean isOfRing(Message message) {
+    return message instanceof Token
+        || message instanceof TokenAck
+        || message instanceof Coordinator;
+  }
 }

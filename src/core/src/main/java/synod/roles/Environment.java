@@ -43,7 +43,7 @@ public interface Environment {
     return List.of();
   }
 
-  /** None where a slot takes no time, as in the simulator. */
+  /** The replicas that apply a long slot. */
   default BusyReplicas busyReplicas() {
     return BusyReplicas.NONE;
   }

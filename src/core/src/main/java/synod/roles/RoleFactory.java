@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import synod.gateway.Capacities;
 import synod.gateway.Gateway;
 import synod.gateway.MemberView;
@@ -30,8 +29,6 @@ import synod.store.log.SessionId;
 /**
  * Builds the four roles and the gateway of a replica. Each incarnation of a role has the members of
  * the present epoch, and hears only the messages of that epoch ({@link InEpoch}).
- *
- * <p>The simulator passes a {@code wrapper} that watches a role or makes it fail.
  */
 public final class RoleFactory {
   private final RoleSettings settings;
@@ -43,10 +40,6 @@ public final class RoleFactory {
   }
 
   public Role<Message.ToProposer> proposer() {
-    return proposer(role -> role);
-  }
-
-  public Role<Message.ToProposer> proposer(Function<Proposer, Role<Message.ToProposer>> wrapper) {
     Epoch epoch = replica.epoch();
     var options =
         new ProposerSettings(
@@ -60,7 +53,7 @@ public final class RoleFactory {
         epoch.leases() ? new LeaderLease(replica.readLease(), epoch.voters()) : Lease.Holder.NONE;
     var proposer =
         new Proposer(replica.journal(), options, replica.logClock(), this::epochOfLog, lease);
-    return in(epoch, wrapper.apply(proposer.excusing(replica.busyReplicas())));
+    return in(epoch, proposer.excusing(replica.busyReplicas()));
   }
 
   private int epochOfLog() {
@@ -68,11 +61,6 @@ public final class RoleFactory {
   }
 
   public Role<Message.ToAcceptor> acceptor() {
-    return acceptor(role -> role);
-  }
-
-  public Role<Message.ToAcceptor> acceptor(
-      Function<AdmittedAcceptor, Role<Message.ToAcceptor>> wrapper) {
     Epoch epoch = replica.epoch();
     var options =
         new AdmittedAcceptor.Settings(
@@ -81,8 +69,7 @@ public final class RoleFactory {
             settings.timing().retransmitMs(),
             Optional.of(epoch),
             replica.levels().newest());
-    return in(
-        epoch, wrapper.apply(new AdmittedAcceptor(replica.journal(), options, grants(epoch))));
+    return in(epoch, new AdmittedAcceptor(replica.journal(), options, grants(epoch)));
   }
 
   /** Only the process that the change has listed knows that no earlier one has answered. */
@@ -98,11 +85,6 @@ public final class RoleFactory {
   }
 
   public Role<Message.ToLearner> learner() {
-    return learner(role -> role);
-  }
-
-  public Role<Message.ToLearner> learner(
-      Function<CatchUpLearner, Role<Message.ToLearner>> wrapper) {
     Epoch epoch = replica.epoch();
     var options =
         new Learner.Settings(
@@ -115,20 +97,16 @@ public final class RoleFactory {
     var learner =
         new CatchUpLearner(replica.journal(), replica.machine(), replica.logClock(), options);
     learner.addContacts(replica.contacts(epoch));
-    return in(epoch, wrapper.apply(learner));
+    return in(epoch, learner);
   }
 
   public Role<Message.ToElector> elector() {
-    return elector(role -> role);
-  }
-
-  public Role<Message.ToElector> elector(Function<Elector, Role<Message.ToElector>> wrapper) {
     Epoch epoch = replica.epoch();
     var origin =
         new Elector.Origin(
             replica.self(), replica.journal().promised(), replica.logClock(), replica.takeLead());
     var elector = new Elector(origin, ring(epoch), settings.elections(), replica.newRandom());
-    return in(epoch, wrapper.apply(elector.excusing(replica.busyReplicas())));
+    return in(epoch, elector.excusing(replica.busyReplicas()));
   }
 
   private static Ring ring(Epoch epoch) {

@@ -348,9 +348,10 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     hooks.observer = other;
   }
 
-  /** Each result passes this function before {@link #apply} returns it. The state does not. */
+  /** Each result passes these functions before {@link #apply} returns it. The state does not. */
   public void handOverWith(UnaryOperator<CommandResult> other) {
-    hooks.handOver = other;
+    UnaryOperator<CommandResult> before = hooks.handOver;
+    hooks.handOver = result -> other.apply(before.apply(result));
   }
 
   /** The last changes of keys. */

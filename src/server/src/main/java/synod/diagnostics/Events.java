@@ -1,13 +1,11 @@
 package synod.diagnostics;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,16 +24,11 @@ public final class Events implements Consumer<Event> {
   /** The log repeats a suspicion of the same leader only after this time. */
   private static final long REPEAT_AFTER_MICROS = TimeUnit.SECONDS.toMicros(60);
 
-  /** The elector answers in half of this time, unless it crashes and forgets the request. */
-  private static final long TAKEOVER_TIMEOUT_MS = 10_000;
-
   private final StatusBoard board;
   private final FlightRecorder recorder;
-  private final boolean logs;
   private final List<Consumer<Fact.Happened>> followers = new CopyOnWriteArrayList<>();
   private final List<Runnable> leaderFollowers = new CopyOnWriteArrayList<>();
-  private final Map<Long, CompletableFuture<TakeoverOutcome>> takeovers = new ConcurrentHashMap<>();
-  private final AtomicLong lastTakeover = new AtomicLong();
+  private final List<CompletableFuture<TakeoverOutcome>> takeovers = new CopyOnWriteArrayList<>();
 
   /** The last ballot of which the log says that this replica leads. */
   private volatile Ballot ledAt = Ballot.NONE;
@@ -48,14 +41,8 @@ public final class Events implements Consumer<Event> {
   private final Set<String> loggedReasons = ConcurrentHashMap.newKeySet();
 
   public Events(StatusBoard board, FlightRecorder recorder) {
-    this(board, recorder, true);
-  }
-
-  /** {@code logs}: whether the log tells of elections and crashes. */
-  public Events(StatusBoard board, FlightRecorder recorder, boolean logs) {
     this.board = board;
     this.recorder = recorder;
-    this.logs = logs;
   }
 
   public StatusBoard board() {
@@ -79,7 +66,7 @@ public final class Events implements Consumer<Event> {
       leaderFollowers.forEach(Runnable::run);
     }
     if (event instanceof Event.TakeoverEnded ended) {
-      takeovers.values().forEach(waiting -> waiting.complete(TakeoverOutcome.of(ended)));
+      takeovers.forEach(waiting -> waiting.complete(TakeoverOutcome.of(ended)));
     }
     if (!followers.isEmpty() || !EventText.isFrequent(event)) {
       Fact.Happened happened = EventText.happened(event);
@@ -99,26 +86,19 @@ public final class Events implements Consumer<Event> {
     return () -> leaderFollowers.remove(follower);
   }
 
-  /** Calls back once, at the end of the next takeover or after a timeout. */
-  public void awaitTakeover(Consumer<TakeoverOutcome> then) {
-    long id = lastTakeover.incrementAndGet();
+  /** Completes at the end of the next takeover. The caller may complete it before. */
+  public CompletableFuture<TakeoverOutcome> nextTakeover() {
     CompletableFuture<TakeoverOutcome> end = new CompletableFuture<>();
-    takeovers.put(id, end);
-    var unused =
-        end.completeOnTimeout(
-                new TakeoverOutcome.Unknown(), TAKEOVER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-            .thenAccept(
-                outcome -> {
-                  takeovers.remove(id);
-                  then.accept(outcome);
-                });
+    takeovers.add(end);
+    var unused = end.thenRun(() -> takeovers.remove(end));
+    return end;
   }
 
   // ---------------------------------------------------------------- the log
 
   /** Each role has its own logger, so its level can be set separately. */
   private void log(Event event, Fact.Happened happened) {
-    if (!logs || happened.severity().compareTo(Severity.NOTICE) < 0 || isKnown(event)) {
+    if (happened.severity().compareTo(Severity.NOTICE) < 0 || isKnown(event)) {
       return;
     }
     Logger log = LoggerFactory.getLogger("synod." + happened.role());

@@ -1,70 +1,87 @@
 package synod.diagnostics;
 
-import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.paxos.Ballot;
 
 /**
  * A ring buffer with one type of event for each of the last slots: its time, its ballot, and an
  * amount. The arrays are flat, so an entry costs an uncontended lock and four stores, and creates
- * no object.
+ * no object. Each page of them is made at its first use.
  */
 final class SlotColumn {
-  private final long[] slots;
-  private final long[] times;
-  private final long[] amounts;
-  private final Ballot[] ballots;
+  private static final int PAGE = 256;
+
+  private final int capacity;
+  private final @Nullable Page[] pages;
   private long first;
   private long last;
 
+  private static final class Page {
+    private final long[] slots = new long[PAGE];
+    private final long[] times = new long[PAGE];
+    private final long[] amounts = new long[PAGE];
+    private final Ballot[] ballots = new Ballot[PAGE];
+  }
+
   SlotColumn(int capacity) {
-    slots = new long[capacity];
-    times = new long[capacity];
-    amounts = new long[capacity];
-    ballots = new Ballot[capacity];
-    Arrays.fill(ballots, Ballot.NONE);
+    this.capacity = capacity;
+    this.pages = new Page[(capacity + PAGE - 1) / PAGE];
   }
 
   synchronized void put(long slot, long at, Ballot ballot, long amount) {
-    int index = index(slot);
-    slots[index] = slot;
-    times[index] = at;
-    ballots[index] = ballot;
-    amounts[index] = amount;
+    Page page = pageOf(slot);
+    int index = index(slot) % PAGE;
+    page.slots[index] = slot;
+    page.times[index] = at;
+    page.ballots[index] = ballot;
+    page.amounts[index] = amount;
     first = first == 0 ? slot : first;
     last = Math.max(last, slot);
   }
 
   /** Stores the last time, and counts the events of the slot at this ballot. */
   synchronized void count(long slot, long at, Ballot ballot) {
-    int index = index(slot);
-    long before = slots[index] == slot && ballots[index].equals(ballot) ? amounts[index] : 0;
-    put(slot, at, ballot, before + 1);
+    Page page = pageOf(slot);
+    int index = index(slot) % PAGE;
+    boolean isSame = page.slots[index] == slot && ballot.equals(page.ballots[index]);
+    put(slot, at, ballot, isSame ? page.amounts[index] + 1 : 1);
   }
 
   synchronized Optional<FlightRecorder.SlotTimeline.Moment> at(long slot) {
-    int index = index(slot);
-    return slot > 0 && slots[index] == slot
+    Page page = pageOf(slot);
+    int index = index(slot) % PAGE;
+    return slot > 0 && page.slots[index] == slot
         ? Optional.of(
-            new FlightRecorder.SlotTimeline.Moment(times[index], ballots[index], amounts[index]))
+            new FlightRecorder.SlotTimeline.Moment(
+                page.times[index], page.ballots[index], page.amounts[index]))
         : Optional.empty();
   }
 
   /** The first slot that may be in the buffer; 0 if it is empty. */
   synchronized long oldest() {
-    return first == 0 ? 0 : Math.max(first, last - slots.length + 1);
+    return first == 0 ? 0 : Math.max(first, last - capacity + 1);
   }
 
   /** Whether slots were overwritten. */
   synchronized boolean isFull() {
-    return first != 0 && last - slots.length + 1 > first;
+    return first != 0 && last - capacity + 1 > first;
   }
 
   synchronized long last() {
     return last;
   }
 
+  private Page pageOf(long slot) {
+    Page page = pages[index(slot) / PAGE];
+    if (page == null) {
+      page = new Page();
+      pages[index(slot) / PAGE] = page;
+    }
+    return page;
+  }
+
   private int index(long slot) {
-    return (int) Math.floorMod(slot, (long) slots.length);
+    return Math.floorMod(slot, capacity);
   }
 }

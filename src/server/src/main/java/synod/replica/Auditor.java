@@ -2,6 +2,7 @@ package synod.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import synod.store.Audit;
@@ -13,13 +14,15 @@ import synod.store.KvStateMachine;
  */
 final class Auditor implements KvStateMachine.Follower, AutoCloseable {
   private final KvStateMachine machine;
+  private final Executor worker;
   private final Consumer<String> fatal;
   private List<Consumer<Audit>> waiting = new ArrayList<>();
   private boolean isRunning;
   private boolean closed;
 
   /** {@code fatal} is called with the reason when the store cannot be read. */
-  Auditor(KvStateMachine machine, Consumer<String> fatal) {
+  Auditor(KvStateMachine machine, Executor worker, Consumer<String> fatal) {
+    this.worker = worker;
     this.machine = machine;
     this.fatal = fatal;
   }
@@ -39,9 +42,7 @@ final class Auditor implements KvStateMachine.Follower, AutoCloseable {
     if (!isRunning && !waiting.isEmpty() && !machine.isLoading()) {
       isRunning = true;
       Supplier<Audit> audit = machine.auditLater();
-      Thread thread = new Thread(() -> run(audit), "audit");
-      thread.setDaemon(true);
-      thread.start();
+      worker.execute(() -> run(audit));
     }
   }
 

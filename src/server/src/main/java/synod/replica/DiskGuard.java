@@ -35,7 +35,7 @@ final class DiskGuard {
   private static final int CHECKS_PER_SEARCH = 100;
 
   private final LongSupplier stateBytes;
-  private final ReplicaParts.Disk disk;
+  private final Disk disk;
   private volatile long lastFree = Long.MAX_VALUE;
   private volatile long lastReclaimable;
   private volatile boolean checking;
@@ -46,7 +46,7 @@ final class DiskGuard {
   /** The number of checks since that search. Only the disk's thread uses it. */
   private int searchedFor;
 
-  DiskGuard(LongSupplier stateBytes, ReplicaParts.Disk disk) {
+  DiskGuard(LongSupplier stateBytes, Disk disk) {
     this.stateBytes = stateBytes;
     this.disk = disk;
   }

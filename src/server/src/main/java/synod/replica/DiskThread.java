@@ -29,7 +29,7 @@ import synod.transport.Clock;
  * acceptor's: it syncs ballots, and reads old slots and snapshots for peers. While the disk hangs,
  * only this thread and the acceptor's wait for it.
  */
-final class DiskThread implements ReplicaParts.Disk {
+final class DiskThread implements Disk {
   private static final Logger LOG = LoggerFactory.getLogger(DiskThread.class);
   private static final int RESERVE_MEBIBYTES = 16;
 
@@ -105,7 +105,7 @@ final class DiskThread implements ReplicaParts.Disk {
    *
    * @param fatal is called with the reason when the disk fails
    */
-  static ReplicaParts.Storage open(Settings settings, ReplicaId self, Consumer<String> fatal) {
+  static ReplicaStorage open(Settings settings, ReplicaId self, Consumer<String> fatal) {
     requireBootstrap(settings, self);
     DataDirectory directory;
     Optional<OtherMembersException> otherMembers = Optional.empty();
@@ -123,11 +123,11 @@ final class DiskThread implements ReplicaParts.Disk {
             Neighbours.of(settings, self),
             fatal);
     disk.otherMembers = otherMembers;
-    return new ReplicaParts.Storage(
+    return new ReplicaStorage(
         directory.journal(),
         directory.machine(),
         directory.incarnation().number(),
-        ReplicaParts.logClock(Clock.MACHINE),
+        ReplicaStorage.logClock(Clock.MACHINE),
         disk,
         directory.joins() || otherMembers.isPresent());
   }

@@ -10,7 +10,7 @@ import synod.paxos.Acceptance;
 import synod.paxos.Batch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.replica.actors.BoundedMailbox;
+import synod.replica.hosting.Payload;
 
 /**
  * Drops the early repeats of {@linkplain Batch#isLarge large} messages. The roles repeat a message
@@ -36,7 +36,7 @@ final class LargeMessages {
 
   /** The time in which a message is expected to be sent, synced and answered; empty if small. */
   static Optional<Long> patienceMs(Message message) {
-    long bytes = BoundedMailbox.payload(message);
+    long bytes = Payload.of(message);
     return Batch.isLarge(bytes)
         ? Optional.of(1_000 + 4 * Batch.transferMs(bytes))
         : Optional.empty();

@@ -14,8 +14,6 @@ import synod.paxos.Epoch;
 import synod.paxos.EpochGate;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
-import synod.transport.TcpNetwork;
-import synod.transport.TransportSettings;
 
 /**
  * The members of the cluster as this replica knows them. The log says who they are. Only as long as
@@ -37,10 +35,10 @@ final class Membership {
   /** Whether a cluster has called this replica, which was not started to join one. */
   private volatile boolean wasCalled;
 
-  private volatile Optional<TcpNetwork> links = Optional.empty();
+  private volatile Links links = Links.NONE;
 
   /** {@code configured}: the configuration file. */
-  Membership(ReplicaId self, Settings configured, ReplicaParts.Storage storage) {
+  Membership(ReplicaId self, Settings configured, ReplicaStorage storage) {
     this.self = self;
     this.configured = configured;
     Optional<Epoch> stored = storage.machine().epoch();
@@ -113,9 +111,8 @@ final class Membership {
     return epoch().isUnknown() ? wasCalled : epoch().member(self).isPresent();
   }
 
-  void connectLinks(TcpNetwork network) {
-    links = Optional.of(network);
-    network.setContacts(addresses(configured.replicas()));
+  void connectLinks(Links peers) {
+    links = peers;
   }
 
   /** The other replicas of the configuration file that are no members of this epoch. */
@@ -125,31 +122,19 @@ final class Membership {
         .toList();
   }
 
-  private void linkTo(List<Settings.Member> members) {
-    links.ifPresent(network -> network.setMembers(addresses(members)));
-  }
-
-  private static List<TransportSettings.Member> addresses(List<Settings.Member> members) {
-    return members.stream()
-        .map(member -> new TransportSettings.Member(member.id(), member.host(), member.linkPort()))
-        .toList();
-  }
-
   /** See {@link synod.gateway.MemberView#announced}. */
   List<Epoch.Address> announced(ReplicaId replica) {
-    return replica.equals(self)
-        ? List.of(address())
-        : links.map(network -> network.announced(replica)).orElse(List.of());
+    return replica.equals(self) ? List.of(address()) : links.announced(replica);
   }
 
   /** See {@link synod.gateway.MemberView#askAt}. */
   void askAt(Map<ReplicaId, Epoch.Address> addresses) {
-    links.ifPresent(network -> network.askAt(addresses));
+    links.askAt(addresses);
   }
 
   /** The former members have had time to hear of the change. */
   void forgetFormerMembers() {
-    linkTo(settings.replicas());
+    links.setMembers(settings.replicas());
   }
 
   EpochGate gate() {
@@ -193,7 +178,7 @@ final class Membership {
     tellLeases(epoch().leases(), next);
     Settings before = settings;
     settings = configured.withMembers(next, self);
-    linkTo(union(settings.replicas(), before.replicas()));
+    links.setMembers(union(settings.replicas(), before.replicas()));
     leadsNext =
         began.latest()
             && leader.epoch() == next.number() - 1

@@ -1,16 +1,11 @@
 package synod.replica;
 
-import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.base.Rules;
@@ -22,51 +17,65 @@ import synod.paxos.Network;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
 import synod.paxos.proposer.BusyReplicas;
-import synod.replica.actors.Roles;
-import synod.replica.actors.TraceRecorder;
-import synod.replica.remote.AkkaCluster;
-import synod.transport.Clock;
+import synod.replica.hosting.Roles;
+import synod.replica.hosting.TraceRecorder;
+import synod.store.KvStateMachine;
+import synod.transport.EventLoop;
 import synod.transport.TcpNetwork;
 
 /**
  * Routes the messages of one replica, and refuses those that it must not hear.
  *
  * <pre>
- *   to a role of this replica             its actor
- *   election messages to another replica  Akka remoting
- *   all others                            {@link TcpNetwork}
+ *   to a role of this replica             its mailbox
+ *   election messages to another replica  {@link Links#sendToElector}
+ *   all others                            {@link Links#send}
  * </pre>
  *
  * <p>An operator can cut the links to a peer. Messages to and from it are then lost, as in a
  * network partition, until the link is healed or the process ends.
  */
-public final class MessageRouter implements Network, TcpNetwork.Listener {
+final class MessageRouter implements Network, TcpNetwork.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(MessageRouter.class);
 
   private final ReplicaId self;
-  private final Clock clock;
+  private final EventLoop loop;
   private final EpochGate gate;
   private final PeerChecks checks;
+  private final KvStateMachine machine;
   private final TraceRecorder trace;
   private final TokenPaths tokenPaths = new TokenPaths();
   private final LongSlots longSlots;
   private final LargeMessages largeMessages = new LargeMessages();
   private volatile List<ReplicaId> cutPeers = List.of();
-  private volatile Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> electors = Map.of();
-  private volatile Consumer<RoleInput<?>> roles = input -> {};
-  private volatile @Nullable TcpNetwork peers;
+  private volatile Links links = Links.NONE;
+  private volatile Roles roles = Roles.NONE;
   private volatile Runnable wakeTicker = () -> {};
-  private volatile BiConsumer<Duration, Runnable> timer = (delay, task) -> {};
-  private volatile LongSupplier applied = () -> 0;
 
-  MessageRouter(
-      ReplicaId self, EpochGate gate, PeerChecks checks, TraceRecorder trace, Clock clock) {
-    this.clock = clock;
-    this.longSlots = new LongSlots(clock::nowMs);
-    this.self = self;
-    this.gate = gate;
-    this.checks = checks;
+  MessageRouter(ReplicaParts parts, TraceRecorder trace) {
+    this.self = parts.self();
+    this.loop = parts.loop();
+    this.gate = parts.membership().gate();
+    this.checks = parts.checks();
+    this.machine = parts.storage().machine();
     this.trace = trace;
+    this.longSlots = new LongSlots(loop::nowMs);
+  }
+
+  /**
+   * All messages are lost until this call.
+   *
+   * @param wake runs before any message that an idle cluster does not exchange
+   */
+  void connect(Links peers, Roles own, Runnable wake) {
+    links = peers;
+    roles = own;
+    wakeTicker = wake;
+    checks.connectRoles(own::rebuild);
+  }
+
+  void rebuildRoles() {
+    roles.rebuild();
   }
 
   BusyReplicas busyReplicas() {
@@ -79,47 +88,11 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
     members.stream()
         .filter(member -> !member.equals(self))
         .forEach(peer -> send(new Envelope<>(self, peer, LongSlots.NOTICE)));
-    TcpNetwork network = peers;
-    if (network != null) {
-      network.flush(members);
-    }
+    links.flush(members);
   }
 
   TraceRecorder trace() {
     return trace;
-  }
-
-  // ---------------------------------------------------------------- wiring
-
-  /** Sets the electors of the other replicas. Election messages are lost until then. */
-  void connectElectors(Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> others) {
-    electors = Map.copyOf(others);
-  }
-
-  /** Sets the actors of this replica. Messages to them are lost until then. */
-  void connectRoles(Roles own) {
-    roles = own::deliver;
-    checks.connectRoles(own::rebuild);
-  }
-
-  /** Sets the connections to the other replicas. Messages to them are lost until then. */
-  void connectPeers(TcpNetwork network) {
-    peers = network;
-  }
-
-  /** {@code slot}: the last one that is applied here. */
-  void connectState(LongSupplier slot) {
-    applied = slot;
-  }
-
-  /** {@code wake} runs before any message that an idle cluster does not exchange. */
-  void connectTicker(Runnable wake) {
-    wakeTicker = wake;
-  }
-
-  /** Sets the timer that delivers {@link Message.Timed} messages. They are lost until then. */
-  void connectTimer(BiConsumer<Duration, Runnable> after) {
-    timer = after;
   }
 
   // ---------------------------------------------------------------- sending
@@ -132,12 +105,12 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
       sendLocally(envelope);
     } else if (isCut(envelope.to())) {
       trace.lost(envelope);
-    } else if (AkkaCluster.carries(envelope.message())) {
+    } else if (Message.isOfRing(envelope.message())) {
       wakeTicker.run();
       trace.sentByAkka(envelope);
-      sendByAkka(envelope);
+      sendToElector(envelope);
     } else if (isWorthSending(envelope)) {
-      sendByTcp(envelope);
+      sendToPeer(envelope);
     } else {
       trace.lost(envelope);
     }
@@ -146,9 +119,9 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   private void sendLocally(Envelope<?> envelope) {
     RoleInput<?> input = trace.sentLocally(envelope);
     if (envelope.message() instanceof Message.Timed timed) {
-      timer.accept(Duration.ofMillis(timed.afterMs()), () -> roles.accept(input));
+      loop.after(Duration.ofMillis(timed.afterMs()), () -> roles.deliver(input));
     } else {
-      roles.accept(input);
+      roles.deliver(input);
     }
   }
 
@@ -157,29 +130,23 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
     if (patience.isEmpty()) {
       return true;
     }
-    var verdict = largeMessages.judge(envelope.to(), envelope.message(), clock.nowMs());
+    var verdict = largeMessages.judge(envelope.to(), envelope.message(), loop.nowMs());
     if (verdict == LargeMessages.Verdict.FIRST
         && envelope.message() instanceof Message.Accept accept) {
       longSlots.transfers(patience.get());
       if (Rules.of(accept.batch().level()).takesLargeCommands()) {
-        sendByTcp(new Envelope<>(self, envelope.to(), LongSlots.NOTICE));
+        sendToPeer(new Envelope<>(self, envelope.to(), LongSlots.NOTICE));
       }
     }
     return verdict != LargeMessages.Verdict.TOO_EARLY;
   }
 
-  private void sendByTcp(Envelope<?> envelope) {
-    TcpNetwork network = peers;
-    if (network != null) {
-      network.send(checks.withChecksum(envelope).of(checks.clusterId(), gate.mark()));
-    }
+  private void sendToPeer(Envelope<?> envelope) {
+    links.send(checks.withChecksum(envelope).of(checks.clusterId(), gate.mark()));
   }
 
-  private void sendByAkka(Envelope<?> envelope) {
-    ActorRef<RoleInput<Message.ToElector>> elector = electors.get(envelope.to());
-    if (elector != null) {
-      elector.tell(Roles.as(envelope.of(checks.clusterId(), gate.mark())));
-    }
+  private void sendToElector(Envelope<?> envelope) {
+    links.sendToElector(Roles.as(envelope.of(checks.clusterId(), gate.mark())));
   }
 
   /** Whether an idle cluster exchanges such messages: heartbeats, pings, and their answers. */
@@ -195,7 +162,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
         || (message instanceof Message.Learned learned && learned.batches().isEmpty());
   }
 
-  // ---------------------------------------------------------------- receiving by TCP
+  // ---------------------------------------------------------------- receiving over the links
 
   @Override
   public void received(Envelope<?> envelope, long connection, long position) {
@@ -219,7 +186,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
         return;
       }
       if (!(envelope.message() instanceof Message.Pong pong && endsProbe(envelope.from(), pong))) {
-        roles.accept(arrived);
+        roles.deliver(arrived);
       }
     } else {
       LOG.warn("dropped {}: not for this replica", envelope);
@@ -228,13 +195,13 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
 
   /** Whether the pong answers a probe of {@link TokenPaths}. Any other may cause the next probe. */
   private boolean endsProbe(ReplicaId peer, Message.Pong pong) {
-    long now = clock.nowMs();
+    long now = loop.nowMs();
     if (pong.at() == TokenPaths.PROBE.at()) {
       tokenPaths.answered(peer, now);
       return true;
     }
-    if (electors.containsKey(peer) && tokenPaths.takeProbe(peer, now)) {
-      sendByAkka(new Envelope<>(self, peer, TokenPaths.PROBE));
+    if (gate.epoch().member(peer).isPresent() && tokenPaths.takeProbe(peer, now)) {
+      sendToElector(new Envelope<>(self, peer, TokenPaths.PROBE));
     }
     return false;
   }
@@ -248,14 +215,14 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   private boolean isInEpoch(Envelope<?> envelope) {
     EpochGate.Verdict verdict = gate.judge(envelope);
     if (verdict != EpochGate.Verdict.PASSES) {
-      gate.help(envelope, verdict, applied.getAsLong()).ifPresent(this::send);
+      gate.help(envelope, verdict, machine.applied()).ifPresent(this::send);
     }
     return verdict == EpochGate.Verdict.PASSES;
   }
 
   /** Gives a role a message that arrived too early. */
   void deliver(Envelope<?> envelope) {
-    roles.accept(trace.sentLocally(envelope));
+    roles.deliver(trace.sentLocally(envelope));
   }
 
   @Override
@@ -273,7 +240,7 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
     longSlots.forget(peer);
     if (!isCut(peer)) {
       wakeTicker.run();
-      roles.accept(trace.sentLocally(new Envelope<>(self, self, new Message.Gone(peer))));
+      roles.deliver(trace.sentLocally(new Envelope<>(self, self, new Message.Gone(peer))));
     }
   }
 
@@ -301,23 +268,18 @@ public final class MessageRouter implements Network, TcpNetwork.Listener {
   /** The replicas that this one refuses, with the reason. */
   Map<ReplicaId, String> refusedPeers() {
     Map<ReplicaId, String> refused = new TreeMap<>(checks.refusals());
-    TcpNetwork network = peers;
-    if (network != null) {
-      refused.putAll(network.refusals());
-    }
+    refused.putAll(links.refusals());
     return refused;
   }
 
-  /** See {@link TcpNetwork#hasEnded}. */
+  /** See {@link Links#hasEnded}. */
   boolean hasEnded(ReplicaId peer) {
-    TcpNetwork network = peers;
-    return network != null && network.hasEnded(peer);
+    return links.hasEnded(peer);
   }
 
   /** Replicas that are no members and ask this one for the log. */
   Map<ReplicaId, Epoch.Address> newcomers() {
-    TcpNetwork network = peers;
-    return network == null ? Map.of() : network.guests();
+    return links.guests();
   }
 
   // ---------------------------------------------------------------- cut links

@@ -11,17 +11,17 @@ import synod.store.log.Command.Capacity;
  * announces each capacity that differs from the stored one. Thread-safe.
  */
 final class OwnCapacity {
-  private static final long HEAP = Runtime.getRuntime().maxMemory();
-
+  private final long heap;
   private final long oldMaxCommand;
   private final long maxCommand;
   private final Settings.Commands kept;
   private volatile Capacity capacity;
 
-  OwnCapacity(Settings settings) {
+  OwnCapacity(Settings settings, long heap) {
+    this.heap = heap;
     long message = settings.links().maxMessage();
     this.oldMaxCommand = Math.min(message, Math.max(8 << 20, settings.server().maxInFlight()));
-    this.maxCommand = Math.min(message, Math.max(oldMaxCommand, HeapPlan.largestRequest(HEAP)));
+    this.maxCommand = Math.min(message, Math.max(oldMaxCommand, HeapPlan.largestRequest(heap)));
     this.kept = settings.commands();
     this.capacity = with(settings.live());
   }
@@ -31,11 +31,11 @@ final class OwnCapacity {
     var commands =
         new CommandLimits(
             most.maxSteps(), most.maxReply(), most.maxMemory(), kept.maxCode(), kept.maxAnswer());
-    return new Capacity(bytes(live.maxMemory()), HEAP, maxCommand, commands.within(HEAP));
+    return new Capacity(bytes(live.maxMemory()), heap, maxCommand, commands.within(heap));
   }
 
-  private static long bytes(LiveSettings.Memory limit) {
-    return Math.min(limit.bytes(HEAP), LiveSettings.Memory.MOST.bytes(HEAP));
+  private long bytes(LiveSettings.Memory limit) {
+    return Math.min(limit.bytes(heap), LiveSettings.Memory.MOST.bytes(heap));
   }
 
   Capacity get() {

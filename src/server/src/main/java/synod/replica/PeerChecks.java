@@ -38,7 +38,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
 
   private final ReplicaId self;
   private final Clock clock;
-  private final ReplicaParts.Storage storage;
+  private final ReplicaStorage storage;
   private final KvStateMachine machine;
   private final Membership membership;
   private final ClusterId cluster;
@@ -53,7 +53,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
   private List<ReplicaId> toldDiffering = List.of();
   private boolean toldApart;
 
-  PeerChecks(ReplicaId self, ReplicaParts.Storage storage, Membership membership, Clock clock) {
+  PeerChecks(ReplicaId self, ReplicaStorage storage, Membership membership, Clock clock) {
     this.clock = clock;
     this.self = self;
     this.storage = storage;

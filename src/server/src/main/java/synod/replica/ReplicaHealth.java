@@ -1,7 +1,5 @@
 package synod.replica;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -16,21 +14,20 @@ import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
 import synod.storage.Backups;
-import synod.transport.Clock;
+import synod.transport.EventLoop;
 
 /** Watches the memory, disk, pauses and leader of a replica, for its log and its status. */
 final class ReplicaHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaHealth.class);
-  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-  private final ReplicaParts.Disk disk;
+  private final Disk disk;
   private final FlightRecorder recorder;
   private final Supplier<Optional<Instant>> certificateEnds;
   private final StateMemory memory;
   private final DiskGuard space;
   private final LargeWriteQuota largeWrites;
   private final RefusalLog refusals = new RefusalLog(ReplicaHealth::log);
-  private final Clock clock;
+  private final EventLoop loop;
   private final Pauses pauses;
   private final LeaderlessWarning leaderless;
   private final Optional<BackupThread> backupThread;
@@ -39,7 +36,7 @@ final class ReplicaHealth {
   /** {@code certificateEnds}: see {@link Upkeep}. */
   ReplicaHealth(
       ReplicaParts parts, FlightRecorder recorder, Supplier<Optional<Instant>> certificateEnds) {
-    this.clock = parts.clock();
+    this.loop = parts.loop();
     this.disk = parts.storage().disk();
     this.recorder = recorder;
     this.certificateEnds = certificateEnds;
@@ -47,12 +44,10 @@ final class ReplicaHealth {
     this.space = new DiskGuard(memory::used, disk);
     this.largeWrites = new LargeWriteQuota(memory::isFull);
     this.leaderless =
-        new LeaderlessWarning(parts.settings().liveness().suspect(), clock.nowMs(), LOG::warn);
+        new LeaderlessWarning(parts.settings().liveness().suspect(), loop.nowMs(), LOG::warn);
     this.pauses =
         new Pauses(
-            parts.settings().liveness().suspect().toMillis() / 2,
-            clock.nowMs(),
-            ReplicaHealth::log);
+            parts.settings().liveness().suspect().toMillis() / 2, loop.nowMs(), ReplicaHealth::log);
     this.backupThread = ScheduledBackups.start(parts, space);
   }
 
@@ -71,8 +66,8 @@ final class ReplicaHealth {
         memory
             .shortage()
             .or(() -> space.describeShortage().map(why -> "its disk is almost full: " + why)),
-        clock.nowMs());
-    backupState().ifPresent(state -> backupLog.check(state, clock.nowMs()));
+        loop.nowMs());
+    backupState().ifPresent(state -> backupLog.check(state, loop.nowMs()));
   }
 
   Optional<BackupState> backupState() {
@@ -84,18 +79,23 @@ final class ReplicaHealth {
     backupThread.ifPresent(BackupThread::close);
   }
 
+  /** For how long a role has been waiting for the disk. */
+  long waitsForDiskMs() {
+    return TimeUnit.MICROSECONDS.toMillis(recorder.waitsForDisk());
+  }
+
   void appliesLongSlot() {
     pauses.appliesLongSlot();
   }
 
   /** Runs with each tick. */
   void checkPauses() {
-    pauses.check(clock.nowMs(), THREADS.getCurrentThreadCpuTime());
+    pauses.check(loop.nowMs(), loop.cpuTime());
   }
 
   /** Runs with each tick. */
   void checkLeader(boolean lacksLeader) {
-    leaderless.check(clock.nowMs(), lacksLeader);
+    leaderless.check(loop.nowMs(), lacksLeader);
   }
 
   private static void log(boolean begin, String text) {
@@ -112,7 +112,7 @@ final class ReplicaHealth {
         memory.limit(),
         diskHealth(),
         memory.isFull() ? "memory" : space.isShort() ? "disk" : "",
-        pauses.describe(clock.nowMs()));
+        pauses.describe(loop.nowMs()));
   }
 
   /** {@code right}, or a description of the problem. */

@@ -1,12 +1,13 @@
 package synod.replica;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import synod.base.Bytes;
 import synod.config.Settings;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.Contact;
@@ -30,11 +31,12 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.replica.actors.ControlMessage;
-import synod.replica.actors.GatheredRequests;
-import synod.replica.actors.Roles;
+import synod.replica.api.Administration.CopyResult;
 import synod.replica.api.BackupSource;
 import synod.replica.api.Replica;
+import synod.replica.hosting.ControlMessage;
+import synod.replica.hosting.GatheredRequests;
+import synod.replica.hosting.Roles;
 import synod.storage.Backups;
 import synod.store.Audit;
 import synod.store.KvStateMachine;
@@ -52,8 +54,11 @@ import synod.store.tables.StateSummary;
  * the state, the log and the diagnostics, so a role that hangs does not delay it.
  */
 final class ReplicaService implements Replica, AutoCloseable {
+  /** The elector answers in half of this time, unless it crashes and forgets the request. */
+  private static final Duration TAKEOVER_TIMEOUT = Duration.ofSeconds(10);
+
   private final ReplicaParts parts;
-  private final ReplicaParts.Storage storage;
+  private final ReplicaStorage storage;
   private final KvStateMachine machine;
   private final AppliedLog log;
   private final Events events;
@@ -76,10 +81,10 @@ final class ReplicaService implements Replica, AutoCloseable {
       Events events,
       MessageRouter router,
       Roles roles,
-      IdleTicker ticker,
+      Housekeeping timers,
       ReplicaHealth health) {
     this.parts = parts;
-    this.startedAt = parts.clock().nowMs();
+    this.startedAt = parts.loop().nowMs();
     this.storage = parts.storage();
     this.machine = storage.machine();
     this.log = new AppliedLog(storage.journal(), machine);
@@ -89,35 +94,16 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.router = router;
     this.roles = roles;
     this.requests = new GatheredRequests(roles.gateway()::tell);
-    this.ticker = ticker;
+    this.ticker = timers.ticker();
     this.health = health;
     this.space = health.guard();
     this.oldLimit =
         new OldMemoryLimit(parts.storage().machine(), () -> parts.capacities().own().maxMemory());
     this.reader = machine.reader(this::age);
-    this.auditor = new Auditor(machine, parts.fatal());
-    this.cuts = new CutOffWatch(parts, board, router);
+    this.auditor = new Auditor(machine, parts.loop().worker("audit"), parts.platform().fatal());
+    this.cuts = timers.cuts();
     machine.follow(new ScriptLog());
     machine.follow(auditor);
-  }
-
-  CutOffWatch cuts() {
-    return cuts;
-  }
-
-  /**
-   * Keys end with the next slot after their time, and an idle cluster has none for seconds. So the
-   * leader's replica asks for empty ones if a key or an orphan is due, or the state has a backlog.
-   */
-  boolean needsCleanup() {
-    long now = storage.clock().time();
-    return board.leader().equals(Optional.of(self()))
-        && (machine.nextExpiry() < now || machine.hasDueHolder(now) || machine.hasBacklog());
-  }
-
-  Cleanup cleanup(IdleTicker.Timer timer) {
-    var empty = new Envelope<Message.ToProposer>(self(), self(), new Message.Submit(Bytes.EMPTY));
-    return new Cleanup(timer, machine, () -> roles.proposer().tell(empty));
   }
 
   @Override
@@ -195,6 +181,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public SessionRequest.Limits sessionLimits() {
     return parts.settings().sessions().limits();
+  }
+
+  @Override
+  public long heap() {
+    return parts.platform().heap();
   }
 
   @Override
@@ -277,7 +268,7 @@ final class ReplicaService implements Replica, AutoCloseable {
         state.wholeDigest(),
         parts.settings().replicas().stream().map(this::peer).toList(),
         storage.incarnation(),
-        parts.clock().nowMs() - startedAt,
+        parts.loop().nowMs() - startedAt,
         board.commands(),
         parts.settings().quorums(),
         router.cutPeers(),
@@ -444,7 +435,10 @@ final class ReplicaService implements Replica, AutoCloseable {
         .askForRepair(
             () -> {
               then.run();
-              parts.fatal().accept("ends for its repair: start it again, and it takes a new state");
+              parts
+                  .platform()
+                  .fatal()
+                  .accept("ends for its repair: start it again, and it takes a new state");
             });
   }
 
@@ -473,7 +467,9 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void lead(Consumer<TakeoverOutcome> then) {
-    events.awaitTakeover(then);
+    CompletableFuture<TakeoverOutcome> end = events.nextTakeover();
+    parts.loop().after(TAKEOVER_TIMEOUT, () -> end.complete(new TakeoverOutcome.Unknown()));
+    var unused = end.thenAccept(then);
     ticker.wake();
     roles.elector().tell(new Envelope<>(self(), self(), new Message.TakeOver()));
   }

@@ -3,8 +3,8 @@ package synod.replica;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import synod.base.Levels;
 import synod.config.Settings;
 import synod.gateway.Gateway;
 import synod.gateway.MemberView;
@@ -14,16 +14,16 @@ import synod.paxos.Journal;
 import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Verdict;
 import synod.paxos.learner.Learner;
+import synod.paxos.learner.StateMachine;
 import synod.paxos.lease.ReadLease;
 import synod.paxos.proposer.BusyReplicas;
 import synod.paxos.proposer.ProposerSettings;
 import synod.paxos.time.LogClock;
-import synod.replica.actors.AnswerBacklog;
+import synod.replica.hosting.AnswerBacklog;
 import synod.ring.ElectorSettings;
 import synod.roles.Environment;
 import synod.roles.RoleFactory;
 import synod.roles.RoleSettings;
-import synod.store.KvStateMachine;
 import synod.store.log.SessionId;
 
 /** Gives the {@link RoleFactory} the settings, the storage and the members of a server. */
@@ -36,10 +36,12 @@ final class RoleEnvironment implements Environment, MemberView {
 
   private final ReplicaParts parts;
   private final BusyReplicas busy;
+  private final StateMachine applying;
 
   RoleEnvironment(ReplicaParts parts, BusyReplicas busy) {
     this.parts = parts;
     this.busy = busy;
+    this.applying = parts.platform().hooks().machine(parts.storage().machine());
   }
 
   @Override
@@ -63,14 +65,14 @@ final class RoleEnvironment implements Environment, MemberView {
 
   Gateway gateway() {
     Gateway gateway = factory().gateway(session(), this, parts.capacities());
-    machine().observeWith(gateway.observer());
+    parts.storage().machine().observeWith(gateway.observer());
     return gateway.waitingWhile(parts.accounts()::lacksRoomForAnswers);
   }
 
   /** Connects a new one to the state machine. */
   AnswerBacklog backlog() {
     AnswerBacklog backlog = new AnswerBacklog(session(), parts.accounts());
-    machine().handOverWith(backlog::admit);
+    parts.storage().machine().handOverWith(backlog::admit);
     return backlog;
   }
 
@@ -136,8 +138,8 @@ final class RoleEnvironment implements Environment, MemberView {
   }
 
   @Override
-  public KvStateMachine machine() {
-    return parts.storage().machine();
+  public StateMachine machine() {
+    return applying;
   }
 
   @Override
@@ -157,7 +159,12 @@ final class RoleEnvironment implements Environment, MemberView {
 
   @Override
   public RandomGenerator newRandom() {
-    return new SplittableRandom();
+    return parts.platform().random().split();
+  }
+
+  @Override
+  public Levels levels() {
+    return parts.platform().hooks().levels();
   }
 
   @Override

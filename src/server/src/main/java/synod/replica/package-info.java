@@ -5,7 +5,7 @@
  * <ul>
  *   <li>{@link synod.replica.RunningReplica} starts and stops it, and {@link synod.replica.api} is
  *       its interface for the server.
- *   <li>{@link synod.replica.Guardian} spawns and supervises the actors. {@link
+ *   <li>{@link synod.replica.actors.Guardian} spawns and supervises the actors. {@link
  *       synod.replica.actors.RoleActor} hosts any of the roles.
  *   <li>{@link synod.replica.MessageRouter} delivers messages to local roles and to other replicas.
  * </ul>

@@ -54,8 +54,9 @@ public final class ClientService implements AutoCloseable {
   }
 
   /** Starts a service without TLS. */
-  public static ClientService start(ServerSettings settings, EventLoop loop, Replica replica) {
-    ServerParts parts = new ServerParts(settings, replica, loop, Host.NONE);
+  public static ClientService start(
+      ServerSettings settings, EventLoop loop, Replica replica, Host host) {
+    ServerParts parts = new ServerParts(settings, replica, loop, host);
     return new ClientService(parts, replica, Optional.empty());
   }
 

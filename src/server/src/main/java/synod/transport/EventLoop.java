@@ -41,6 +41,9 @@ public interface EventLoop extends Clock {
   /** Runs the task on the loop, and waits for its result or its exception. */
   <T> T call(Supplier<T> task);
 
+  /** The processor time that the loop has used, in ns. Only its tasks may ask. */
+  long cpuTime();
+
   /** Whether the caller is a task of this loop. */
   boolean isCurrent();
 

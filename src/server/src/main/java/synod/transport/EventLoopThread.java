@@ -3,8 +3,10 @@ package synod.transport;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -96,6 +98,11 @@ public final class EventLoopThread implements EventLoop, AutoCloseable {
   @Override
   public long timeOfDayMs() {
     return Clock.MACHINE.timeOfDayMs();
+  }
+
+  @Override
+  public long cpuTime() {
+    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
   @Override

@@ -20,8 +20,8 @@ import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.replica.actors.AcceptorThreads;
-import synod.replica.actors.ControlMessage;
-import synod.replica.actors.TraceRecorder;
+import synod.replica.hosting.ControlMessage;
+import synod.replica.hosting.TraceRecorder;
 import synod.transport.Clock;
 import synod.transport.EventLoopThread;
 
@@ -83,8 +83,8 @@ class AcceptorThreadsTest {
     }
   }
 
-  private ReplicaParts.Hooks hooks() {
-    return new ReplicaParts.Hooks() {
+  private Hooks hooks() {
+    return new Hooks() {
       @Override
       public <M extends Message> Role<M> role(RoleName name, Role<M> role) {
         return name == RoleName.ACCEPTOR ? new Watched<>(role) : role;

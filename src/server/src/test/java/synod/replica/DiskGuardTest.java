@@ -24,7 +24,7 @@ class DiskGuardTest {
   private final DiskGuard guard =
       new DiskGuard(
           () -> used,
-          new ReplicaParts.Disk() {
+          new Disk() {
             @Override
             public void run(Runnable task) {
               task.run();

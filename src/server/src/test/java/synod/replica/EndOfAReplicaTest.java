@@ -58,7 +58,7 @@ class EndOfAReplicaTest {
     assertEquals(
         role
             + " cannot go on: it crashed more than 3 times within 60 s, at last by "
-            + "synod.replica.actors.RoleActor$CrashedOnPurpose: crashed on purpose",
+            + "synod.replica.hosting.CrashedOnPurpose: crashed on purpose",
         awaitFatal());
     endAndCheckTheOthers(clients);
   }

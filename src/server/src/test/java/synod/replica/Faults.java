@@ -10,10 +10,10 @@ import synod.paxos.Message;
 import synod.paxos.Network;
 import synod.paxos.Outbox;
 import synod.paxos.Role;
-import synod.replica.actors.RoleActor;
+import synod.replica.hosting.CrashedOnPurpose;
 
 /** Injects faults into running replicas: roles that crash at a message, and lost envelopes. */
-final class Faults implements TestCluster.Hooks {
+final class Faults implements TestCluster.HooksOf {
   private volatile Trap trap = new Trap(none -> false);
   private volatile Predicate<Envelope<?>> lost = envelope -> false;
 
@@ -37,8 +37,8 @@ final class Faults implements TestCluster.Hooks {
   }
 
   @Override
-  public ReplicaParts.Hooks of(int replica) {
-    return new ReplicaParts.Hooks() {
+  public Hooks of(int replica) {
+    return new Hooks() {
       @Override
       public Network network(Network links) {
         return envelope -> {
@@ -107,7 +107,7 @@ final class Faults implements TestCluster.Hooks {
     private static void crashIf(boolean now, AtomicInteger count) {
       if (now) {
         count.incrementAndGet();
-        throw new RoleActor.CrashedOnPurpose("crashed on purpose by a test");
+        throw new CrashedOnPurpose("crashed on purpose by a test");
       }
     }
 

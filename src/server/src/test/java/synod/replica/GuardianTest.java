@@ -2,6 +2,7 @@ package synod.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -13,31 +14,28 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import synod.config.Settings;
-import synod.diagnostics.Events;
-import synod.diagnostics.FlightRecorder;
 import synod.diagnostics.RoleName;
-import synod.diagnostics.StatusBoard;
 import synod.fixtures.Clocks;
 import synod.gateway.Gateway;
 import synod.memory.MemoryJournal;
 import synod.memory.MemoryState;
 import synod.paxos.Envelope;
-import synod.paxos.EpochGate;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.replica.actors.ControlMessage;
-import synod.replica.actors.GatheredRequests;
-import synod.replica.actors.Roles;
-import synod.replica.actors.TraceRecorder;
+import synod.replica.actors.Guardian;
+import synod.replica.hosting.ControlMessage;
+import synod.replica.hosting.GatheredRequests;
+import synod.replica.hosting.Roles;
 import synod.replica.remote.AkkaCluster;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
-import synod.transport.Clock;
+import synod.transport.EventLoopThread;
 
 /** The guardian of a single replica: when actors stop, and which outcomes clients get. */
 class GuardianTest {
@@ -49,20 +47,15 @@ class GuardianTest {
   private final MemoryState state = new MemoryState();
   private final Faults faults = new Faults();
   private final List<String> fatal = new CopyOnWriteArrayList<>();
-  private final Guardian.Lifecycle lifecycle = new Guardian.Lifecycle();
+  private final EventLoopThread loop = EventLoopThread.start("loop");
+  private final ReplicaAssembly assembly = assembly();
+  private final Guardian supervisor = new Guardian(settings.supervision(), fatal::add);
   private final ActorRef<Void> guardian =
-      kit.spawn(
-          Guardian.of(
-              parts(),
-              router(),
-              new Events(
-                  new StatusBoard(ONE), new FlightRecorder(List.of(ONE), () -> 0, Duration.ZERO)),
-              lifecycle),
-          "guardian");
-  private final Roles roles = TestCluster.await(lifecycle.started());
+      kit.spawn(supervisor.supervising(assembly.roles()), "guardian");
+  private final Roles roles = TestCluster.await(supervisor.spawned());
   private final TestProbe<Object> watcher = kit.createTestProbe();
 
-  /** Without sockets there is no event loop. */
+  /** The actors run on the threads of the test kit. */
   private Config config() {
     return ConfigFactory.parseString(
             """
@@ -75,29 +68,23 @@ class GuardianTest {
         .resolve();
   }
 
-  private MessageRouter router() {
-    return new MessageRouter(
-        ONE,
-        new EpochGate(settings.firstEpoch()),
-        parts().checks(),
-        new TraceRecorder(ONE, 1, Clock.MACHINE),
-        Clock.MACHINE);
+  private ReplicaAssembly assembly() {
+    var storage =
+        new ReplicaStorage(
+            journal, KvStateMachine.open(state), 1, Clocks.standing(), Runnable::run);
+    return new ReplicaAssembly(
+        ONE, settings, new Platform(loop, storage, faults.of(1), fatal::add));
   }
 
-  private ReplicaParts parts() {
-    return new ReplicaParts(
-        ONE,
-        settings,
-        new ReplicaParts.Storage(
-            journal, KvStateMachine.open(state), 1, Clocks.standing(), Runnable::run),
-        faults.of(1),
-        Clock.MACHINE,
-        fatal::add);
+  @BeforeEach
+  void startWithoutTicks() {
+    assembly.start(Links.NONE, roles).stopTimers();
   }
 
   @AfterEach
   void stop() {
     kit.shutdownTestKit();
+    loop.close();
   }
 
   @ParameterizedTest
@@ -114,7 +101,7 @@ class GuardianTest {
         List.of(
             role
                 + " cannot go on: it crashed more than 2 times within 60 s, at last by "
-                + "synod.replica.actors.RoleActor$CrashedOnPurpose: again, on purpose"),
+                + "synod.replica.hosting.CrashedOnPurpose: again, on purpose"),
         fatal);
   }
 
@@ -185,15 +172,9 @@ class GuardianTest {
         });
   }
 
+  /** An actor ends after all its children. */
   private void awaitAllStopped() {
-    for (RoleName role : RoleName.values()) {
-      awaitStopped(roles.of(role));
-    }
-    awaitStopped(roles.gateway());
-    awaitStopped(guardian);
-  }
-
-  private void awaitStopped(ActorRef<?> actor) {
-    watcher.expectTerminated(actor, Duration.ofSeconds(60));
+    watcher.expectTerminated(guardian, Duration.ofSeconds(60));
+    assertTrue(supervisor.ended().isDone());
   }
 }

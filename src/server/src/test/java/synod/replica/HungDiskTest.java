@@ -38,8 +38,8 @@ class HungDiskTest {
     }
   }
 
-  private ReplicaParts.Hooks hooks(int replica) {
-    return new ReplicaParts.Hooks() {
+  private Hooks hooks(int replica) {
+    return new Hooks() {
       @Override
       public <M extends Message> Role<M> role(RoleName name, Role<M> role) {
         return name == RoleName.ACCEPTOR ? new Hanging<>(replica, role) : role;

@@ -24,7 +24,7 @@ import synod.store.log.Outcome;
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LeasesTest {
-  private final TestCluster cluster = TestCluster.of(3, replica -> ReplicaParts.Hooks.none());
+  private final TestCluster cluster = TestCluster.of(3, replica -> Hooks.NONE);
   private int leader;
   private List<Integer> others = List.of();
 

@@ -3,11 +3,13 @@ package synod.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.fixtures.Waits.awaitUntil;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import synod.fixtures.Clocks;
 import synod.memory.MemoryJournal;
@@ -15,15 +17,16 @@ import synod.memory.MemoryState;
 import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
-import synod.paxos.EpochGate;
 import synod.paxos.Incarnation;
 import synod.paxos.Members;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.replica.actors.TraceRecorder;
+import synod.paxos.RoleInput;
+import synod.replica.hosting.Roles;
+import synod.replica.hosting.TraceRecorder;
 import synod.store.KvStateMachine;
-import synod.transport.Clock;
+import synod.transport.EventLoopThread;
 
 /** The admission of election messages, which bypass the check of the TCP greeting. */
 class MessageRouterTest {
@@ -32,21 +35,22 @@ class MessageRouterTest {
   private static final List<ReplicaId> THREE = Stream.of(1, 2, 3).map(ReplicaId::new).toList();
   private static final Members MEMBERS = Members.of(THREE);
 
-  private final MessageRouter router =
-      new MessageRouter(
-          ONE,
-          new EpochGate(Epoch.of(MEMBERS)),
-          checks(),
-          new TraceRecorder(ONE, 1, Clock.MACHINE),
-          Clock.MACHINE);
+  private final EventLoopThread loop = EventLoopThread.start("loop");
+  private final MessageRouter router = router();
 
-  private static PeerChecks checks() {
+  private MessageRouter router() {
     var journal = new MemoryJournal(new Incarnation(1, 1), DiskStatus.of(DiskStatus.Kind.VOTING));
     var storage =
-        new ReplicaParts.Storage(
+        new ReplicaStorage(
             journal, KvStateMachine.open(new MemoryState()), 1, Clocks.standing(), Runnable::run);
-    return new PeerChecks(
-        ONE, storage, new Membership(ONE, TestSettings.of(3, ""), storage), Clock.MACHINE);
+    var platform = new Platform(loop, storage, Hooks.NONE, Assertions::fail);
+    return new MessageRouter(
+        ReplicaParts.of(ONE, TestSettings.of(3, ""), platform), new TraceRecorder(ONE, 1, loop));
+  }
+
+  @AfterEach
+  void stop() {
+    loop.close();
   }
 
   private static Envelope<?> coordinator(ReplicaId from, Members members) {
@@ -76,13 +80,18 @@ class MessageRouterTest {
 
   @Test
   void leavesAnAlarmToTheTimer() {
-    List<Duration> delays = new ArrayList<>();
-    router.connectTimer((delay, task) -> delays.add(delay));
+    List<RoleInput<?>> delivered = new CopyOnWriteArrayList<>();
+    router.connect(
+        Links.NONE,
+        new Roles(delivered::add, delivered::add, delivered::add, delivered::add, delivered::add),
+        () -> {});
+    var alarm = new Envelope<>(ONE, ONE, new Message.Alarm(3));
+    var elect = new Envelope<>(ONE, ONE, new Message.Elect());
 
-    router.send(new Envelope<>(ONE, ONE, new Message.Elect()));
-    router.send(new Envelope<>(ONE, ONE, new Message.Alarm(3)));
+    loop.await(() -> List.of(alarm, elect).forEach(router::send));
 
-    assertEquals(List.of(Duration.ofMillis(3)), delays);
+    awaitUntil("both have arrived", () -> delivered.size() == 2);
+    assertEquals(List.of(elect, alarm), delivered);
   }
 
   @Test

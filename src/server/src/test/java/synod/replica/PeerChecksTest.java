@@ -32,8 +32,7 @@ class PeerChecksTest {
   private PeerChecks checks() {
     var journal = new MemoryJournal(new Incarnation(1, 1), DiskStatus.of(DiskStatus.Kind.VOTING));
     var machine = KvStateMachine.open(new MemoryState());
-    var storage =
-        new ReplicaParts.Storage(journal, machine, 1, Clocks.by(() -> now), Runnable::run);
+    var storage = new ReplicaStorage(journal, machine, 1, Clocks.by(() -> now), Runnable::run);
     return new PeerChecks(
         ONE, storage, new Membership(ONE, TestSettings.of(3, ""), storage), Clock.MACHINE);
   }

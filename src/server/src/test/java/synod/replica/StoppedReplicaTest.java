@@ -42,7 +42,7 @@ class StoppedReplicaTest {
 
   @Test
   void closesTheStoreAfterAllOutcomesAndMessages() {
-    RunningReplica running = RunningReplica.start(parts(), loop);
+    RunningReplica running = RunningReplica.start(assembly(), loop);
     Replica replica = running.service();
     put(replica, 0);
     TestCluster.await(outcomes.get(0));
@@ -78,7 +78,7 @@ class StoppedReplicaTest {
     assertTrue(!there || !(outcome instanceof Outcome.NotDone), key + " was said to be not done");
   }
 
-  private ReplicaParts parts() {
+  private ReplicaAssembly assembly() {
     MemoryJournal disk = new MemoryJournal();
     ForwardingJournal watched =
         new ForwardingJournal(disk) {
@@ -94,8 +94,8 @@ class StoppedReplicaTest {
             super.sync();
           }
         };
-    ReplicaParts.Hooks hooks =
-        new ReplicaParts.Hooks() {
+    Hooks hooks =
+        new Hooks() {
           @Override
           public Network network(Network links) {
             return envelope -> {
@@ -105,13 +105,13 @@ class StoppedReplicaTest {
           }
         };
     Settings settings = TestSettings.of(1, "");
-    ReplicaParts.Storage memory =
-        new ReplicaParts.Storage(
+    ReplicaStorage memory =
+        new ReplicaStorage(
             watched,
             machine,
             1,
-            ReplicaParts.logClock(Clock.MACHINE),
-            new ReplicaParts.Disk() {
+            ReplicaStorage.logClock(Clock.MACHINE),
+            new Disk() {
               @Override
               public void run(Runnable task) {
                 task.run();
@@ -123,7 +123,7 @@ class StoppedReplicaTest {
                 answered = outcomes.stream().filter(CompletableFuture::isDone).count();
               }
             });
-    return new ReplicaParts(
-        ONE, settings, memory, hooks, Clock.MACHINE, why -> note("fatal: " + why));
+    return new ReplicaAssembly(
+        ONE, settings, new Platform(loop, memory, hooks, why -> note("fatal: " + why)));
   }
 }

@@ -49,7 +49,7 @@ import synod.transport.EventLoopThread;
  */
 final class TestCluster implements AutoCloseable {
   private final Settings settings;
-  private final Hooks hooks;
+  private final HooksOf hooks;
   private final Map<Integer, Disk> disks = new TreeMap<>();
   private final Map<Integer, RunningReplica> running = new TreeMap<>();
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
@@ -57,7 +57,7 @@ final class TestCluster implements AutoCloseable {
   private final Map<Integer, EventLoopThread> loops = new TreeMap<>();
   private final Map<Integer, String> fatal = new ConcurrentHashMap<>();
 
-  private TestCluster(int size, String configuration, Hooks hooks) {
+  private TestCluster(int size, String configuration, HooksOf hooks) {
     this.settings = TestSettings.of(size, configuration);
     this.hooks = hooks;
     IntStream.rangeClosed(1, size)
@@ -65,8 +65,8 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** The hooks of a test, for each replica. */
-  interface Hooks {
-    ReplicaParts.Hooks of(int replica);
+  interface HooksOf {
+    Hooks of(int replica);
   }
 
   private static final class Disk {
@@ -84,15 +84,15 @@ final class TestCluster implements AutoCloseable {
   }
 
   static TestCluster of(int size, String configuration) {
-    return started(new TestCluster(size, configuration, replica -> ReplicaParts.Hooks.none()));
+    return started(new TestCluster(size, configuration, replica -> Hooks.NONE));
   }
 
   /** One token elects a leader at once, and a busy machine causes no other election. */
   static TestCluster withSteadyLeader(int size, String configuration) {
-    return withSteadyLeader(size, configuration, replica -> ReplicaParts.Hooks.none());
+    return withSteadyLeader(size, configuration, replica -> Hooks.NONE);
   }
 
-  static TestCluster withSteadyLeader(int size, String configuration, Hooks hooks) {
+  static TestCluster withSteadyLeader(int size, String configuration, HooksOf hooks) {
     String timeouts = "liveness { suspect = 15 s, leader-timeout = 30 s }, ring.hop-timeout = 5 s";
     TestCluster cluster = started(new TestCluster(size, timeouts + "\n" + configuration, hooks));
     awaitUntil("all reach all", () -> cluster.alive().stream().allMatch(cluster::reachesAll));
@@ -104,11 +104,11 @@ final class TestCluster implements AutoCloseable {
     return alive().stream().map(ReplicaId::new).allMatch(replica(id).status()::reaches);
   }
 
-  static TestCluster of(int size, Hooks hooks) {
+  static TestCluster of(int size, HooksOf hooks) {
     return started(new TestCluster(size, "", hooks));
   }
 
-  static TestCluster ofFive(String configuration, Hooks hooks) {
+  static TestCluster ofFive(String configuration, HooksOf hooks) {
     return started(new TestCluster(5, configuration, hooks));
   }
 
@@ -143,30 +143,27 @@ final class TestCluster implements AutoCloseable {
       disk.journal.reopen(disk.incarnation);
     }
     fatal.remove(id);
-    ReplicaParts parts =
-        new ReplicaParts(
-            new ReplicaId(id),
-            settings,
-            new ReplicaParts.Storage(
-                disk.journal,
-                KvStateMachine.open(disk.state),
-                disk.incarnation,
-                ReplicaParts.logClock(Clock.MACHINE),
-                Runnable::run,
-                joins),
-            hooksOf(id),
-            Clock.MACHINE,
-            why -> fatal.put(id, why));
-    running.put(id, RunningReplica.start(parts, loop(id)));
+    var storage =
+        new ReplicaStorage(
+            disk.journal,
+            KvStateMachine.open(disk.state),
+            disk.incarnation,
+            ReplicaStorage.logClock(Clock.MACHINE),
+            Runnable::run,
+            joins);
+    var platform = new Platform(loop(id), storage, hooksOf(id), why -> fatal.put(id, why));
+    running.put(
+        id,
+        RunningReplica.start(new ReplicaAssembly(new ReplicaId(id), settings, platform), loop(id)));
   }
 
   private EventLoopThread loop(int id) {
     return loops.computeIfAbsent(id, any -> EventLoopThread.start("loop-" + id));
   }
 
-  private ReplicaParts.Hooks hooksOf(int id) {
-    ReplicaParts.Hooks own = hooks.of(id);
-    return new ReplicaParts.Hooks() {
+  private Hooks hooksOf(int id) {
+    Hooks own = hooks.of(id);
+    return new Hooks() {
       @Override
       public Network network(Network links) {
         Network behind = own.network(links);

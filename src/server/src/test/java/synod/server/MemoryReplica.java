@@ -42,6 +42,7 @@ import synod.paxos.Epoch;
 import synod.paxos.Event.TakeoverEnded;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.replica.api.Administration.CopyResult;
 import synod.replica.api.Replica;
 import synod.server.admin.MemberPlanTest;
 import synod.store.Audit;
@@ -168,6 +169,11 @@ public final class MemoryReplica implements Replica {
           clientMemory = bytes;
           accounts.sweep();
         });
+  }
+
+  @Override
+  public long heap() {
+    return Runtime.getRuntime().maxMemory();
   }
 
   @Override

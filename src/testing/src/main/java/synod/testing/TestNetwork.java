@@ -1,94 +1,69 @@
 package synod.testing;
 
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import synod.config.Settings;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
-import synod.paxos.Network;
 import synod.paxos.ReplicaId;
-import synod.transport.EventLoopThread;
+import synod.replica.Links;
+import synod.replica.hosting.Mailbox;
+import synod.transport.EventLoop;
+import synod.transport.TcpNetwork;
 
-/**
- * Carries the messages between the replicas of a store, and drives them. All that happens in a
- * store happens on its one thread.
- */
-final class TestNetwork implements Network {
-  private static final Duration TICK = Duration.ofMillis(20);
+/** Carries the messages between the replicas of a store. Only their one thread uses it. */
+final class TestNetwork implements Links {
+  private final EventLoop loop;
+  private final Settings settings;
+  private final Map<ReplicaId, Port> listening = new TreeMap<>();
 
-  private final EventLoopThread loop;
-  private final Epoch epoch;
-  private final TestClock time;
-  private final Map<ReplicaId, ReplicaInMemory> running = new TreeMap<>();
-  private boolean isOver;
+  private record Port(TcpNetwork.Listener listener, Mailbox<Message.ToElector> elector) {}
 
-  TestNetwork(EventLoopThread loop, Epoch epoch, TestClock time) {
+  TestNetwork(EventLoop loop, Settings settings) {
     this.loop = loop;
-    this.epoch = epoch;
-    this.time = time;
-    tickLater();
+    this.settings = settings;
   }
 
-  Epoch epoch() {
-    return epoch;
+  void open(ReplicaId id, TcpNetwork.Listener listener, Mailbox<Message.ToElector> elector) {
+    listening.put(id, new Port(listener, elector));
   }
 
-  TestClock time() {
-    return time;
-  }
-
-  /** Runs a step at once if the caller is on the thread of the store. */
-  void now(Runnable step) {
-    loop.run(step);
-  }
-
-  /** Runs a step after those that wait already. */
-  void later(Runnable step) {
-    loop.executor().execute(step);
-  }
-
-  private void tick() {
-    if (!isOver) {
-      time.tick();
-      running.values().forEach(ReplicaInMemory::tick);
-      tickLater();
-    }
-  }
-
-  private void tickLater() {
-    var unused = loop.after(TICK, this::tick);
-  }
-
-  void end() {
-    isOver = true;
-  }
-
-  void start(Map<ReplicaId, ReplicaInMemory> processes) {
-    running.putAll(processes);
-    processes.values().forEach(ReplicaInMemory::start);
-  }
-
-  /** As the system of a dead process does, it tells the others that nobody listens there. */
-  void stop(ReplicaId id) {
-    Optional.ofNullable(running.remove(id)).ifPresent(ReplicaInMemory::stop);
-    running.values().forEach(other -> other.tell(new Message.Gone(id)));
+  /** As the machine of a dead process does, it tells the others that nobody listens there. */
+  void close(ReplicaId id) {
+    listening.remove(id);
+    listening.values().forEach(other -> other.listener().stopped(id));
   }
 
   @Override
   public void send(Envelope<?> envelope) {
-    later(() -> deliver(envelope));
+    deliver(envelope, port -> port.listener().received(envelope, 0, 0));
   }
 
-  private void deliver(Envelope<?> envelope) {
-    ReplicaInMemory sender = running.get(envelope.from());
-    ReplicaInMemory receiver = running.get(envelope.to());
-    if (sender != null
-        && receiver != null
-        && !sender.hasCut(envelope.to())
-        && !receiver.hasCut(envelope.from())) {
-      receiver.receive(envelope);
-    }
+  @Override
+  public void sendToElector(Envelope<Message.ToElector> envelope) {
+    deliver(envelope, port -> port.elector().tell(envelope));
+  }
+
+  private void deliver(Envelope<?> envelope, Consumer<Port> arrival) {
+    loop.post(
+        () -> {
+          Port port = listening.get(envelope.to());
+          if (port != null && listening.containsKey(envelope.from())) {
+            arrival.accept(port);
+          }
+        });
+  }
+
+  @Override
+  public boolean hasEnded(ReplicaId peer) {
+    return !listening.containsKey(peer);
+  }
+
+  @Override
+  public List<Epoch.Address> announced(ReplicaId replica) {
+    return settings.member(replica).map(Settings.Member::address).stream().toList();
   }
 }

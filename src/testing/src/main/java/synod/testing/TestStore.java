@@ -4,23 +4,22 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.client.ClientSettings;
 import synod.client.SynodClient;
+import synod.config.BadSettings;
+import synod.config.Settings;
 import synod.memory.MemoryState;
-import synod.paxos.Epoch;
-import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.server.Server;
-import synod.server.call.ServerSettings;
+import synod.replica.api.Replica;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -46,31 +45,48 @@ public final class TestStore implements AutoCloseable {
   private static final int REPLICAS = 3;
   private static final int MOST_REPLICAS = 9;
 
+  private static final Duration TICK = Duration.ofMillis(20);
+
+  /**
+   * Elections are faster than in a server, and the log is shorter. Sessions must not end because a
+   * test moves the clock. No replica listens on the ports for its peers.
+   */
+  private static final String SETTINGS =
+      """
+      liveness { tick = 20 ms, keep-alive = 100 ms, suspect = 500 ms }
+      ring.ping-interval = 150 ms
+      log.max-slots = 10000
+      clocks.count-downtime = always
+      sessions.time = 3650 d
+      store.max-memory = 80 %
+      """;
+
   private final EventLoopThread loop = EventLoopThread.start("synod-test-store");
   private final TestClock clock = new TestClock();
-  private final Map<Integer, Machine> machines = new TreeMap<>();
+  private final Map<Integer, TestMachine> machines = new TreeMap<>();
   private final List<SynodClient> clients = new ArrayList<>();
+  private final Settings settings;
   private final TestNetwork network;
   private boolean isClosed;
 
-  /** What a replica has also while it does not run. */
-  private static final class Machine {
-    private final ReservedPort port = new ReservedPort();
-    private final ReplicaInMemory.Disk disk = new ReplicaInMemory.Disk();
-    private Optional<Running> running = Optional.empty();
-  }
-
-  private record Running(ReplicaInMemory process, TestReplica replica, Server server) {}
-
   private TestStore(int replicas) {
-    IntStream.rangeClosed(1, replicas).forEach(id -> machines.put(id, new Machine()));
-    this.network = new TestNetwork(loop, epoch(), clock);
+    IntStream.rangeClosed(1, replicas)
+        .forEach(id -> machines.put(id, new TestMachine(new ReplicaId(id), loop, clock)));
+    this.settings = settings();
+    this.network = new TestNetwork(loop, settings);
+    tick();
     try {
-      launch(machines.keySet());
+      machines.values().forEach(machine -> machine.start(settings, network));
+      settle();
     } catch (RuntimeException e) {
       close();
       throw e;
     }
+  }
+
+  private void tick() {
+    clock.tick();
+    loop.after(TICK, this::tick);
   }
 
   /** Starts an empty store of three replicas, which serves when this method returns. */
@@ -93,18 +109,27 @@ public final class TestStore implements AutoCloseable {
     KvStateMachine.open(new MemoryState()).read(List.of(Bytes.utf8("ping")), CallLimits.NONE);
   }
 
-  private Epoch epoch() {
-    List<Epoch.Member> members = new ArrayList<>();
-    machines.forEach(
-        (id, machine) ->
-            members.add(
-                new Epoch.Member(
-                    new ReplicaId(id),
-                    new Epoch.Address(HOST, 0, 0, machine.port.number()),
-                    0,
-                    true,
-                    Optional.empty())));
-    return new Epoch(0, 1, Level.FIRST, 0, members, Quorums.majority(members.size()));
+  private Settings settings() {
+    String replicas =
+        machines.keySet().stream().map(this::member).collect(Collectors.joining(", ", "[", "]"));
+    try {
+      return Settings.parse(SETTINGS + "replicas = " + replicas, Map.of());
+    } catch (BadSettings e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The first replica wins an election among equals. */
+  private String member(int id) {
+    return String.format(
+        Locale.ROOT,
+        "{ id = %d, host = \"%s\", artery-port = %d, link-port = %d, client-port = %d, priority = %d }",
+        id,
+        HOST,
+        2 * id,
+        2 * id + 1,
+        port(id),
+        id == 1 ? 1 : 0);
   }
 
   // ---------------------------------------------------------------- clients
@@ -116,7 +141,7 @@ public final class TestStore implements AutoCloseable {
 
   /** The port on which this replica takes clients. It keeps it when it is stopped. */
   public int port(int replica) {
-    return machine(replica).port.number();
+    return machine(replica).port();
   }
 
   /** Connects a new client, which ends with the store. It knows when the test moves the clock. */
@@ -147,10 +172,10 @@ public final class TestStore implements AutoCloseable {
       throw new IllegalArgumentException("time does not go back: " + time);
     }
     checkOpen();
-    onLoop(
+    loop.await(
         () -> {
           clock.advance(time);
-          running().forEach(one -> one.process.leap(time.toMillis()));
+          machines.values().forEach(machine -> machine.leap(time.toMillis()));
         });
     if (2 * running().size() > machines.size()) {
       settle();
@@ -164,7 +189,7 @@ public final class TestStore implements AutoCloseable {
             .map(
                 one -> {
                   CompletableFuture<Object> outcome = new CompletableFuture<>();
-                  one.replica.write(Command.Call.of("ping"), outcome::complete);
+                  one.write(Command.Call.of("ping"), outcome::complete);
                   return outcome;
                 })
             .toArray(CompletableFuture<?>[]::new);
@@ -176,8 +201,8 @@ public final class TestStore implements AutoCloseable {
   /** The replica that leads, if a majority runs and has one. */
   public synchronized OptionalInt leader() {
     return running().stream()
-        .filter(one -> one.replica.leader().equals(Optional.of(one.replica.self())))
-        .mapToInt(one -> one.replica.self().number())
+        .filter(one -> one.leader().equals(Optional.of(one.self())))
+        .mapToInt(one -> one.self().number())
         .findFirst();
   }
 
@@ -187,41 +212,18 @@ public final class TestStore implements AutoCloseable {
    * stopped already.
    */
   public synchronized void stop(int replica) {
-    Machine machine = machine(replica);
-    machine.running.ifPresent(
-        running -> {
-          onLoop(() -> network.stop(new ReplicaId(replica)));
-          running.server.close();
-          machine.port.hold();
-        });
-    machine.running = Optional.empty();
+    machine(replica).stop(network);
   }
 
   /** Starts a stopped replica again, with the data that it had. Does nothing if it runs. */
   public synchronized void restart(int replica) {
     checkOpen();
-    if (machine(replica).running.isEmpty()) {
-      launch(Set.of(replica));
+    if (machine(replica).replica().isEmpty()) {
+      machine(replica).start(settings, network);
     }
   }
 
-  /** The servers listen before the roles begin, so that no election passes meanwhile. */
-  private void launch(Set<Integer> ids) {
-    Map<ReplicaId, ReplicaInMemory> processes = new TreeMap<>();
-    for (int id : ids) {
-      Machine machine = machine(id);
-      ReplicaId self = new ReplicaId(id);
-      ReplicaInMemory process = new ReplicaInMemory(self, machine.disk, network);
-      TestReplica replica = new TestReplica(self, process, network);
-      machine.port.release();
-      Server server = Server.open(ServerSettings.of(HOST, port(id)), loop, replica);
-      machine.running = Optional.of(new Running(process, replica, server));
-      processes.put(self, process);
-    }
-    onLoop(() -> network.start(processes));
-  }
-
-  private Machine machine(int replica) {
+  private TestMachine machine(int replica) {
     return Optional.ofNullable(machines.get(replica))
         .orElseThrow(
             () ->
@@ -229,18 +231,14 @@ public final class TestStore implements AutoCloseable {
                     "there is no replica " + replica + ", only 1 to " + machines.size()));
   }
 
-  private List<Running> running() {
-    return machines.values().stream().flatMap(machine -> machine.running.stream()).toList();
+  private List<Replica> running() {
+    return machines.values().stream().flatMap(machine -> machine.replica().stream()).toList();
   }
 
   private void checkOpen() {
     if (isClosed) {
       throw new IllegalStateException("the store is closed");
     }
-  }
-
-  private void onLoop(Runnable step) {
-    CompletableFuture.runAsync(step, loop.executor()).join();
   }
 
   /** Ends the replicas and the clients of {@link #client}. All data is gone. */
@@ -252,8 +250,7 @@ public final class TestStore implements AutoCloseable {
     isClosed = true;
     clients.forEach(SynodClient::close);
     machines.keySet().forEach(this::stop);
-    onLoop(network::end);
     loop.close();
-    machines.values().forEach(machine -> machine.port.release());
+    machines.values().forEach(TestMachine::releasePort);
   }
 }

@@ -7,15 +7,15 @@ import akka.dispatch.MailboxType;
 import akka.dispatch.MessageQueue;
 import akka.dispatch.ProducesMessageQueue;
 import com.typesafe.config.Config;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
-import synod.paxos.Acceptance;
 import synod.paxos.Batch;
 import synod.paxos.Message;
+import synod.replica.hosting.ControlMessage;
+import synod.replica.hosting.Payload;
 
 /**
  * The mailbox of the roles and of the gateway, bounded in bytes. Beyond the bound it drops messages
@@ -36,8 +36,6 @@ public final class BoundedMailbox
     implements MailboxType, ProducesMessageQueue<BoundedMailbox.ByteBoundedQueue> {
   /** Memory for a message beside its payload: the object, its envelopes, its node in the queue. */
   static final int MESSAGE_OVERHEAD = 200;
-
-  private static final int BATCH_OVERHEAD = 64;
 
   private final long bound;
 
@@ -129,14 +127,14 @@ public final class BoundedMailbox
     public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
       for (Envelope next = take(); next != null; next = take()) {
         if (next.message() instanceof ControlMessage.Requests requests) {
-          requests.gathered().take().forEach(GatheredRequests::refuse);
+          requests.gathered().refuseAll();
         }
       }
     }
 
     private static long size(Object message) {
       return untraced(message) instanceof synod.paxos.Envelope<?> envelope
-          ? MESSAGE_OVERHEAD + payload(envelope.message())
+          ? MESSAGE_OVERHEAD + Payload.of(envelope.message())
           : 0;
     }
 
@@ -152,32 +150,5 @@ public final class BoundedMailbox
 
   static Object untraced(Object message) {
     return message instanceof ControlMessage.Traced<?> traced ? traced.envelope() : message;
-  }
-
-  /** The bytes of clients' data in a message. */
-  public static long payload(Message message) {
-    if (message instanceof Message.Accept accept) {
-      return accept.batch().size();
-    }
-    if (message instanceof Message.Journaled journaled) {
-      return journaled.batch().size();
-    }
-    if (message instanceof Message.Proposed proposed) {
-      return proposed.batch().size();
-    }
-    if (message instanceof Message.Submit submit) {
-      return submit.commands().size();
-    }
-    if (message instanceof Message.Promise promise) {
-      return sum(promise.accepted().stream().map(Acceptance::batch).toList());
-    }
-    if (message instanceof Message.SnapshotPiece piece) {
-      return piece.bytes().size();
-    }
-    return message instanceof Message.Learned learned ? sum(learned.batches()) : 0;
-  }
-
-  private static long sum(List<Batch> batches) {
-    return batches.stream().mapToLong(batch -> batch.size() + BATCH_OVERHEAD).sum();
   }
 }

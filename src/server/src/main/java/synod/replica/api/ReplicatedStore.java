@@ -64,6 +64,9 @@ public interface ReplicatedStore {
   /** The local state, which may be stale without a {@link #read} before. */
   StoreReader state();
 
+  /** The greatest size of this replica's heap, in bytes. */
+  long heap();
+
   /** The memory that the clients of this replica hold. */
   Accounts accounts();
 

@@ -20,7 +20,6 @@ import java.util.function.Supplier;
 import synod.config.HostAddress;
 import synod.config.Settings;
 import synod.diagnostics.StatusBoard;
-import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 
 /**
@@ -118,12 +117,5 @@ public final class AkkaCluster {
         board.member(replica.id(), status);
       }
     }
-  }
-
-  /** Whether a message travels by Akka remoting: only those of an election do. */
-  public static boolean carries(Message message) {
-    return message instanceof Message.Token
-        || message instanceof Message.TokenAck
-        || message instanceof Message.Coordinator;
   }
 }

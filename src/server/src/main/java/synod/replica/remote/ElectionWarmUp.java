@@ -44,7 +44,7 @@ public final class ElectionWarmUp {
   public static List<Message> run(ActorSystem<?> system, WireCodec links) {
     Serialization akka = SerializationExtension.get(system);
     return messages().stream()
-        .map(one -> AkkaCluster.carries(one) ? copy(one, akka) : links.decode(links.encode(one)))
+        .map(one -> Message.isOfRing(one) ? copy(one, akka) : links.decode(links.encode(one)))
         .toList();
   }
 

@@ -37,8 +37,6 @@ public final class StoreAccess {
   /** A connection has at most a MiB of smaller replies that wait. */
   private static final int LARGE_REPLY = 2048;
 
-  private static final long HEAP = Runtime.getRuntime().maxMemory();
-
   private static final Reply DROPPED =
       new Reply.Failure(
           "ANSWERLOST it was done; too many large replies wait for their clients, so this one was"
@@ -154,7 +152,7 @@ public final class StoreAccess {
 
   /** The limits of a request that begins now. */
   public RequestLimits requestLimits() {
-    long heap = Math.min(HEAP, replica.state().capacity().heap());
+    long heap = Math.min(replica.heap(), replica.state().capacity().heap());
     return RequestLimits.of(
         limits, replica.level(), new HeapPlan(heap, replica.state().memory()).scale());
   }

@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.epoll.EpollTcpInfo;
 import io.netty.channel.socket.nio.NioChannelOption;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -74,8 +73,11 @@ final class KeepAlive {
    * TCP_USER_TIMEOUT} overrides the number of probes.
    */
   void probeAsWorker() {
-    if (!isWorker && idleSeconds > 0 && channel instanceof EpollSocketChannel socket) {
-      isWorker = true;
+    if (isWorker || idleSeconds == 0) {
+      return;
+    }
+    isWorker = true;
+    if (channel instanceof EpollSocketChannel socket) {
       try {
         socket
             .config()
@@ -89,12 +91,8 @@ final class KeepAlive {
 
   /** A slow client may read for seconds before one large buffer has been sent. */
   boolean hasSentWithin(long nanos) {
-    try {
-      return channel instanceof EpollSocketChannel socket
-          && socket.tcpInfo().lastDataSent() < TimeUnit.NANOSECONDS.toMillis(nanos);
-    } catch (ChannelException closed) {
-      return false;
-    }
+    long ms = TimeUnit.NANOSECONDS.toMillis(nanos);
+    return TcpState.of(channel).filter(tcp -> tcp.sinceSentMs() < ms).isPresent();
   }
 
   /**
@@ -106,12 +104,8 @@ final class KeepAlive {
     if (!isWorker || TimeUnit.NANOSECONDS.toMillis(quietNanos) < SILENT_MS) {
       return false;
     }
-    try {
-      EpollTcpInfo tcp = ((EpollSocketChannel) channel).tcpInfo();
-      boolean owesAnswer = tcp.probes() > 0 || tcp.retransmits() > 0;
-      return owesAnswer && Math.min(tcp.lastAckRecv(), tcp.lastDataRecv()) >= SILENT_MS;
-    } catch (ChannelException closed) {
-      return true;
-    }
+    return TcpState.of(channel)
+        .filter(tcp -> tcp.owesAnswer() && tcp.sinceHeardMs() >= SILENT_MS)
+        .isPresent();
   }
 }

@@ -20,10 +20,16 @@ public final class OpenFiles {
   /** If the limit is too low for the reserve, clients get this fraction of it. */
   private static final int CLIENT_FRACTION = 8;
 
+  private static final OptionalLong LIMIT = readLimit();
+
   private OpenFiles() {}
 
-  /** The soft limit of this process. Empty where the system has no {@code /proc}. */
+  /** The soft limit of this process at its start. Empty where the system has no {@code /proc}. */
   public static OptionalLong limit() {
+    return LIMIT;
+  }
+
+  private static OptionalLong readLimit() {
     try {
       return limit(Files.readString(Path.of("/proc/self/limits")));
     } catch (IOException notLinux) {

@@ -1,14 +1,13 @@
 package synod.server.net;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.epoll.EpollTcpInfo;
+import io.netty.channel.socket.DuplexChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import synod.server.net.TcpState.Phase;
 import synod.transport.EventLoop;
 
 /**
@@ -24,12 +23,6 @@ import synod.transport.EventLoop;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 final class Receipts {
-  /** A state of a connection in Linux's tcp_states.h. */
-  private static final int ESTABLISHED = 1;
-
-  /** The peer has closed its side. */
-  private static final int CLOSE_WAIT = 8;
-
   private static final long LOOK_MS = 5;
 
   private final Channel channel;
@@ -66,42 +59,29 @@ final class Receipts {
     }
     inBuffer = List.of();
     open++;
-    boolean hadClosed = hasPeerClosed();
+    boolean hadClosed = TcpState.of(channel).filter(tcp -> tcp.phase() != Phase.OPEN).isPresent();
     written.addListener(
         done -> {
-          if (done.isSuccess()
-              && channel instanceof EpollSocketChannel socket
-              && (hadClosed || socket.isInputShutdown())) {
-            awaitAcknowledgement(socket, receipts);
+          if (done.isSuccess() && (hadClosed || hasClosedSince())) {
+            awaitAcknowledgement(receipts);
           } else {
             end(receipts, done.isSuccess());
           }
         });
   }
 
-  private boolean hasPeerClosed() {
-    try {
-      return channel instanceof EpollSocketChannel socket
-          && socket.tcpInfo().state() != ESTABLISHED;
-    } catch (ChannelException closed) {
-      return true;
-    }
+  private boolean hasClosedSince() {
+    return TcpState.isKnown(channel) && ((DuplexChannel) channel).isInputShutdown();
   }
 
   /** {@link ConnectionTimeouts} closes a connection that stays without one. */
-  private void awaitAcknowledgement(EpollSocketChannel socket, List<Consumer<Boolean>> receipts) {
-    EpollTcpInfo tcp;
-    try {
-      tcp = socket.tcpInfo();
-    } catch (ChannelException closed) {
-      end(receipts, false);
-      return;
-    }
-    if (!socket.isActive() || tcp.state() != CLOSE_WAIT || tcp.unacked() == 0) {
-      end(receipts, socket.isActive() && tcp.state() == CLOSE_WAIT);
+  private void awaitAcknowledgement(List<Consumer<Boolean>> receipts) {
+    TcpState tcp = TcpState.of(channel).orElseThrow();
+    boolean mayRead = channel.isActive() && tcp.phase() == Phase.PEER_HAS_CLOSED;
+    if (mayRead && tcp.hasUnacknowledged()) {
+      loop.after(Duration.ofMillis(LOOK_MS), () -> awaitAcknowledgement(receipts));
     } else {
-      Runnable again = () -> awaitAcknowledgement(socket, receipts);
-      loop.after(Duration.ofMillis(LOOK_MS), again);
+      end(receipts, mayRead);
     }
   }
 

@@ -29,7 +29,10 @@ import synod.paxos.Role;
 import synod.paxos.RoleInput;
 import synod.paxos.acceptor.admission.AdmittedAcceptor;
 import synod.paxos.proposer.ProposerSettings;
-import synod.replica.remote.AkkaCluster;
+import synod.replica.hosting.ControlMessage;
+import synod.replica.hosting.HostedRole;
+import synod.replica.hosting.RoleContext;
+import synod.replica.hosting.TraceRecorder;
 import synod.ring.Elector;
 import synod.ring.ElectorSettings;
 import synod.ring.Ring;
@@ -102,9 +105,10 @@ abstract class RoleActorFixture {
         new RoleContext.Filters(
             envelope -> envelope.to().equals(ONE),
             none -> false,
-            envelope -> AkkaCluster.carries(envelope.message())),
+            envelope -> Message.isOfRing(envelope.message())),
         clock::get,
-        new RoleContext.Observers(diskWaits, new TraceRecorder(ONE, 1, Clock.MACHINE)));
+        new RoleContext.Observers(
+            diskWaits, new TraceRecorder(ONE, 1, Clock.MACHINE), Clock.MACHINE));
   }
 
   void record(Event event) {
@@ -114,7 +118,7 @@ abstract class RoleActorFixture {
 
   <M extends Message> ActorRef<RoleInput<M>> spawn(
       RoleName name, Class<M> messages, Supplier<Role<M>> role) {
-    RoleActor.Host<M> host = new RoleActor.Host<>(name, messages, role, context());
+    HostedRole<M> host = new HostedRole<>(name, messages, role, context());
     ActorRef<RoleInput<M>> actor = kit.spawn(RoleActor.supervised(host, LIMIT), name.toString());
     actor.tell(new ControlMessage.Start<>());
     return actor;

@@ -29,6 +29,7 @@ import synod.paxos.acceptor.admission.AdmittedAcceptor;
 import synod.paxos.learner.Learner;
 import synod.paxos.learner.catchup.CatchUpLearner;
 import synod.paxos.proposer.Proposer;
+import synod.replica.hosting.ControlMessage;
 
 /** The actor of a role: syncs, restarts, and the failures after which it does not restart. */
 class RoleActorTest extends RoleActorFixture {

@@ -109,6 +109,11 @@ public final class SimulatedLoop implements EventLoop {
   }
 
   @Override
+  public long cpuTime() {
+    return 0;
+  }
+
+  @Override
   public boolean isCurrent() {
     return !isInWorker;
   }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import synod.server.ClientService;
 import synod.server.MemoryReplica;
 import synod.server.call.ServerSettings;
+import synod.server.settings.Host;
 
 /** The real server in front of an in-memory store, without threads, sockets or real time. */
 public final class SimulatedServer {
@@ -14,7 +15,7 @@ public final class SimulatedServer {
   private final ClientService service;
 
   public SimulatedServer(ServerSettings settings) {
-    this.service = ClientService.start(settings, loop, replica);
+    this.service = ClientService.start(settings, loop, replica, Host.NONE);
   }
 
   public SimulatedClient connect() {

@@ -21,7 +21,6 @@ import synod.tools.sim.checks.HistoryCheck;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.world.FaultInjector;
 import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.SimulatedHost;
 import synod.tools.sim.world.SimulatedNetwork;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
@@ -53,9 +52,9 @@ final class MistakesRun {
   private long cluster;
   private int writes;
 
-  MistakesRun(Script script, SimulatedHost.Factory hosts, List<Observer> observers) {
+  MistakesRun(Script script, List<Observer> observers) {
     this.script = script;
-    this.world = new World(script.settings(), hosts, observers);
+    this.world = new World(script.settings(), observers);
     this.history = new HistoryCheck(world);
     this.random = new SplittableRandom(script.settings().seed() + 1);
     world.addObserver(history);
@@ -98,7 +97,7 @@ final class MistakesRun {
     await(
         () -> world.replicas().stream().allMatch(one -> one.state().applied() > 0),
         "no cluster begins");
-    cluster = world.voters().get(0).checks().clusterId();
+    cluster = world.voters().get(0).clusterId();
     backup = world.voters().get(0).state().tables();
   }
 
@@ -117,7 +116,7 @@ final class MistakesRun {
     world.timeline().run(world.timeline().now() + random.nextLong(6_000_000));
     for (SimulatedReplica other : world.alive()) {
       Invariant.check(
-          other == stranger || other.checks().clusterId() == 0,
+          other == stranger || other.clusterId() == 0,
           "I22: %s has an id beside the disk of a trial",
           other.self());
     }
@@ -223,7 +222,7 @@ final class MistakesRun {
     pass(random.nextLong(6_000_000));
     world.network().heal();
     await(() -> leader().isPresent(), "no leader beside a restored replica");
-    boolean stops = holdsWithin(2 * STOPPED_WITHIN, one.checks()::isDiverged);
+    boolean stops = holdsWithin(2 * STOPPED_WITHIN, one::isDiverged);
     // A directory that belongs to other members than those of the file refuses the start.
     Invariant.check(stops || !one.isUp(), "I23: %s goes on with a foreign state", one.self());
     rejoinIfStranger(one);
@@ -243,7 +242,7 @@ final class MistakesRun {
     history.excuse(one);
     long slot = one.state().misapplyNext();
     await(() -> one.state().applied() >= slot, "no slot is applied");
-    boolean stops = holdsWithin(STOPPED_WITHIN, one.checks()::isDiverged);
+    boolean stops = holdsWithin(STOPPED_WITHIN, one::isDiverged);
     Invariant.check(stops, "I23: %s goes on with a wrong state", one.self());
     pass(random.nextLong(2_000_000));
     rejoinIfStranger(one);
@@ -290,7 +289,7 @@ final class MistakesRun {
 
   /** Whether the replica has the history of the first cluster. */
   private boolean isRight(SimulatedReplica one) {
-    return one.checks().clusterId() == cluster && !history.isExcused(one);
+    return one.clusterId() == cluster && !history.isExcused(one);
   }
 
   private Optional<SimulatedReplica> leader() {
@@ -327,7 +326,7 @@ final class MistakesRun {
       at.write(
           Command.Call.of("set", key, "value"),
           outcome -> {
-            if (outcome instanceof Outcome.Done && at.checks().clusterId() == cluster) {
+            if (outcome instanceof Outcome.Done && at.clusterId() == cluster) {
               acknowledged.add(key);
             }
           });

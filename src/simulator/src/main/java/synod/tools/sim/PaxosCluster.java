@@ -13,7 +13,6 @@ import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.tools.sim.output.TraceLog;
 import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.PlainHost;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
@@ -38,7 +37,7 @@ final class PaxosCluster implements Comparison.Store, Observer {
   private record PendingWrite(ReplicaId at, Consumer<Boolean> then) {}
 
   PaxosCluster(Comparison.Scenario scenario, List<Observer> observers) {
-    this.world = new World(scenario.settings(), PlainHost::new, observers);
+    this.world = new World(scenario.settings(), observers);
     this.log = new TraceLog(world.timeline()::now);
     world.addObserver(this);
     world.start();

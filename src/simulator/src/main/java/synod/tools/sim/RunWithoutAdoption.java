@@ -17,7 +17,6 @@ import synod.tools.sim.script.Script;
 import synod.tools.sim.world.CommandArguments;
 import synod.tools.sim.world.FaultInjector;
 import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.SimulatedHost;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
@@ -31,12 +30,10 @@ import synod.tools.sim.world.World;
  */
 final class RunWithoutAdoption {
   private final Script script;
-  private final SimulatedHost.Factory hosts;
   private final List<Observer> observers;
 
-  RunWithoutAdoption(Script script, SimulatedHost.Factory hosts, List<Observer> observers) {
+  RunWithoutAdoption(Script script, List<Observer> observers) {
     this.script = script;
-    this.hosts = hosts;
     this.observers = observers;
   }
 
@@ -44,7 +41,7 @@ final class RunWithoutAdoption {
     ChosenValues values = new ChosenValues(script.settings().quorums().phase2());
     List<Observer> all = new ArrayList<>(observers);
     all.add(values);
-    World world = new World(script.settings(), hosts, all);
+    World world = new World(script.settings(), all);
     world.start();
     new FaultInjector(world).schedule(script.actions());
     world.timeline().run(script.ms() * 1_000);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.swarm.Swarm;
-import synod.tools.sim.world.PlainHost;
 
 /**
  * {@code ./run-cluster.sh simulate}: runs many seeds, one seed, or a script. Exit code 0: all runs
@@ -36,7 +35,7 @@ final class SimulateCommand {
   private int runOne(Script script, SimulateOptions options) {
     RunOutput output = new RunOutput(script, options, out);
     script.lines().forEach(out::println);
-    Simulation.Result result = new Simulation(script, PlainHost::new, output.observers()).go();
+    Simulation.Result result = new Simulation(script, output.observers()).go();
     out.println("----");
     out.println(result);
     output.finish();

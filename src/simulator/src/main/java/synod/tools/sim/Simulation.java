@@ -22,16 +22,17 @@ import synod.tools.sim.clients.CacheClient;
 import synod.tools.sim.clients.DatabaseClient;
 import synod.tools.sim.clients.ExpiryClient;
 import synod.tools.sim.clients.GreedyClient;
+import synod.tools.sim.clients.Listeners;
 import synod.tools.sim.clients.SimulatedClients;
 import synod.tools.sim.clients.SlotOrderCheck;
 import synod.tools.sim.clients.Workers;
+import synod.tools.sim.habits.Habits;
+import synod.tools.sim.net.ClientNetwork;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.script.WorldSettings;
 import synod.tools.sim.world.FaultInjector;
 import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.PlainHost;
-import synod.tools.sim.world.SimulatedHost;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
@@ -41,18 +42,16 @@ public final class Simulation {
   static final String STRAY = "stray batch";
 
   private final Script script;
-  private final SimulatedHost.Factory hosts;
   private final List<Observer> observers;
 
-  public Simulation(Script script, SimulatedHost.Factory hosts, List<Observer> observers) {
+  public Simulation(Script script, List<Observer> observers) {
     this.script = script;
-    this.hosts = hosts;
     this.observers = observers;
   }
 
-  /** Runs the script with plain hosts and no observers but the checks. */
+  /** Runs the script with no observers but the checks. */
   public static Result of(Script script) {
-    return new Simulation(script, PlainHost::new, List.of()).go();
+    return new Simulation(script, List.of()).go();
   }
 
   /**
@@ -120,10 +119,10 @@ public final class Simulation {
   public Result go() {
     WorldSettings settings = script.settings();
     if (settings.is(Knob.WITHOUT_ADOPTION)) {
-      return new RunWithoutAdoption(script, hosts, observers).go();
+      return new RunWithoutAdoption(script, observers).go();
     }
     if (settings.is(Knob.MISTAKES)) {
-      return new MistakesRun(script, hosts, observers).go();
+      return new MistakesRun(script, observers).go();
     }
     Invariants invariants = new Invariants(settings);
     SlotOrderCheck order = new SlotOrderCheck();
@@ -140,14 +139,14 @@ public final class Simulation {
     if (settings.is(Knob.DATABASES)) {
       all.add(new TokenCheck(settings));
     }
-    World world = new World(settings, hosts, all);
+    World world = new World(settings, all);
     SplittableRandom random = new SplittableRandom(settings.seed() + 1);
-    SimulatedClients clients = new SimulatedClients(world, order, random.split());
-    world.addObserver(clients);
+    ClientNetwork network = new ClientNetwork(world);
+    SimulatedClients clients = new SimulatedClients(network, order, random.split());
     Optional<Failure> failure = Optional.empty();
     boolean excused = false;
     try {
-      run(world, clients, random, invariants);
+      run(network, clients, random, invariants);
     } catch (VoterCheck.Excused e) {
       world.log(() -> "-- the run ends: " + e.getMessage());
       excused = true;
@@ -170,35 +169,42 @@ public final class Simulation {
   }
 
   private void run(
-      World world, SimulatedClients clients, SplittableRandom random, Invariants invariants) {
+      ClientNetwork network,
+      SimulatedClients clients,
+      SplittableRandom random,
+      Invariants invariants) {
+    World world = network.world();
     WorldSettings settings = script.settings();
     RestoreCheck restore = new RestoreCheck(world);
     world.start();
     clients.start();
     if (settings.is(Knob.EXPIRIES)) {
-      ExpiryClient expiries = new ExpiryClient(world, script.ms() * 1_000);
+      ExpiryClient expiries = new ExpiryClient(network, script.ms() * 1_000);
       world.addObserver(expiries);
       expiries.pause();
     }
     if (settings.is(Knob.CACHES)) {
-      new CacheClient(world, script.ms() * 1_000).start();
+      new CacheClient(network, script.ms() * 1_000).start();
     } else if (settings.is(Knob.MEMORY)) {
-      new GreedyClient(world, script.ms() * 1_000).start();
+      new GreedyClient(network, script.ms() * 1_000).start();
     }
     if (settings.is(Knob.DATABASES)) {
-      new DatabaseClient(world, script.ms() * 1_000).start();
+      new DatabaseClient(network, script.ms() * 1_000).start();
     }
     if (settings.is(Knob.LEASES)) {
       world.addObserver(new FormerLeaderCheck(world));
       world.leases().turn(true);
     }
-    Workers workers = new Workers(world);
+    Workers workers = new Workers(network);
     workers.start();
+    Listeners listeners = new Listeners(network);
+    listeners.start();
+    Habits habits = new Habits(network);
     new FaultInjector(world).schedule(script.actions());
     if (settings.is(Knob.RESTORE)) {
       world.timeline().at(script.ms() * 500, restore::backUp);
     }
-    world.timeline().run(script.ms() * 1_000);
+    habits.tryUntil(script.ms() * 1_000);
     workers.rest();
     LivenessCheck liveness =
         new LivenessCheck(world, clients, random.split(), () -> !invariants.isExcused());
@@ -207,6 +213,9 @@ public final class Simulation {
     }
     liveness.check();
     workers.check();
+    listeners.check();
+    habits.check();
+    network.checkRelease();
     world.alive().forEach(invariants::recounts);
     clients.check();
     if (settings.is(Knob.MEMORY)) {

@@ -12,7 +12,6 @@ import synod.store.caches.Cache;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.swarm.Swarm;
 import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.PlainHost;
 import synod.tools.sim.world.SimulatedReplica;
 
 /** Worlds with caches. {@code -Dsim.caches=N} runs more seeds. */
@@ -38,7 +37,7 @@ class CacheSeedsTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       Evictions evictions = new Evictions();
       Script script = Swarm.drawWithCaches(seed);
-      Simulation.Result result = new Simulation(script, PlainHost::new, List.of(evictions)).go();
+      Simulation.Result result = new Simulation(script, List.of(evictions)).go();
       if (result.failure().isPresent()) {
         failures.add(seed + ": " + result);
       }

@@ -12,7 +12,6 @@ import synod.paxos.CommandResult;
 import synod.paxos.Event;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.PlainHost;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
@@ -72,8 +71,7 @@ class FailoverTest {
     lines.addAll(List.of(actions.split("; ")));
     Costs costs = new Costs();
 
-    Simulation.Result result =
-        new Simulation(Script.parse(lines), PlainHost::new, List.of(costs)).go();
+    Simulation.Result result = new Simulation(Script.parse(lines), List.of(costs)).go();
 
     assertEquals(Optional.empty(), result.failure());
     assertTrue(costs.ledAt > 0, "no new leader");

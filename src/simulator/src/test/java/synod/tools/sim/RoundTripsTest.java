@@ -1,7 +1,7 @@
 package synod.tools.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -13,15 +13,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Level;
-import synod.gateway.Pipeline;
-import synod.heap.Accounts;
+import synod.commands.Reply;
 import synod.paxos.Epoch;
-import synod.store.keys.Query;
 import synod.store.log.Command;
-import synod.store.log.Outcome;
+import synod.tools.sim.net.ClientNetwork;
+import synod.tools.sim.net.Line;
+import synod.tools.sim.net.RedisConnection;
+import synod.tools.sim.net.Replies;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
-import synod.tools.sim.world.PlainHost;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
@@ -40,12 +40,10 @@ class RoundTripsTest {
   /** Each client sends so many times. */
   private static final int TURNS = 3;
 
-  /** In the world of this seed a leader tells all replicas soon that a slot is chosen. */
   private static final WorldSettings SETTINGS =
-      new WorldSettings(1_024)
+      new WorldSettings(1_025)
           .with(Knob.DELAY, ROUND_TRIP / 2)
           .with(Knob.JITTER, 0)
-          .with(Knob.DISTANT, 2)
           .with(Knob.TICK, 50)
           .with(Knob.PATIENCE, 75)
           .with(Knob.WINDOW, 8)
@@ -54,7 +52,6 @@ class RoundTripsTest {
 
   private static final String SET = "set k v";
   private static final String GET = "get k";
-  private static final List<String> READS = List.of("get", "hgetall");
 
   /** So many clients send each of the pipelines. A client sends its pipeline at once. */
   private record Load(int clients, List<List<String>> pipelines) {
@@ -81,7 +78,8 @@ class RoundTripsTest {
           "SET and GET in turns", Load.repeated(32, SET, GET));
 
   private final SplittableRandom random = new SplittableRandom(1);
-  private final World world = new World(SETTINGS, PlainHost::new, List.of());
+  private final World world = new World(SETTINGS, List.of());
+  private final ClientNetwork network = new ClientNetwork(world);
   private final List<Long> waits = new ArrayList<>();
 
   @ParameterizedTest(name = "{0}: {1} at the leader, {2} at a follower")
@@ -166,49 +164,38 @@ class RoundTripsTest {
     return Collections.max(waits);
   }
 
-  /** A connection. As in a server, a write may start only when its {@link Pipeline} admits it. */
   private final class Client {
-    private final SimulatedReplica at;
+    private final RedisConnection connection;
     private final List<String> requests;
-    private final Pipeline pipeline = new Pipeline(new Accounts(() -> 1 << 20).share());
     private int turns;
     private int unanswered;
     private long sentAt;
 
     Client(SimulatedReplica at, List<String> requests) {
-      this.at = at;
+      this.connection = network.connect(at, Line.FAST);
       this.requests = requests;
     }
 
     /** It pauses for up to a round trip, so the requests of clients arrive at scattered times. */
     void sendSoon() {
-      pipeline.close();
       if (turns++ < TURNS) {
         world.timeline().in(random.nextLong(ROUND_TRIP), this::send);
+      } else {
+        connection.close();
       }
     }
 
     private void send() {
       sentAt = world.timeline().now();
       unanswered = requests.size();
-      requests.forEach(this::send);
+      requests.forEach(request -> connection.send(List.of(request.split(" ", -1)), this::answered));
     }
 
-    private void send(String request) {
-      Command.Call call = call(request);
-      if (READS.contains(request.split(" ", 2)[0])) {
-        at.read(pipeline.read(Query.of(call.arguments()), call.limits(), this::answered));
-      } else {
-        assertTrue(pipeline.admitsWrite(at.state().reader()), "a write waits for a read");
-        at.process().orElseThrow().write(call, pipeline.riders(), this::answered);
-      }
-    }
-
-    private void answered(Outcome outcome) {
-      assertInstanceOf(Outcome.Done.class, outcome);
+    private void answered(Reply reply) {
+      assertFalse(Replies.isError(reply), reply::toString);
       if (--unanswered == 0) {
         waits.add(world.timeline().now() - sentAt);
-        world.timeline().in(0, this::sendSoon);
+        sendSoon();
       }
     }
   }

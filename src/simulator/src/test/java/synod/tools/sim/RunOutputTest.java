@@ -17,7 +17,6 @@ import synod.tools.sim.output.Recording;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.script.WorldSettings;
 import synod.tools.sim.swarm.Swarm;
-import synod.tools.sim.world.PlainHost;
 
 class RunOutputTest {
   private final Path directory;
@@ -40,9 +39,7 @@ class RunOutputTest {
     Path file = directory.resolve("a.svg");
     RunOutput output = output(file.toString());
 
-    new Simulation(
-            new Script(new WorldSettings(7), List.of(), 200), PlainHost::new, output.observers())
-        .go();
+    new Simulation(new Script(new WorldSettings(7), List.of(), 200), output.observers()).go();
     output.finish();
 
     assertTrue(Files.readString(file).startsWith("<svg "));
@@ -73,7 +70,7 @@ class RunOutputTest {
     Script script = Swarm.draw(4);
     Recording recording = new Recording(script);
 
-    Simulation.Result watched = new Simulation(script, PlainHost::new, List.of(recording)).go();
+    Simulation.Result watched = new Simulation(script, List.of(recording)).go();
 
     assertEquals(Simulation.of(script), watched);
     assertTrue(recording.entries().size() > 1_000);

@@ -18,7 +18,6 @@ import synod.tools.sim.script.Script;
 import synod.tools.sim.script.Script.Action;
 import synod.tools.sim.swarm.Swarm;
 import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.PlainHost;
 
 class ScriptTest {
   @Test
@@ -96,7 +95,7 @@ class ScriptTest {
             }
           }
         };
-    lines.add(new Simulation(script, PlainHost::new, List.of(operators)).go().toString());
+    lines.add(new Simulation(script, List.of(operators)).go().toString());
     return String.join("\n", lines);
   }
 }

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import synod.tools.sim.output.Transcript;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.script.WorldSettings;
-import synod.tools.sim.world.PlainHost;
 
 /** {@code simulate --step} waits for Enter where {@code <} stands in the output. */
 class StepperTest {
@@ -66,11 +65,7 @@ class StepperTest {
                 "at 5 elect 3",
                 "run 9"));
 
-    new Simulation(
-            script,
-            PlainHost::new,
-            new Transcript.Stepper(out, script, Optional::empty).observers())
-        .go();
+    new Simulation(script, new Transcript.Stepper(out, script, Optional::empty).observers()).go();
 
     assertEquals(
         List.of("3.000 -- elect 2"),

@@ -18,7 +18,6 @@ import synod.diagnostics.Said;
 import synod.tools.diagram.Diagram;
 import synod.tools.sim.output.Recording;
 import synod.tools.sim.script.Script;
-import synod.tools.sim.world.PlainHost;
 
 /** Each script of docs/internals/learn.md shows what the page says about it. */
 class TeachingScriptsTest {
@@ -29,7 +28,7 @@ class TeachingScriptsTest {
   private static List<Entry> recorded(String name, Optional<String> invariant) {
     Script script = Script.read(Path.of("docs", "scripts", name + ".txt"));
     Recording recording = new Recording(script);
-    Simulation.Result result = new Simulation(script, PlainHost::new, List.of(recording)).go();
+    Simulation.Result result = new Simulation(script, List.of(recording)).go();
     assertEquals(invariant, result.failure().map(Simulation.Failure::name));
     List<Entry> entries = recording.entries();
     long arrows = drawn(entries).lines().filter(line -> line.startsWith("<g class=\"m\">")).count();

@@ -21,7 +21,6 @@ import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
 import synod.tools.sim.swarm.Swarm;
 import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.PlainHost;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 import synod.tools.top.ReplicaStatus;
@@ -66,7 +65,7 @@ public final class VerdictRun implements LongFunction<List<String>> {
               .with(Knob.REPLICAS, replicas)
               .with(Knob.PHASE1, isFlexible ? 4 : replicas / 2 + 1)
               .with(Knob.PHASE2, isFlexible ? 2 : replicas / 2 + 1);
-      world = new World(settings, PlainHost::new, List.of(this));
+      world = new World(settings, List.of(this));
     }
 
     @Override

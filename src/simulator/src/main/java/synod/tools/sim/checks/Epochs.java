@@ -13,7 +13,7 @@ final class Epochs {
   private final TreeMap<Integer, Epoch> all = new TreeMap<>();
 
   Epochs(WorldSettings settings) {
-    all.put(0, Epoch.of(settings.members()));
+    all.put(0, WorldSettings.epochOf(settings.members()));
   }
 
   /** A replica has applied this slot. Returns the epoch that begins after it, if it is new. */

@@ -60,7 +60,7 @@ public final class HistoryCheck implements Observer {
     }
     Invariant.check(
         at.state().applied() < FOREIGN_SLOT, "I30: %s has taken a foreign state", at.self());
-    long cluster = at.checks().clusterId();
+    long cluster = at.clusterId();
     Invariant.check(
         checksums.containsKey(cluster) || !warned.contains(at.self()),
         "I22: %s has heard of a later epoch, and begins a history",
@@ -119,7 +119,7 @@ public final class HistoryCheck implements Observer {
   @Override
   public void processStarted(SimulatedReplica at) {
     warned.remove(at.self());
-    if (!at.checks().isDiverged()) {
+    if (!at.isDiverged()) {
       stoppedAfter.remove(at.self());
     }
   }

@@ -258,8 +258,8 @@ public final class Invariants implements Observer {
   }
 
   @Override
-  public void roleCrashed(SimulatedReplica at, RoleName role) {
-    voters.roleCrashed(at, role);
+  public void roleRebuilt(SimulatedReplica at, RoleName role) {
+    voters.roleRebuilt(at, role);
   }
 
   /** I7 has found all states equal. */

@@ -9,7 +9,6 @@ import synod.paxos.Acceptance;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;
-import synod.store.log.Command.Capacity;
 import synod.store.members.StoredCapacities;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
@@ -91,10 +90,9 @@ public final class LimitCheck implements Observer {
         world.alive().stream().filter(one -> world.epoch().ids().contains(one.self())).toList();
     for (SimulatedReplica at : members) {
       StoredCapacities stored = at.state().capacities();
-      Capacity own = WorldLimits.capacity(world.settings(), at.self());
+      long own = WorldLimits.memoryOf(world.settings(), at.self());
       boolean isKnown =
-          at.state().level() < Level.APPLIED_LIMITS
-              || stored.agreed().min(own).equals(stored.agreed());
+          at.state().level() < Level.APPLIED_LIMITS || stored.agreed().maxMemory() <= own;
       Invariant.check(isKnown, "I24: %s holds %s, not %s", at.self(), own, stored.agreed());
       for (ReplicaId other : world.settings().all()) {
         boolean counts = stored.of(other).isPresent() && at.epoch().member(other).isEmpty();

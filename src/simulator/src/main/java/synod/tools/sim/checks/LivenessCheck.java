@@ -246,6 +246,8 @@ public final class LivenessCheck {
       case 2 -> receivesNothing(leader);
       case 3 -> candidateDies(leader, others.get(0), others.get(1));
       case 4 -> linkRecovers(leader, others.get(0));
+      case 7 ->
+          new CutOffCheck(clients.network()).check(random.nextBoolean() ? leader : others.get(0));
       case 6 -> comesBack(others.get(0), others.get(1));
       default -> operatorChangesLeader(leader, others.get(0));
     }
@@ -288,9 +290,10 @@ public final class LivenessCheck {
         .forEach(other -> world.network().cut(candidate.self(), other.self()));
     world.network().cut(acceptor.self(), candidate.self());
     Ballot before = acceptor.disk().promised();
-    world
-        .network()
-        .inject(candidate, new Message.Lead(before.round(), candidate.state().applied()));
+    candidate
+        .process()
+        .orElseThrow()
+        .inject(new Message.Lead(before.round(), candidate.state().applied()));
     await(
         SOON,
         () -> acceptor.disk().promised().isAbove(before),
@@ -318,7 +321,7 @@ public final class LivenessCheck {
 
   private void operatorChangesLeader(SimulatedReplica leader, SimulatedReplica successor) {
     world.log(() -> "-- a person wants " + successor.self() + " to lead");
-    world.network().inject(successor, new Message.TakeOver());
+    successor.process().orElseThrow().request(replica -> replica.lead(outcome -> {}));
     await(TAKEN_OVER_WITHIN, successor::leads, () -> successor.self() + " does not take over");
     goesOn(leader, "no service after " + successor.self() + " took over");
   }
@@ -336,7 +339,7 @@ public final class LivenessCheck {
         () -> "the log stays for " + away.self());
     world.alive().forEach(one -> one.slowSnapshots(SLOW_SNAPSHOT));
     away.start();
-    world.network().inject(successor, new Message.TakeOver());
+    successor.process().orElseThrow().request(replica -> replica.lead(outcome -> {}));
     long chosen = successor.state().applied();
     await(
         2 * SLOW_SNAPSHOT + SERVED_WITHIN,

@@ -228,7 +228,7 @@ public final class VoterCheck implements Observer {
 
   /** The role has forgotten the objection, and must receive it again. */
   @Override
-  public void roleCrashed(SimulatedReplica at, RoleName role) {
+  public void roleRebuilt(SimulatedReplica at, RoleName role) {
     objectedTo.remove(at.self());
   }
 

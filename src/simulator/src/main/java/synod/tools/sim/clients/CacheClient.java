@@ -2,21 +2,13 @@ package synod.tools.sim.clients;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import synod.base.Bytes;
 import synod.base.Invariant;
-import synod.paxos.ReplicaId;
-import synod.store.StoreReader;
-import synod.store.caches.ReadReporter;
-import synod.store.log.Answer;
-import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
-import synod.store.log.Command.OfCaches;
-import synod.store.log.Outcome;
-import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.net.ClientNetwork;
+import synod.tools.sim.net.ConnectionPool;
+import synod.tools.sim.net.RedisConnection;
+import synod.tools.sim.net.Replies;
 import synod.tools.sim.world.World;
 
 /**
@@ -39,11 +31,7 @@ public final class CacheClient {
   public static final int CHANGING = 4;
 
   /** The databases 1 and 2 swap their keys. */
-  private static final List<OfCaches.Add> CACHES =
-      List.of(
-          new OfCaches.Add(0, Bytes.utf8(PREFIX), 0),
-          new OfCaches.Add(1, Bytes.EMPTY, 0),
-          new OfCaches.Add(2, Bytes.EMPTY, 60_000));
+  private static final List<String> CACHES = List.of("0 PREFIX " + PREFIX, "1", "2 SIZE 60000");
 
   private static final int PAGES = 100;
   private static final int PIPELINE = 6;
@@ -56,14 +44,15 @@ public final class CacheClient {
   private final World world;
   private final SplittableRandom random;
   private final long end;
-  private final Map<ReplicaId, ReadReporter> reporters = new TreeMap<>();
+  private final ConnectionPool connections;
 
   /** Those of {@link #CACHES} that may not be in the log yet. */
-  private final List<OfCaches.Add> unnamed = new ArrayList<>(CACHES);
+  private final List<String> unnamed = new ArrayList<>(CACHES);
 
   /** {@code end} is in microseconds. */
-  public CacheClient(World world, long end) {
-    this.world = world;
+  public CacheClient(ClientNetwork network, long end) {
+    this.world = network.world();
+    this.connections = new ConnectionPool(network);
     this.random = new SplittableRandom(world.settings().seed() + 47);
     this.end = end;
   }
@@ -76,30 +65,28 @@ public final class CacheClient {
     if (world.timeline().now() > end) {
       return;
     }
-    List<SimulatedReplica> alive = world.alive();
-    if (!alive.isEmpty()) {
-      SimulatedReplica at = alive.get(random.nextInt(alive.size()));
-      if (unnamed.isEmpty()) {
-        Stream.generate(this::next).limit(PIPELINE).forEach(command -> send(at, command));
-        read(at);
-      } else {
-        List.copyOf(unnamed).forEach(cache -> name(at, cache));
-      }
-    }
+    world.anyAlive(random).map(connections::to).ifPresent(this::act);
     start();
   }
 
-  private void name(SimulatedReplica at, OfCaches.Add cache) {
-    if (at.isUp()) {
-      at.write(cache, outcome -> unnamed.removeIf(one -> one.equals(cache) && isDone(outcome)));
+  private void act(RedisConnection to) {
+    if (unnamed.isEmpty()) {
+      Stream.generate(this::next).limit(PIPELINE).forEach(request -> send(to, request));
+      read(to);
+    } else {
+      List.copyOf(unnamed).forEach(cache -> name(to, cache));
     }
   }
 
-  private static boolean isDone(Outcome outcome) {
-    return outcome instanceof Outcome.Done done && done.answer() instanceof Answer.Replied;
+  private void name(RedisConnection to, String cache) {
+    to.send(
+        List.of(("synod cache add " + cache).split(" ", -1)),
+        reply -> unnamed.removeIf(one -> one.equals(cache) && !Replies.isError(reply)));
   }
 
-  private Command next() {
+  private record Request(int database, List<String> arguments) {}
+
+  private Request next() {
     int database = random.nextInt(CACHES.size());
     String page = PREFIX + random.nextInt(PAGES);
     int kept = random.nextInt(KEPT);
@@ -108,10 +95,7 @@ public final class CacheClient {
       case 1 -> call(PLAIN, "set", PREFIX + kept, "kept", "px", "1000000000000");
       case 2 -> call(0, "synod", "lock", PREFIX + "lock" + kept, "me", "px", "1000000000000");
       case 3, 4 -> call(CHANGING, "setrange", PREFIX + kept, "1000", "x");
-      case 5 ->
-          random.nextBoolean()
-              ? new OfCaches.Add(CHANGING, Bytes.EMPTY, 0)
-              : new OfCaches.Remove(CHANGING, Bytes.EMPTY);
+      case 5 -> call(0, "synod", "cache", random.nextBoolean() ? "add" : "remove", "" + CHANGING);
       case 6 -> call(PLAIN, "setrange", "job", "90000", "x");
       case 7 -> call(PLAIN, "del", "job");
       case 8 -> random.nextBoolean() ? call(1, "flushdb") : call(1, "swapdb", "1", "2");
@@ -121,35 +105,23 @@ public final class CacheClient {
     };
   }
 
-  private static Command call(int database, String... arguments) {
-    return new Command.Call(
-        Stream.of(arguments).map(Bytes::utf8).toList(), CallLimits.NONE.in(database));
+  private static Request call(int database, String... arguments) {
+    return new Request(database, List.of(arguments));
   }
 
-  private static void send(SimulatedReplica at, Command command) {
-    if (at.isUp()) {
-      at.write(command, outcome -> check(command, outcome));
-    }
+  private static void send(RedisConnection to, Request request) {
+    to.send("select", "" + request.database());
+    to.send(
+        request.arguments(),
+        reply ->
+            Invariant.check(!Replies.isError(reply, "OOM"), "I33: %s gets %s", request, reply));
   }
 
-  private static void check(Command command, Outcome outcome) {
-    if (outcome instanceof Outcome.Done done && done.answer() instanceof Answer.Refused refused) {
-      Invariant.check(
-          !refused.reason().startsWith("OOM"), "I33: %s gets %s", command, refused.reason());
-    }
-  }
-
-  /** The replica may be behind, so its report may name keys and caches that are gone. */
-  private void read(SimulatedReplica at) {
-    ReadReporter reporter =
-        reporters.computeIfAbsent(at.self(), replica -> new ReadReporter(replica.number()));
-    StoreReader state = at.state().reader();
+  /** The replica reports such reads to the log, perhaps when their keys and caches are gone. */
+  private void read(RedisConnection to) {
     for (int i = 0; i < PIPELINE; i++) {
-      Bytes page = Bytes.utf8(PREFIX + random.nextInt(1 + random.nextInt(PAGES)));
-      reporter.read(state.caches(), random.nextInt(CACHES.size()), page);
+      String page = PREFIX + random.nextInt(1 + random.nextInt(PAGES));
+      send(to, call(random.nextInt(CACHES.size()), "getrange", page, "0", "0"));
     }
-    reporter
-        .next(state.caches(), state::cacheEntry, state.time())
-        .ifPresent(report -> send(at, report));
   }
 }

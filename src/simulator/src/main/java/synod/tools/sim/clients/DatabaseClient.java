@@ -4,14 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import synod.base.Bytes;
 import synod.base.Invariant;
 import synod.commands.Reply;
-import synod.store.log.Answer;
-import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
-import synod.store.log.Outcome;
+import synod.tools.sim.net.ClientNetwork;
+import synod.tools.sim.net.ConnectionPool;
+import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
@@ -29,6 +26,7 @@ public final class DatabaseClient {
   private static final long PAUSE = 60_000;
 
   private final World world;
+  private final ConnectionPool connections;
   private final SplittableRandom random;
   private final int databases;
   private final long end;
@@ -42,8 +40,9 @@ public final class DatabaseClient {
   }
 
   /** {@code end} is in microseconds. */
-  public DatabaseClient(World world, long end) {
-    this.world = world;
+  public DatabaseClient(ClientNetwork network, long end) {
+    this.world = network.world();
+    this.connections = new ConnectionPool(network);
     this.random = new SplittableRandom(world.settings().seed() + 43);
     this.databases = world.settings().number(Knob.DATABASES);
     this.end = end;
@@ -59,7 +58,7 @@ public final class DatabaseClient {
       return;
     }
     if (!alive.isEmpty()) {
-      send(next(), alive.get(random.nextInt(alive.size())));
+      send(next(), connections.to(alive.get(random.nextInt(alive.size()))));
     }
     start();
   }
@@ -108,21 +107,21 @@ public final class DatabaseClient {
     }
   }
 
-  private void send(Step step, SimulatedReplica at) {
-    CallLimits limits = CallLimits.NONE.in(step.database());
+  private void send(Step step, RedisConnection to) {
+    to.send("select", "" + step.database());
     if (random.nextBoolean()) {
-      at.write(new Command.Call(arguments(step.request()), limits), outcome -> {});
+      to.send(arguments(step.request()), reply -> {});
       return;
     }
-    List<List<Bytes>> calls = new ArrayList<>(readAll());
+    List<List<String>> calls = new ArrayList<>(readAll());
     calls.add(arguments("select " + step.database()));
     calls.add(arguments(step.request()));
     calls.addAll(readAll());
-    at.write(new Command.Transaction(List.of(), calls, limits), outcome -> check(step, outcome));
+    Transactions.send(to, calls, reply -> check(step, reply));
   }
 
-  private List<List<Bytes>> readAll() {
-    List<List<Bytes>> calls = new ArrayList<>();
+  private List<List<String>> readAll() {
+    List<List<String>> calls = new ArrayList<>();
     for (int database = 1; database <= databases; database++) {
       calls.add(arguments("select " + database));
       calls.add(arguments("mget " + String.join(" ", KEYS)));
@@ -130,10 +129,10 @@ public final class DatabaseClient {
     return calls;
   }
 
-  private void check(Step step, Outcome outcome) {
-    if (outcome instanceof Outcome.Done done && done.answer() instanceof Answer.Replied replied) {
+  private void check(Step step, Reply ofExec) {
+    if (ofExec instanceof Reply.Array replies) {
       List<Reply> read = new ArrayList<>();
-      for (Reply reply : ((Reply.Array) replied.reply()).items()) {
+      for (Reply reply : replies.items()) {
         read.addAll(reply instanceof Reply.Array some ? some.items() : List.of());
       }
       List<Reply> expected = new ArrayList<>(read.subList(0, databases * KEYS.size()));
@@ -144,7 +143,7 @@ public final class DatabaseClient {
     }
   }
 
-  private static List<Bytes> arguments(String request) {
-    return Stream.of(request.split(" ", -1)).map(Bytes::utf8).toList();
+  private static List<String> arguments(String request) {
+    return List.of(request.split(" ", -1));
   }
 }

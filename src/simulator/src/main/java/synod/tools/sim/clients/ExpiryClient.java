@@ -16,9 +16,8 @@ import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
 import synod.paxos.Message;
-import synod.store.log.Answer;
-import synod.store.log.Command;
-import synod.store.log.Outcome;
+import synod.tools.sim.net.ClientNetwork;
+import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
@@ -43,6 +42,7 @@ public final class ExpiryClient implements Observer {
   private static final int READS_PER_KEY = 10;
 
   private final World world;
+  private final ClientNetwork network;
   private final SplittableRandom random;
   private final long end;
   private Key key = new Key("");
@@ -72,8 +72,9 @@ public final class ExpiryClient implements Observer {
   private record Sent(Key key, boolean wasSeenGone, Ballot ballot, OptionalLong time) {}
 
   /** {@code end} is in microseconds. */
-  public ExpiryClient(World world, long end) {
-    this.world = world;
+  public ExpiryClient(ClientNetwork network, long end) {
+    this.world = network.world();
+    this.network = network;
     this.random = new SplittableRandom(world.settings().seed() + 52);
     this.end = end;
   }
@@ -90,45 +91,37 @@ public final class ExpiryClient implements Observer {
       return;
     }
     if (!alive.isEmpty()) {
-      var connection = new ClientConnection(alive.get(random.nextInt(alive.size())));
+      RedisConnection connection = network.connect(alive.get(random.nextInt(alive.size())));
       if (steps++ % READS_PER_KEY == 0) {
         setNext(connection);
       } else if (key.isSet) {
         read(connection);
       }
+      connection.send("QUIT");
     }
     pause();
   }
 
-  private void setNext(ClientConnection connection) {
+  private void setNext(RedisConnection connection) {
     Key next = new Key("t" + steps);
     key = next;
     String ms = String.valueOf(1 + random.nextInt(LONGEST_LIFE_MS));
     connection.send(
-        write("set", next.name, "v", "px", ms),
-        outcome -> next.isSet = replyOf(outcome).equals(Optional.of(Reply.OK)));
+        List.of("SET", next.name, "v", "PX", ms), reply -> next.isSet = reply.equals(Reply.OK));
   }
 
-  private void read(ClientConnection connection) {
+  private void read(RedisConnection connection) {
     Sent sent = new Sent(key, key.wasSeenGone, ballot, timeOfLeader());
-    List<String> arguments = List.of("PTTL", key.name);
     connection.send(
-        new SimulatedRequest(arguments, Optional.empty(), List.of(key.name), Optional.empty()),
-        outcome -> replyOf(outcome).ifPresent(left -> check(sent, ((Reply.Int) left).value())));
+        List.of("PTTL", key.name),
+        reply -> {
+          if (reply instanceof Reply.Int left) {
+            check(sent, left.value());
+          }
+        });
     if (random.nextInt(4) == 0) {
-      connection.send(write("ping"), outcome -> {});
+      connection.send("DEL", "nothing");
     }
-  }
-
-  private static SimulatedRequest write(String... arguments) {
-    Optional<Command> command = Optional.of(Command.Call.of(arguments));
-    return new SimulatedRequest(List.of(), command, List.of(), Optional.empty());
-  }
-
-  private static Optional<Reply> replyOf(Outcome outcome) {
-    return outcome instanceof Outcome.Done done && done.answer() instanceof Answer.Replied replied
-        ? Optional.of(replied.reply())
-        : Optional.empty();
   }
 
   // ---------------------------------------------------------------- the check

@@ -1,16 +1,14 @@
 package synod.tools.sim.clients;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import synod.base.Bytes;
-import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
-import synod.store.log.Command.Transaction;
+import java.util.stream.Stream;
+import synod.tools.sim.net.ClientNetwork;
+import synod.tools.sim.net.ConnectionPool;
+import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldLimits;
-import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
 /**
@@ -26,12 +24,14 @@ public final class GreedyClient {
       "for i = 1, 8 do redis.call('sadd', KEYS[1], string.rep('m', 2000) .. i) end";
 
   private final World world;
+  private final ConnectionPool connections;
   private final SplittableRandom random;
   private final long end;
 
   /** {@code end} is in microseconds. */
-  public GreedyClient(World world, long end) {
-    this.world = world;
+  public GreedyClient(ClientNetwork network, long end) {
+    this.world = network.world();
+    this.connections = new ConnectionPool(network);
     this.random = new SplittableRandom(world.settings().seed() + 42);
     this.end = end;
   }
@@ -41,55 +41,51 @@ public final class GreedyClient {
   }
 
   private void act() {
-    List<SimulatedReplica> alive = world.alive();
-    if (!alive.isEmpty()) {
-      SimulatedReplica at = alive.get(random.nextInt(alive.size()));
-      next(at).forEach(command -> send(at, command));
-    }
+    world.anyAlive(random).map(connections::to).ifPresent(this::act);
     start();
   }
 
-  private static void send(SimulatedReplica at, Command command) {
-    if (at.isUp()) {
-      at.write(command, outcome -> {});
-    }
-  }
-
-  private List<Command> next(SimulatedReplica at) {
+  private void act(RedisConnection to) {
     if (world.timeline().now() > end) {
-      boolean isFull = at.state().footprint() > world.settings().get(Knob.MEMORY) / 2;
-      return isFull ? List.of(deleteAll()) : List.of();
+      if (to.replica().state().footprint() > world.settings().get(Knob.MEMORY) / 2) {
+        deleteAll(to);
+      }
+      return;
     }
-    return switch (random.nextInt(5)) {
-      case 0 -> List.of(deleteAll());
-      case 1 -> List.of(watchingMuch());
-      default -> IntStream.range(0, PIPELINE).mapToObj(any -> growing()).toList();
-    };
+    switch (random.nextInt(5)) {
+      case 0 -> deleteAll(to);
+      case 1 -> watchMuch(to);
+      default -> IntStream.range(0, PIPELINE).forEach(any -> grow(to));
+    }
   }
 
   private static String key(int number) {
     return "g" + number;
   }
 
-  private Command growing() {
+  private void grow(RedisConnection to) {
     String key = key(random.nextInt(KEYS));
-    return switch (random.nextInt(4)) {
-      case 0 -> Command.Call.of("eval", FILL, "1", key(0));
-      case 1 -> Command.Call.of("sunionstore", key, key(0));
-      default -> Command.Call.of("setrange", key, "" + random.nextInt(30_000), "x");
-    };
+    switch (random.nextInt(4)) {
+      case 0 -> to.send("eval", FILL, "1", key(0));
+      case 1 -> to.send("sunionstore", key, key(0));
+      default -> to.send("setrange", key, "" + random.nextInt(30_000), "x");
+    }
   }
 
-  private static Command deleteAll() {
-    List<String> arguments = new ArrayList<>(List.of("del"));
-    IntStream.range(0, KEYS).forEach(number -> arguments.add(key(number)));
-    return Command.Call.of(arguments.toArray(String[]::new));
+  private static void deleteAll(RedisConnection to) {
+    for (int first = 0; first < KEYS; first += PIPELINE) {
+      Stream<String> keys = IntStream.range(first, first + PIPELINE).mapToObj(GreedyClient::key);
+      to.send(Stream.concat(Stream.of("del"), keys).toList(), reply -> {});
+    }
   }
 
-  /** From half the largest command to twice its size. */
-  private Command watchingMuch() {
-    int bytes = WorldLimits.COMMAND / 2 + random.nextInt(3 * WorldLimits.COMMAND / 2);
-    var watched = new Transaction.Watched(Bytes.of(new byte[bytes]), 0);
-    return new Transaction(List.of(watched), List.of(), CallLimits.NONE);
+  /**
+   * Each request is small. The watched keys take from half the largest command to twice its size.
+   */
+  private void watchMuch(RedisConnection to) {
+    for (int keys = 2 + random.nextInt(7); keys > 0; keys--) {
+      to.send("watch", keys + "w".repeat(WorldLimits.COMMAND / 4));
+    }
+    Transactions.send(to, List.of(List.of("del", key(0))), reply -> {});
   }
 }

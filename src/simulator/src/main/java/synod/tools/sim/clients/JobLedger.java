@@ -22,6 +22,7 @@ import synod.store.log.Command;
 import synod.store.log.CommandCodec;
 import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.World;
 
 /**
  * Follows each job from its producer to its worker.
@@ -29,6 +30,8 @@ import synod.tools.sim.world.SimulatedReplica;
  * <ol>
  *   <li>W2: each job that a producer has added reaches a worker, or is in its queue at the end. It
  *       comes again only if the log has had no report on its pop in time.
+ *   <li>W4: the log has the report on a worker's job before it gives that worker the next one. Only
+ *       a gateway that refuses the report can change this order.
  *   <li>W5: a timeout ends a wait only if its queues were empty at some moment of it.
  * </ol>
  */
@@ -36,6 +39,7 @@ final class JobLedger implements Observer {
   /** Begins the name of each job. Its number follows. */
   static final String JOB = "job-";
 
+  private final World world;
   private final int database;
   private final Map<Bytes, Worker> workers = new TreeMap<>();
   private final Set<String> added = new TreeSet<>();
@@ -52,6 +56,9 @@ final class JobLedger implements Observer {
   /** The workers whose last pop was reported, either way, before it could be an orphan. */
   private final Set<Long> reported = new TreeSet<>();
 
+  /** The workers that have begun after the faults. */
+  private final Set<Long> withoutFaults = new TreeSet<>();
+
   /** The workers whose queues have not been empty since they began to wait. */
   private final List<Worker> besideJobs = new ArrayList<>();
 
@@ -61,7 +68,8 @@ final class JobLedger implements Observer {
   /** {@code time}: of the log. */
   private record Take(Worker worker, long number, long time) {}
 
-  JobLedger(int database) {
+  JobLedger(World world, int database) {
+    this.world = world;
     this.database = database;
   }
 
@@ -71,6 +79,9 @@ final class JobLedger implements Observer {
 
   void began(Worker worker) {
     workers.put(Bytes.utf8(Worker.mark(worker.id())), worker);
+    if (world.isCalm()) {
+      withoutFaults.add(worker.id());
+    }
     if (worker.queues().stream().anyMatch(filled::contains)) {
       besideJobs.add(worker);
     }
@@ -137,6 +148,7 @@ final class JobLedger implements Observer {
     } else if (worker.isPresent() && numbered.command() instanceof Command.OfPops.Take take) {
       Take taken = new Take(worker.get(), take.number(), time);
       if (takes.putIfAbsent(session + take.number(), taken) == null) {
+        taken.worker().predecessor().ifPresent(this::checkIsReported);
         lastTakes.put(taken.worker().id(), taken);
         reported.remove(taken.worker().id());
       }
@@ -147,6 +159,13 @@ final class JobLedger implements Observer {
           .filter(take -> time - take.time() <= Holder.LAPSE_MS)
           .forEach(take -> reported.add(take.worker().id()));
     }
+  }
+
+  private void checkIsReported(Worker earlier) {
+    Invariant.check(
+        reported.contains(earlier.id()) || !withoutFaults.contains(earlier.id()),
+        "W4: the next pop of %s precedes the report on its job",
+        earlier);
   }
 
   // ---------------------------------------------------------------- the end

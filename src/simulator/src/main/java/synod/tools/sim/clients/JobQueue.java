@@ -2,7 +2,6 @@ package synod.tools.sim.clients;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.store.StoreReader;
@@ -25,29 +24,22 @@ enum JobQueue {
     this.key = key;
   }
 
-  static boolean isQueue(Bytes key) {
-    return Stream.of(values()).anyMatch(queue -> queue.key.equals(key.utf8()));
-  }
-
   String key() {
     return key;
   }
 
   /** The command that adds a job. */
-  Command add(String job, long number, int database) {
-    List<Bytes> request =
-        switch (this) {
-          case URGENT, NORMAL -> words("lpush", key, job);
-          case SORTED -> words("zadd", key, Long.toString(number), job);
-          case STREAM -> words("xadd", key, number + "-0", "job", job);
-        };
-    return new Command.Call(request, CallLimits.NONE.in(database));
+  List<String> add(String job, long number) {
+    return switch (this) {
+      case URGENT, NORMAL -> List.of("lpush", key, job);
+      case SORTED -> List.of("zadd", key, Long.toString(number), job);
+      case STREAM -> List.of("xadd", key, number + "-0", "job", job);
+    };
   }
 
   /** The command that makes the stream and its group, unless they exist. */
-  static Command createGroup(int database) {
-    List<Bytes> request = words("xgroup", "create", STREAM.key, GROUP, "0", "mkstream");
-    return new Command.Call(request, CallLimits.NONE.in(database));
+  static List<String> createGroup() {
+    return List.of("xgroup", "create", STREAM.key, GROUP, "0", "mkstream");
   }
 
   /** Whether a worker could get a job from this state. */

@@ -5,9 +5,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import synod.store.log.Outcome;
+import synod.commands.Reply;
 import synod.tools.check.Operation;
-import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.net.RedisConnection;
+import synod.tools.sim.net.Replies;
 import synod.tools.sim.world.World;
 
 /**
@@ -32,7 +33,7 @@ final class PipeliningClient {
   private final SimulatedClients clients;
   private final SplittableRandom random;
   private final Deque<Sent> open = new ArrayDeque<>();
-  private Optional<ClientConnection> connection = Optional.empty();
+  private Optional<RedisConnection> connection = Optional.empty();
   private int requests;
 
   /**
@@ -45,9 +46,9 @@ final class PipeliningClient {
   /** {@code doneBefore}: {@link SlotOrderCheck#done} when the request was sent. */
   private record Sent(long id, SimulatedRequest request, long time, long doneBefore) {}
 
-  PipeliningClient(String name, World world, SimulatedClients clients, SplittableRandom random) {
+  PipeliningClient(String name, SimulatedClients clients, SplittableRandom random) {
     this.name = name;
-    this.world = world;
+    this.world = clients.network().world();
     this.clients = clients;
     this.random = random;
   }
@@ -72,68 +73,56 @@ final class PipeliningClient {
     }
     if (isIdle()) {
       firstKey = clients.pipelinedKeys().first();
-      if (connection.isEmpty() || random.nextBoolean()) {
+      if (connection.filter(RedisConnection::isOpen).isEmpty() || random.nextBoolean()) {
         connect();
       }
     }
     int count = Math.min(2 + random.nextInt(DEPTH - 2), DEPTH - open.size());
     for (int i = 0; i < count; i++) {
-      connection.ifPresent(this::send);
+      connection.filter(RedisConnection::isOpen).ifPresent(this::send);
     }
     pause();
   }
 
   private void connect() {
-    List<SimulatedReplica> alive = world.alive();
-    connection =
-        alive.isEmpty()
-            ? Optional.empty()
-            : Optional.of(new ClientConnection(alive.get(random.nextInt(alive.size()))));
+    connection.ifPresent(RedisConnection::close);
+    connection = world.anyAlive(random).map(clients.network()::connect);
   }
 
-  private void send(ClientConnection to) {
+  private void send(RedisConnection to) {
     SimulatedRequest request = draw();
     long now = world.timeline().now();
     open.add(new Sent(clients.nextNumber(), request, now, clients.slotOrder().done()));
     clients.log(() -> name + " sends " + to.replica().self() + ": " + request.arguments());
-    to.send(request, outcome -> told(open.remove(), outcome));
+    to.send(request.command(), reply -> told(open.remove(), reply));
   }
 
   private SimulatedRequest draw() {
     String mark = SimulatedClients.MARK + name + "." + ++requests;
-    long writes = open.stream().filter(sent -> sent.request().command().isPresent()).count();
+    long writes = open.stream().filter(sent -> sent.request().writes()).count();
     SimulatedRequest request;
     do {
       request = SimulatedRequest.any(random, firstKey, clients.pipelinedKeys().size(), mark);
-    } while (writes >= MOST_WRITES && request.command().isPresent());
+    } while (writes >= MOST_WRITES && request.writes());
     return request;
   }
 
-  private void told(Sent sent, Outcome outcome) {
-    clients.log(() -> name + " is told: " + outcome);
+  private void told(Sent sent, Reply reply) {
+    clients.log(() -> name + " is told: " + Replies.show(reply));
     SimulatedRequest request = sent.request();
-    if (outcome instanceof Outcome.Done done) {
-      request.mark().ifPresent(mark -> clients.slotOrder().done(mark, sent.doneBefore()));
-      record(sent, Optional.of(request.arguments(done.answer())), world.timeline().now());
-      clients.succeeded(name);
-    } else if (outcome instanceof Outcome.Unknown) {
+    if (Replies.isUnknown(reply)) {
       unknown(sent);
-    } else {
+    } else if (Replies.asksForRetry(reply) || Replies.isRefusal(reply)) {
       request.mark().ifPresent(clients.slotOrder()::notDone);
-    }
-  }
-
-  void processEnded(SimulatedReplica replica) {
-    if (connection.filter(used -> used.replica() == replica).isPresent()) {
-      clients.log(() -> name + " loses its connection to " + replica.self());
-      connection = Optional.empty();
-      open.forEach(this::unknown);
-      open.clear();
+    } else {
+      request.mark().ifPresent(mark -> clients.slotOrder().done(mark, sent.doneBefore()));
+      record(sent, Optional.of(request.answer(reply)), world.timeline().now());
+      clients.succeeded(name);
     }
   }
 
   private void unknown(Sent sent) {
-    if (sent.request().command().isPresent()) {
+    if (sent.request().writes()) {
       record(sent, Optional.empty(), Operation.NEVER);
     }
   }

@@ -1,50 +1,38 @@
 package synod.tools.sim.clients;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import synod.base.Bytes;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import synod.base.Invariant;
-import synod.commands.CommandError;
-import synod.paxos.ReplicaId;
-import synod.store.log.Answer;
-import synod.store.log.Answer.SessionAnswer;
-import synod.store.log.Answer.SessionAnswer.Reason;
-import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
-import synod.store.log.Command.SessionRequest;
-import synod.store.log.CommandId;
-import synod.store.log.Outcome;
+import synod.commands.Reply;
+import synod.commands.table.WaitingCommands;
 import synod.tools.check.Operation;
+import synod.tools.sim.clients.SimulatedRequest.Kind;
+import synod.tools.sim.net.ConnectionPool;
+import synod.tools.sim.net.RedisConnection;
+import synod.tools.sim.net.Replies;
 import synod.tools.sim.script.Knob;
-import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
 /**
- * A client sends a request to a random replica, waits for the outcome, pauses, and sends the next
+ * A client sends a request to a random replica, waits for the reply, pauses, and sends the next
  * one. If its connection breaks or the outcome is unknown, a client with a session repeats the
  * command under the same number. A client without a session may ask for the outcome.
  */
 final class SimulatedClient {
   private static final int MOST_ATTEMPTS = 6;
   private static final long TIMEOUT = 5_000_000;
-  private static final ReplicaId NOBODY = new ReplicaId(0);
-
-  /** Memory, an argument of a command, and the whole value. */
-  private static final List<String> LIMIT_ERRORS =
-      List.of("OOM ", "ERR argument of ", CommandError.tooLong().text());
+  private static final Pattern UNKNOWN = Pattern.compile("UNKNOWN session=(\\d+) number=(\\d+) .*");
 
   private final String name;
   private final World world;
   private final SimulatedClients clients;
+  private final ConnectionPool connections;
   private final SplittableRandom random;
-
-  /** Whether the client asks for each unknown outcome twice. */
-  private final boolean asksTwice;
-
-  /** So that the other requests stay as they are. */
-  private final SplittableRandom ofQueues;
-
   private boolean wantsSession;
   private long session;
   private long number;
@@ -61,8 +49,9 @@ final class SimulatedClient {
     private final long doneBefore;
 
     private int attempts;
-    private int attempt;
-    private ReplicaId at = NOBODY;
+
+    /** Whether it has a number in the client's session. */
+    private boolean isNumbered;
 
     /** Whether an attempt may have taken effect, or may still do so. */
     private boolean mayTakeEffect;
@@ -74,13 +63,12 @@ final class SimulatedClient {
     }
   }
 
-  SimulatedClient(String name, World world, SimulatedClients clients, SplittableRandom random) {
+  SimulatedClient(String name, SimulatedClients clients, SplittableRandom random) {
     this.name = name;
-    this.world = world;
+    this.world = clients.network().world();
     this.clients = clients;
+    this.connections = new ConnectionPool(clients.network());
     this.random = random;
-    this.asksTwice = new SplittableRandom(world.settings().seed() + 16).nextInt(4) == 0;
-    this.ofQueues = new SplittableRandom(world.settings().seed() + 33 + name.hashCode());
     this.wantsSession = random.nextInt(100) < world.settings().get(Knob.SESSIONS);
   }
 
@@ -99,27 +87,27 @@ final class SimulatedClient {
   }
 
   private void sendNext() {
-    if (resting || !isIdle()) {
-      return;
+    if (!resting && isIdle()) {
+      send(draw());
     }
+  }
+
+  private SimulatedRequest draw() {
     String padding = "x".repeat(world.settings().number(Knob.PADDING));
     String mark = SimulatedClients.MARK + name + "." + ++requests;
     int keys = world.settings().number(Knob.KEYS);
-    boolean isComposed =
-        world.settings().is(Knob.COMPOSED)
-            && random.nextInt(100) < world.settings().get(Knob.COMPOSED);
-    SimulatedRequest next =
-        isComposed
-            ? SimulatedRequest.composed(random, clients.firstKey(), keys, padding + mark)
-            : SimulatedRequest.any(random, clients.firstKey(), keys, padding + mark);
-    boolean isForQueue = ofQueues.nextInt(100) < world.settings().get(Knob.QUEUES);
-    if (isForQueue) {
-      next = SimulatedRequest.ofQueue(ofQueues, clients.firstKey(), mark);
-    } else if (world.settings().is(Knob.WORKERS)
-        && ofQueues.nextInt(100) < world.settings().get(Knob.WORKERS)) {
-      next = SimulatedRequest.ofWorker(ofQueues, clients.firstKey(), name, mark);
+    if (chance(Knob.QUEUES)) {
+      return SimulatedRequest.ofQueue(random, clients.firstKey(), mark);
+    } else if (chance(Knob.WORKERS)) {
+      return SimulatedRequest.ofWorker(random, clients.firstKey(), name, mark);
     }
-    send(next);
+    return chance(Knob.COMPOSED)
+        ? SimulatedRequest.composed(random, clients.firstKey(), keys, padding + mark)
+        : SimulatedRequest.any(random, clients.firstKey(), keys, padding + mark);
+  }
+
+  private boolean chance(Knob percent) {
+    return random.nextInt(100) < world.settings().get(percent);
   }
 
   void send(SimulatedRequest request) {
@@ -131,81 +119,66 @@ final class SimulatedClient {
   // ---------------------------------------------------------------- attempts
 
   private void attempt(Pending one) {
-    List<SimulatedReplica> alive = world.alive();
-    if (alive.isEmpty()) {
+    Optional<RedisConnection> any = world.anyAlive(random).map(connections::to);
+    if (any.isEmpty()) {
       world.timeline().in(50_000, () -> attempt(one));
       return;
     }
-    SimulatedReplica at = alive.get(random.nextInt(alive.size()));
-    int attempt = ++one.attempt;
+    RedisConnection to = any.get();
+    SimulatedRequest request = one.request;
     one.attempts++;
-    one.at = at.self();
-    world.timeline().in(TIMEOUT, () -> lost(one, attempt, at.self()));
     clients.log(
-        () -> name + " asks " + at.self() + ": " + one.request.arguments() + " #" + attempt);
-    if (one.request.command().isEmpty()) {
-      at.read(outcome -> read(one, attempt, at, outcome));
-    } else if (wantsSession && session == 0) {
-      var open = new SessionRequest.Open(world.settings().sessions());
-      at.write(open, outcome -> opened(one, attempt, outcome));
-    } else {
-      Command command = one.request.command().get();
-      Command sent = wantsSession ? numbered(one, command) : command;
-      at.write(sent, outcome -> written(one, attempt, outcome));
+        () ->
+            name
+                + " asks "
+                + to.replica().self()
+                + ": "
+                + Replies.shorten(request.commands().toString()));
+    if (request.kind() == Kind.WRITE && wantsSession && session == 0) {
+      to.send(List.of("SYNOD", "SESSION", "OPEN"), inTime(to, reply -> opened(one, reply)));
+      return;
+    }
+    Consumer<Reply> then = inTime(to, reply -> told(one, reply));
+    switch (request.kind()) {
+      case TRANSACTION -> Transactions.send(to, request.commands(), then);
+      case WATCHING -> Transactions.sendWatching(to, request.commands(), then);
+      case WRITE -> to.send(wantsSession ? numbered(one) : request.command(), then);
+      case READ, BLOCKING -> to.send(request.command(), then);
     }
   }
 
-  private Command numbered(Pending one, Command command) {
-    if (one.attempts == 1 || number == 0) {
-      number++;
-    }
-    CommandId id = new CommandId(session, number, random.nextBoolean() ? number : 0);
-    Command copy = one.attempts > 1 && mayBeRefused() ? withOtherLimits(command) : command;
-    return new SessionRequest.Execute(new Command.Numbered(id, copy));
-  }
-
-  private boolean mayBeRefused() {
-    return world.settings().is(Knob.REFUSED);
-  }
-
-  /**
-   * The user has lost some rights, or the replica has another configuration. A script is left as it
-   * is, because its effect would depend on the rights.
-   */
-  private Command withOtherLimits(Command command) {
-    return command instanceof Command.Call call
-            && !call.arguments().get(0).equals(Bytes.utf8("eval"))
-        ? new Command.Call(call.arguments(), new CallLimits(1_000, 1_000, false, Bytes.utf8(name)))
-        : command;
-  }
-
-  private boolean isOver(Pending one, int attempt) {
-    return !pending.equals(Optional.of(one)) || one.attempt != attempt;
-  }
-
-  /** The replica has died, or does not answer in time: the outcome is unknown. */
-  private void lost(Pending one, int attempt, ReplicaId at) {
-    if (!isOver(one, attempt)) {
-      clients.log(() -> name + " hears nothing of " + at);
-      one.mayTakeEffect = true;
-      again(one);
-    }
-  }
-
-  void processEnded(SimulatedReplica replica) {
-    pending
-        .filter(one -> one.at.equals(replica.self()))
-        .ifPresent(
-            one -> {
-              int attempt = one.attempt;
-              world.timeline().in(1_000, () -> lost(one, attempt, replica.self()));
+  /** The client closes a connection that does not answer in time. */
+  private Consumer<Reply> inTime(RedisConnection to, Consumer<Reply> then) {
+    List<Reply> answered = new ArrayList<>(1);
+    world
+        .timeline()
+        .in(
+            TIMEOUT,
+            () -> {
+              if (answered.isEmpty()) {
+                to.close();
+              }
             });
+    return reply -> {
+      answered.add(reply);
+      clients.log(() -> name + " is told: " + Replies.show(reply));
+      then.accept(reply);
+    };
+  }
+
+  private List<String> numbered(Pending one) {
+    number += one.isNumbered ? 0 : 1;
+    one.isNumbered = true;
+    List<String> words = new ArrayList<>(List.of("SYNOD", "DO", "" + session, "" + number));
+    if (random.nextBoolean()) {
+      words.addAll(List.of("ACKED", "" + number));
+    }
+    words.addAll(one.request.command());
+    return words;
   }
 
   private void again(Pending one) {
-    one.attempt++;
-    one.at = NOBODY;
-    boolean canRepeat = one.request.command().isEmpty() || wantsSession || !one.mayTakeEffect;
+    boolean canRepeat = one.isNumbered || !one.mayTakeEffect;
     if (canRepeat && one.attempts < MOST_ATTEMPTS) {
       world.timeline().in(1_000 + random.nextLong(200_000), () -> attempt(one));
     } else {
@@ -216,11 +189,8 @@ final class SimulatedClient {
   /** A request that may still take effect ends the session. The client goes on as a new one. */
   private void giveUp(Pending one) {
     if (one.mayTakeEffect) {
-      if (one.request.command().isPresent() && one.request.isRecorded()) {
-        clients.record(operation(one, Optional.empty()));
-      }
+      record(one, Optional.empty());
       session = 0;
-      number = 0;
     } else {
       one.request.mark().ifPresent(clients.slotOrder()::notDone);
     }
@@ -232,140 +202,91 @@ final class SimulatedClient {
     pause();
   }
 
-  // ---------------------------------------------------------------- outcomes
+  // ---------------------------------------------------------------- replies
 
-  private void opened(Pending one, int attempt, Outcome outcome) {
-    if (isOver(one, attempt)) {
-      return;
-    }
-    if (outcome instanceof Outcome.Done done
-        && done.answer() instanceof SessionAnswer.Alive alive) {
-      session = alive.session();
+  /** If the store has as many sessions as it may have, the client goes on without one. */
+  private void opened(Pending one, Reply reply) {
+    if (reply instanceof Reply.Int opened) {
+      session = opened.value();
       number = 0;
       one.attempts = 0;
       attempt(one);
     } else {
-      wantsSession &= !isFull(outcome);
+      wantsSession &= !Replies.show(reply).contains("too many sessions");
       again(one);
     }
   }
 
-  /** The store has as many sessions as it may have: the client goes on without one. */
-  private static boolean isFull(Outcome outcome) {
-    return outcome instanceof Outcome.Done done
-        && done.answer().equals(new SessionAnswer.Refusal(Reason.TOO_MANY_SESSIONS));
-  }
-
-  private void read(Pending one, int attempt, SimulatedReplica at, Outcome outcome) {
-    if (isOver(one, attempt)) {
-      return;
-    }
-    if (outcome instanceof Outcome.Done && !at.state().isLoading()) {
-      clients.slotOrder().read(at.state().applied(), one.doneBefore);
-      succeeded(one, one.request.answer(at.state().reader()));
-    } else {
+  private void told(Pending one, Reply reply) {
+    Invariant.check(!Replies.isError(reply, "OTHERCOMMAND"), "I9: %s's repeat is unknown", name);
+    if (Replies.asksForRetry(reply) || (Replies.isUnknown(reply) && !one.request.writes())) {
       again(one);
-    }
-  }
-
-  private void written(Pending one, int attempt, Outcome outcome) {
-    if (isOver(one, attempt)) {
-      return;
-    }
-    clients.log(() -> name + " is told: " + outcome);
-    if (outcome instanceof Outcome.Done done) {
-      answered(one, done.answer());
-    } else if (outcome instanceof Outcome.Unknown unknown) {
-      one.mayTakeEffect = true;
-      unknown(one, attempt, unknown);
-    } else if (((Outcome.NotDone) outcome).isTemporary()) {
-      again(one);
-    } else {
-      refused(one);
-    }
-  }
-
-  /** No copy of the command was done, and none will be. */
-  private void refused(Pending one) {
-    one.mayTakeEffect = false;
-    giveUp(one);
-  }
-
-  private void answered(Pending one, Answer answer) {
-    if (isBeyondLimits(answer)) {
-      refused(one);
-    } else if (answer instanceof SessionAnswer.Refusal refusal) {
-      Reason reason = refusal.reason();
-      Invariant.check(reason != Reason.OTHER_COMMAND, "I9: %s's repeat is unknown", name);
+    } else if (Replies.isError(reply, "EXPIRED", "FORGOTTEN", "NOTDONE", "ANSWERLOST")) {
       one.mayTakeEffect =
-          reason == Reason.ANSWER_NOT_SAVED || (one.mayTakeEffect && reason != Reason.SEALED);
+          Replies.isError(reply, "ANSWERLOST")
+              || (one.mayTakeEffect && !Replies.isError(reply, "NOTDONE"));
       session = 0;
       giveUp(one);
+    } else if (Replies.isUnknown(reply)) {
+      one.mayTakeEffect = true;
+      unknown(one, (Reply.Failure) reply);
     } else {
-      succeeded(one, answer);
+      answered(one, reply);
     }
   }
 
-  /** Only {@link #withOtherLimits} are so narrow, and a store that is full. */
-  private static boolean isBeyondLimits(Answer answer) {
-    return answer instanceof Answer.Refused refusal
-        && LIMIT_ERRORS.stream().anyMatch(refusal.reason()::startsWith);
-  }
-
-  private void succeeded(Pending one, Answer answer) {
-    one.request.mark().ifPresent(mark -> clients.slotOrder().done(mark, one.doneBefore));
-    if (one.request.isRecorded()) {
-      clients.record(operation(one, Optional.of(one.request.arguments(answer))));
+  /** After a refusal no copy of the command was done, and none will be. */
+  private void answered(Pending one, Reply reply) {
+    boolean isAborted = one.request.kind() == Kind.WATCHING && WaitingCommands.isNothing(reply);
+    if (isAborted || Replies.isRefusal(reply)) {
+      one.mayTakeEffect = false;
+      giveUp(one);
+    } else {
+      one.request.mark().ifPresent(mark -> clients.slotOrder().done(mark, one.doneBefore));
+      record(one, Optional.of(one.request.answer(reply)));
+      clients.succeeded(name);
+      next();
     }
-    clients.succeeded(name);
-    next();
   }
 
   /** A client without a session can ask for the outcome by the session of the gateway. */
-  private void unknown(Pending one, int attempt, Outcome.Unknown unknown) {
-    List<SimulatedReplica> alive = world.alive();
-    if (wantsSession || alive.isEmpty() || random.nextInt(3) == 0) {
+  private void unknown(Pending one, Reply.Failure error) {
+    Matcher id = UNKNOWN.matcher(error.text());
+    Optional<RedisConnection> to = world.anyAlive(random).map(connections::to);
+    if (one.isNumbered || !id.matches() || to.isEmpty() || random.nextInt(3) == 0) {
       again(one);
       return;
     }
-    SimulatedReplica at = alive.get(random.nextInt(alive.size()));
-    one.at = at.self();
-    world.timeline().in(TIMEOUT, () -> lost(one, attempt, at.self()));
-    var question = new SessionRequest.GetOutcome(unknown.session(), unknown.number());
-    clients.log(() -> name + " asks " + at.self() + " for the outcome");
-    at.write(
-        question,
-        outcome -> {
-          if (!isOver(one, attempt)) {
-            askAgain(question, outcome);
-            outcomeTold(one, outcome);
-          }
-        });
+    List<String> question = List.of("SYNOD", "OUTCOME", id.group(1), id.group(2));
+    clients.log(() -> name + " asks " + to.get().replica().self() + " for the outcome");
+    to.get()
+        .send(
+            question,
+            inTime(
+                to.get(),
+                reply -> {
+                  askAgain(question, reply);
+                  outcomeTold(one, reply);
+                }));
   }
 
   /** Another replica has to give the same outcome. */
-  private void askAgain(SessionRequest.GetOutcome question, Outcome first) {
-    List<SimulatedReplica> alive = world.alive();
-    if (asksTwice && first instanceof Outcome.Done && !alive.isEmpty()) {
-      alive
-          .get((int) (question.number() % alive.size()))
-          .write(question, second -> clients.slotOrder().asked(first, second));
+  private void askAgain(List<String> question, Reply first) {
+    if (!Replies.isError(first) && random.nextInt(4) == 0) {
+      world
+          .anyAlive(random)
+          .map(connections::to)
+          .ifPresent(to -> to.send(question, second -> clients.slotOrder().asked(first, second)));
     }
   }
 
-  private void outcomeTold(Pending one, Outcome outcome) {
-    clients.log(() -> name + " is told: " + outcome);
-    clients.slotOrder().asked(outcome);
-    if (outcome instanceof Outcome.Done done
-        && done.answer() instanceof SessionAnswer.Applied was) {
+  private void outcomeTold(Pending one, Reply reply) {
+    clients.slotOrder().asked(reply);
+    if (Reply.itemsOf(reply).size() == 2) {
       clients.foundDone();
-      if (isBeyondLimits(was.answer())) {
-        refused(one);
-      } else {
-        succeeded(one, was.answer());
-      }
+      answered(one, Reply.itemsOf(reply).get(1));
     } else {
-      one.mayTakeEffect = !isNever(outcome);
+      one.mayTakeEffect = !Replies.text(reply, 0).equals("not-done");
       if (!one.mayTakeEffect) {
         clients.foundNotDone();
       }
@@ -373,14 +294,12 @@ final class SimulatedClient {
     }
   }
 
-  private static boolean isNever(Outcome outcome) {
-    return outcome instanceof Outcome.Done done
-        && done.answer().equals(new SessionAnswer.Refusal(Reason.SEALED));
-  }
-
-  private Operation operation(Pending one, Optional<String> answer) {
-    long returned = answer.isPresent() ? world.timeline().now() : Operation.NEVER;
-    return new Operation(
-        clients.nextNumber(), name, one.request.arguments(), one.sent, answer, returned);
+  private void record(Pending one, Optional<String> answer) {
+    if (one.request.isRecorded()) {
+      long returned = answer.isPresent() ? world.timeline().now() : Operation.NEVER;
+      clients.record(
+          new Operation(
+              clients.nextNumber(), name, one.request.arguments(), one.sent, answer, returned));
+    }
   }
 }

@@ -11,14 +11,13 @@ import synod.tools.check.CheckResult;
 import synod.tools.check.Checker;
 import synod.tools.check.KeyValues;
 import synod.tools.check.Operation;
+import synod.tools.sim.net.ClientNetwork;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
-import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
 /** The clients of a {@link World}, and the history of their requests and answers. */
-public final class SimulatedClients implements Observer {
+public final class SimulatedClients {
   /** Begins the unique part of each value that a client writes. */
   static final String MARK = "|";
 
@@ -28,6 +27,7 @@ public final class SimulatedClients implements Observer {
   /** Pipelines have keys of their own, since the checker has to search all of these together. */
   private static final int FIRST_PIPELINED_KEY = 10_000;
 
+  private final ClientNetwork network;
   private final World world;
   private final SlotOrderCheck slotOrder;
   private final List<SimulatedClient> clients = new ArrayList<>();
@@ -46,17 +46,19 @@ public final class SimulatedClients implements Observer {
   private long operations;
   private boolean isDispersed;
 
-  public SimulatedClients(World world, SlotOrderCheck slotOrder, SplittableRandom random) {
-    this.world = world;
+  public SimulatedClients(
+      ClientNetwork network, SlotOrderCheck slotOrder, SplittableRandom random) {
+    this.network = network;
+    this.world = network.world();
     this.slotOrder = slotOrder;
     this.keys = new KeyRange(0, world.settings().number(Knob.KEYS), MOST_UNKNOWN);
     for (int i = 1; i <= world.settings().number(Knob.CLIENTS); i++) {
-      clients.add(new SimulatedClient("c" + i, world, this, random.split()));
+      clients.add(new SimulatedClient("c" + i, this, random.split()));
     }
-    this.reader = new SimulatedClient("last", world, this, random.split());
+    this.reader = new SimulatedClient("last", this, random.split());
     reader.rest();
     for (int i = 1; i <= world.settings().number(Knob.PIPELINES); i++) {
-      pipelining.add(new PipeliningClient("p" + i, world, this, random.split()));
+      pipelining.add(new PipeliningClient("p" + i, this, random.split()));
     }
   }
 
@@ -80,11 +82,8 @@ public final class SimulatedClients implements Observer {
     isDispersed = true;
   }
 
-  @Override
-  public void processEnded(SimulatedReplica at) {
-    clients.forEach(client -> client.processEnded(at));
-    pipelining.forEach(client -> client.processEnded(at));
-    reader.processEnded(at);
+  public ClientNetwork network() {
+    return network;
   }
 
   SlotOrderCheck slotOrder() {

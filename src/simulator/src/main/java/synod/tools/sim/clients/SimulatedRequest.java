@@ -5,35 +5,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.commands.table.WaitingCommands;
-import synod.store.StoreReader;
-import synod.store.log.Answer;
-import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
 
 /**
- * A request of a client, for the store and for the history that {@code tools.check} examines.
+ * A request of a client, for the server and for the history that {@code tools.check} examines.
  *
  * @param arguments the request in the history; empty if the checker's model does not know the
  *     command
- * @param command empty if the request is a read
+ * @param commands the request on the connection: one command, or those of a transaction
  * @param mark the unique text that a write puts into the value
  */
 record SimulatedRequest(
-    List<String> arguments, Optional<Command> command, List<String> keys, Optional<String> mark) {
-  private static final int MOST_BYTES = 1 << 29;
-  static final CallLimits LIMITS = new CallLimits(MOST_BYTES, MOST_BYTES, true);
+    List<String> arguments, Kind kind, List<List<String>> commands, Optional<String> mark) {
+  enum Kind {
+    READ,
+    WRITE,
+    /** A write that may wait, and so cannot have a number. */
+    BLOCKING,
+    TRANSACTION,
+    /** A transaction that depends on the value of its first key, which the client has watched. */
+    WATCHING
+  }
 
   /** Workers acknowledge and claim among these entries of a stream, so they often meet. */
   private static final int FIRST_ENTRIES = 5;
-
-  /** Deadlines of waits, by the time of the log. */
-  private static final long NEVER = Long.MAX_VALUE;
-
-  private static final long PASSED = -1;
 
   private static final String CHANCE =
       "redis.call('set', KEYS[1], math.random() * 1e20, 'PX', 900)";
@@ -66,42 +62,30 @@ record SimulatedRequest(
   }
 
   private static SimulatedRequest call(String... arguments) {
-    return update(List.of(arguments), command(arguments));
+    return update(List.of(arguments), arguments);
   }
 
-  private static Command command(String... arguments) {
-    return new Command.Call(bytes(arguments), LIMITS);
+  private static SimulatedRequest update(List<String> recorded, String... command) {
+    return new SimulatedRequest(recorded, Kind.WRITE, List.of(List.of(command)), Optional.empty());
   }
 
   private static SimulatedRequest move(String from, String to) {
-    return update(List.of("MOVE", from, to), command("eval", MOVE, "2", from, to));
+    return update(List.of("MOVE", from, to), "eval", MOVE, "2", from, to);
   }
 
   /** The states of all replicas must agree on a random value. It is not in the history. */
   private static SimulatedRequest random(String key) {
-    Command command = command("eval", CHANCE, "1", key);
-    return new SimulatedRequest(List.of(), Optional.of(command), List.of(key), Optional.empty());
+    return update(List.of(), "eval", CHANCE, "1", key);
   }
 
-  /** Sets one key and reads another, perhaps only if the first one does not exist. */
+  /** Replaces one key and reads another. */
   private static SimulatedRequest transaction(
-      String key, String other, String mark, boolean ifAbsent) {
-    List<String> arguments = new ArrayList<>(List.of("EXEC"));
-    if (ifAbsent) {
-      arguments.addAll(List.of("IF-ABSENT", key, ";"));
-    }
-    arguments.addAll(List.of("SET", key, mark, ";", "GET", other));
-    Command command =
-        new Command.Transaction(
-            ifAbsent ? List.of(new Command.Transaction.Watched(key(key), 0)) : List.of(),
-            List.of(bytes("set", key, mark), bytes("get", other)),
-            LIMITS);
+      String key, String other, String mark, boolean watches) {
     return new SimulatedRequest(
-        arguments, Optional.of(command), List.of(key, other), Optional.of(mark));
-  }
-
-  private static List<Bytes> bytes(String... arguments) {
-    return Stream.of(arguments).map(Bytes::utf8).toList();
+        List.of("EXEC", "GET", key, ";", "SET", key, mark, ";", "GET", other),
+        watches ? Kind.WATCHING : Kind.TRANSACTION,
+        List.of(List.of("get", key), List.of("set", key, mark), List.of("get", other)),
+        Optional.of(mark));
   }
 
   static SimulatedRequest read(String key) {
@@ -138,103 +122,75 @@ record SimulatedRequest(
     };
   }
 
-  /** Draws a request of a producer or a consumer of a stream, or one for a client that waits. */
+  /** Draws a request of a producer or a consumer of a stream. */
   static SimulatedRequest ofWorker(SplittableRandom random, int first, String worker, String mark) {
     String stream = "x" + first;
-    String queue = "q" + first;
     String id = "1-" + random.nextInt(FIRST_ENTRIES);
     String read = "XREADGROUP GROUP g " + worker + " COUNT 1 STREAMS " + stream + " >";
-    String pop = "BLPOP " + queue + " 0";
-    return switch (random.nextInt(16)) {
-      case 0, 1 -> call(stream, split("XGROUP CREATE " + stream + " g 0 MKSTREAM"));
-      case 2, 3 -> call(stream, split(read));
-      case 4 -> take(stream, split(read), read.replace("STREAMS", "BLOCK 0 STREAMS"), NEVER);
+    List<String> waiting = List.of(split(read.replace("STREAMS", "BLOCK 50 STREAMS")));
+    return switch (random.nextInt(14)) {
+      case 0, 1 -> call(split("XGROUP CREATE " + stream + " g 0 MKSTREAM"));
+      case 2, 3 -> call(split(read));
+      case 4 ->
+          new SimulatedRequest(
+              List.of(split(read)), Kind.BLOCKING, List.of(waiting), Optional.empty());
       case 5, 6, 7 -> call("XACK", stream, "g", id);
       case 8 -> call("XCLAIM", stream, "g", worker, "0", id, "JUSTID");
       case 9, 10 -> read("XPENDING", List.of(stream, "g"));
-      case 11 -> take(queue, split(pop), pop, NEVER);
-      case 12 -> take(queue, List.of(), pop, PASSED);
       default -> call("XADD", stream, "1-*", "job", mark);
     };
   }
 
-  private static List<String> split(String request) {
-    return List.of(request.split(" ", -1));
-  }
-
-  private static SimulatedRequest call(String key, List<String> arguments) {
-    Command command = command(arguments.toArray(String[]::new));
-    return new SimulatedRequest(arguments, Optional.of(command), List.of(key), Optional.empty());
-  }
-
-  /**
-   * The command that a replica sends for a client that waits. After its deadline it is not in the
-   * history, so an item that it takes counts as lost.
-   */
-  private static SimulatedRequest take(
-      String key, List<String> recorded, String request, long deadline) {
-    List<Bytes> arguments = split(request).stream().map(Bytes::utf8).toList();
-    Command command = new Command.Call(WaitingCommands.take(arguments, deadline, 1), LIMITS);
-    return new SimulatedRequest(recorded, Optional.of(command), List.of(key), Optional.empty());
+  private static String[] split(String request) {
+    return request.split(" ", -1);
   }
 
   private static SimulatedRequest read(String name, List<String> keys) {
     List<String> arguments = new ArrayList<>(List.of(name));
     arguments.addAll(keys);
-    return new SimulatedRequest(arguments, Optional.empty(), keys, Optional.empty());
+    return new SimulatedRequest(arguments, Kind.READ, List.of(arguments), Optional.empty());
   }
 
   private static SimulatedRequest write(String name, String key, String mark) {
-    return new SimulatedRequest(
-        List.of(name, key, mark),
-        Optional.of(command(name, key, mark)),
-        List.of(key),
-        Optional.of(mark));
-  }
-
-  private static SimulatedRequest update(List<String> arguments, Command command) {
-    return new SimulatedRequest(
-        arguments, Optional.of(command), List.of(arguments.get(1)), Optional.empty());
+    return marked(List.of(name, key, mark), mark);
   }
 
   private static SimulatedRequest writeBoth(String a, String b, String mark) {
-    return new SimulatedRequest(
-        List.of("MSET", a, mark, b, mark),
-        Optional.of(command("MSET", a, mark, b, mark)),
-        List.of(a, b),
-        Optional.of(mark));
+    return marked(List.of("MSET", a, mark, b, mark), mark);
+  }
+
+  private static SimulatedRequest marked(List<String> arguments, String mark) {
+    return new SimulatedRequest(arguments, Kind.WRITE, List.of(arguments), Optional.of(mark));
   }
 
   /** Keys that expire are not in the history. The states of all replicas must agree on them. */
   private static SimulatedRequest expiring(SplittableRandom random, String mark) {
     String key = "e" + random.nextInt(3);
     String ms = String.valueOf(1 + random.nextInt(2_000));
-    Command command =
-        random.nextBoolean() ? command("SET", key, mark, "PX", ms) : command("PEXPIRE", key, ms);
-    return new SimulatedRequest(List.of(), Optional.of(command), List.of(key), Optional.empty());
+    return random.nextBoolean()
+        ? update(List.of(), "SET", key, mark, "PX", ms)
+        : update(List.of(), "PEXPIRE", key, ms);
   }
 
-  private static Bytes key(String key) {
-    return Bytes.utf8(key);
+  /** Its only command, or the first of a transaction. */
+  List<String> command() {
+    return commands.get(0);
   }
 
-  /** Does a read. */
-  Answer answer(StoreReader state) {
-    return new Answer.Replied(state.read(encoded(), LIMITS));
-  }
-
-  /** The arguments of a read, as the store takes them. */
-  List<Bytes> encoded() {
-    return bytes(arguments.toArray(String[]::new));
+  boolean writes() {
+    return kind != Kind.READ;
   }
 
   boolean isRecorded() {
     return !arguments.isEmpty();
   }
 
-  /** The answer in the history. */
-  String arguments(Answer answer) {
-    return answer instanceof Answer.Replied replied ? text(replied.reply()) : "ERR";
+  /**
+   * The reply as the history has it. The model knows one stream, and RESP2 sends a list of them.
+   */
+  String answer(Reply reply) {
+    boolean hasStreams = command().get(0).equals("XREADGROUP") && reply instanceof Reply.Array;
+    return text(hasStreams ? Reply.itemsOf(reply).get(0) : reply);
   }
 
   private static String text(Reply reply) {
@@ -246,8 +202,6 @@ record SimulatedRequest(
       return array.items().stream()
           .map(SimulatedRequest::text)
           .collect(Collectors.joining(" ", "[", "]"));
-    } else if (reply instanceof Reply.ByKey streams) {
-      return text(new Reply.Array(streams.flat()));
     } else if (reply instanceof Reply.Simple status) {
       return status.text();
     }

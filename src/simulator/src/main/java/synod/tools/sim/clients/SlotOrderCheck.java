@@ -20,8 +20,8 @@ import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
-import synod.store.log.Outcome;
 import synod.store.log.SessionId;
+import synod.tools.sim.net.Replies;
 import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedReplica;
 
@@ -33,8 +33,7 @@ import synod.tools.sim.world.SimulatedReplica;
  *   <li>I9: each value that a client writes is unique, and is written in one slot. A repeated
  *       command gets the first answer, in a gateway's session and in a client's. The commands of a
  *       gateway take effect in the order of their numbers.
- *   <li>I10: if one command was done before another was sent, it has a lower slot. A read sees
- *       every command that was done before it.
+ *   <li>I10: if one command was done before another was sent, it has a lower slot.
  *   <li>I13: a command that is reported as not done has no slot. A client that asks for an outcome
  *       gets one, and the same one if it asks again.
  * </ol>
@@ -45,13 +44,9 @@ public final class SlotOrderCheck implements Observer {
 
   private static final Bytes GET = Bytes.utf8("get");
   private static final Answer GIVEN_UP = new SessionAnswer.Refusal(SessionAnswer.Reason.GIVEN_UP);
-
-  /** The answers that leave the outcome of a command open. */
-  private static final List<SessionAnswer.Reason> OPEN =
-      List.of(
-          SessionAnswer.Reason.EXPIRED,
-          SessionAnswer.Reason.FORGOTTEN,
-          SessionAnswer.Reason.TOO_EARLY);
+  private static final Answer NOT_SAVED =
+      new SessionAnswer.Refusal(SessionAnswer.Reason.ANSWER_NOT_SAVED);
+  private static final int ALWAYS_SAVED_BYTES = 256;
 
   private record Id(long session, long number) implements Comparable<Id> {
     @Override
@@ -90,11 +85,6 @@ public final class SlotOrderCheck implements Observer {
     }
   }
 
-  /** A read was answered from a state that had applied this slot. */
-  void read(long applied, long before) {
-    Invariant.check(applied >= before, "I10: read at slot %s what %s changed", applied, before);
-  }
-
   /** A client is told that a write is not done and never will be. */
   void notDone(String written) {
     String mark = mark(written);
@@ -102,23 +92,22 @@ public final class SlotOrderCheck implements Observer {
     Invariant.check(!slots.containsKey(mark), "I13: %s is not done, and was written", mark);
   }
 
-  /** A client that asked for an outcome gets this answer. */
-  void asked(Outcome told) {
-    boolean answered = !(told instanceof Outcome.NotDone not) || not.isTemporary();
+  /** A client that asked for an outcome gets this reply. */
+  void asked(Reply told) {
+    boolean answered =
+        !Replies.isError(told) || Replies.asksForRetry(told) || Replies.isUnknown(told);
     Invariant.check(answered, "I13: a question about an outcome is answered so: %s", told);
   }
 
   /** A client asks for the same outcome again. A session that has ended forgets its answers. */
-  void asked(Outcome first, Outcome second) {
+  void asked(Reply first, Reply second) {
     asked(second);
-    boolean same = first.equals(second) || !(second instanceof Outcome.Done) || isOpen(second);
-    Invariant.check(same || isOpen(first), "I13: an outcome is %s, and then %s", first, second);
+    boolean same = first.equals(second) || isOpen(first) || isOpen(second);
+    Invariant.check(same, "I13: an outcome is %s, and then %s", first, second);
   }
 
-  private static boolean isOpen(Outcome told) {
-    return told instanceof Outcome.Done done
-        && done.answer() instanceof SessionAnswer.Refusal refusal
-        && OPEN.contains(refusal.reason());
+  private static boolean isOpen(Reply told) {
+    return Replies.isError(told) || Replies.text(told, 0).equals("expired");
   }
 
   @Override
@@ -172,7 +161,13 @@ public final class SlotOrderCheck implements Observer {
 
   private void checkRepeat(Id id, Bytes answer) {
     Bytes first = answers.putIfAbsent(id, answer);
-    Invariant.check(first == null || first.equals(answer), "I9: a repeat is answered so: %s", id);
+    boolean same = first == null || first.equals(answer) || isNotSaved(first, answer);
+    Invariant.check(same, "I9: a repeat is answered so: %s", id);
+  }
+
+  /** The repeat of a command with a long answer may learn only that it was done. */
+  private static boolean isNotSaved(Bytes first, Bytes repeat) {
+    return first.size() > ALWAYS_SAVED_BYTES && AnswerCodec.decode(repeat).equals(NOT_SAVED);
   }
 
   private static Optional<Id> inSession(Command.Numbered numbered) {

@@ -3,36 +3,25 @@ package synod.tools.sim.clients;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import synod.base.Bytes;
-import synod.base.Invariant;
-import synod.commands.Reply;
 import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
-import synod.waiting.WaitingClient;
+import synod.tools.sim.net.RedisConnection;
 
-/** A connection with one blocking request. {@link Workers} decides what happens to it. */
-final class Worker implements WaitingClient {
-  static final Denied NO_RIGHT = new Denied(new Reply.Failure("NOPERM the user is gone"));
-
+/** One blocking request on a connection. {@link Workers} decides what happens to it. */
+final class Worker {
   private final long id;
-  private final WaitingRoom room;
+  private final RedisConnection connection;
   private final List<JobQueue> queues;
-  private final Consumer<Worker> answered;
-  private Optional<Reply> reply = Optional.empty();
-  private Presence presence = Presence.PRESENT;
-  private boolean wasSilent;
-  private boolean isDenied;
+  private final boolean hasTimeout;
+  private Optional<Worker> predecessor = Optional.empty();
   private boolean isUnblocked;
+  private boolean isLeaving;
 
-  /** For how many ticks in a row its replica has owed it something. */
-  private int neglectedTicks;
-
-  Worker(long id, WaitingRoom room, List<JobQueue> queues, Consumer<Worker> answered) {
+  Worker(long id, RedisConnection connection, List<JobQueue> queues, boolean hasTimeout) {
     this.id = id;
-    this.room = room;
+    this.connection = connection;
     this.queues = queues;
-    this.answered = answered;
+    this.hasTimeout = hasTimeout;
   }
 
   /** Marks the commands of this request: a key that never has a job, or the name of a consumer. */
@@ -48,82 +37,57 @@ final class Worker implements WaitingClient {
         : Optional.empty();
   }
 
-  WaitingRoom room() {
-    return room;
+  long id() {
+    return id;
+  }
+
+  RedisConnection connection() {
+    return connection;
   }
 
   List<JobQueue> queues() {
     return queues;
   }
 
-  Optional<Reply> reply() {
-    return reply;
+  boolean hasTimeout() {
+    return hasTimeout;
   }
 
-  /** A connection that is closed, or half closed, stays so. */
-  void become(Presence next) {
-    if (presence != Presence.GONE && (presence != Presence.LEAVING || next == Presence.GONE)) {
-      presence = next;
-      wasSilent |= next == Presence.SILENT;
-    }
+  /** The request before this one on its connection has got a job by a pop. */
+  void follow(Worker earlier) {
+    predecessor = Optional.of(earlier);
   }
 
-  boolean wasSilent() {
-    return wasSilent;
-  }
-
-  void loseRight() {
-    isDenied = true;
-  }
-
-  boolean isDenied() {
-    return isDenied;
+  Optional<Worker> predecessor() {
+    return predecessor;
   }
 
   void unblock() {
     isUnblocked = true;
   }
 
+  void closeItsSide() {
+    isLeaving = true;
+    connection.wire().closeItsSide();
+  }
+
+  boolean isLeaving() {
+    return isLeaving;
+  }
+
   /** Whether only its timeout can have ended the wait with nil. */
   boolean hasWaitedToTheEnd() {
-    return !isUnblocked && presence != Presence.GONE;
+    return !isUnblocked && !isLeaving;
   }
 
-  /** Counts a tick, and returns how many in a row have neglected the worker. */
-  int neglected(boolean isNeglected) {
-    neglectedTicks = isNeglected ? neglectedTicks + 1 : 0;
-    return neglectedTicks;
-  }
-
-  @Override
-  public long id() {
-    return id;
-  }
-
-  @Override
-  public Presence presence() {
-    return presence;
-  }
-
-  @Override
-  public Permission permission() {
-    return isDenied ? NO_RIGHT : new Granted(CallLimits.NONE);
-  }
-
-  @Override
-  public void beginsToWait() {
-    room.entered(this);
-  }
-
-  @Override
-  public void answer(Reply answer) {
-    Invariant.check(reply.isEmpty(), "W3: %s gets %s after %s", this, answer, reply);
-    reply = Optional.of(answer);
-    answered.accept(this);
+  /** Its process ends. A job that the server's socket has taken by then counts as received. */
+  void leave() {
+    connection.wire().receiveAll();
+    connection.close();
   }
 
   @Override
   public String toString() {
-    return mark(id) + " at " + room.self();
+    return mark(id) + " at " + connection.replica().self();
   }
 }

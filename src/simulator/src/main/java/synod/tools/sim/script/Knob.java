@@ -23,6 +23,14 @@ public enum Knob {
   BATCH_BYTES(100),
   /** The commands and reads that may wait in a gateway. */
   PENDING_BYTES(4_000),
+  /** The commands that may wait at a leader; 0: four batches. */
+  WAITING_BYTES(0),
+  /** After this time, the outcome of a command is unknown. */
+  TIMEOUT(1_500),
+  /** The heap of each replica, in MiB. Below 256 the bounds for clients shrink with it. */
+  HEAP(256),
+  /** 1: clients have to log in. */
+  PASSWORD(0),
   /** Slots that the log keeps; 0: all. */
   RETAIN(0),
   /** The time between two ticks of the roles. */
@@ -37,6 +45,14 @@ public enum Knob {
   CLIENTS(3),
   /** Further clients, which send reads and writes without waiting: see {@code PipeliningClient}. */
   PIPELINES(0),
+  /** Connections in a hundred that have small buffers, small segments or a long way. */
+  SLOW_SOCKETS(0),
+  /** Segments in a thousand at which such a connection breaks. */
+  BREAKS(0),
+  /** Clients that subscribe, track keys or follow the leader: see {@code Listeners}. */
+  LISTENERS(0),
+  /** So many {@link synod.tools.sim.habits.Habit}s must work when the faults have ended. */
+  HABITS(0),
   /** Bytes that are added to each value. */
   PADDING(0),
   /** How many keys the clients share. */
@@ -71,10 +87,7 @@ public enum Knob {
   SESSION_COUNT(100),
   /** Sessions that are opened together again and again, and never used. They expire together. */
   CROWD(0),
-  /**
-   * Commands in a hundred that a replica refuses because it is short of memory. The users' rights
-   * and the configurations of the replicas differ between a command and its repeat, too.
-   */
+  /** Looks at the disk in a hundred at which a replica finds it almost full. */
   REFUSED(0),
   /**
    * The bytes that the state may take at the smallest replica; 0: there are no limits. Otherwise
@@ -90,7 +103,7 @@ public enum Knob {
    * or 2: it receives nothing. Clients must hardly notice if 3: a candidate prepares at one
    * acceptor and dies, 4: one replica cannot reach the leader for a while, or 5: an operator asks
    * another replica to lead. 6: a replica must come back that needs a snapshot, which takes long to
-   * write.
+   * write. 7: a replica that is cut off must send its clients away.
    */
   ORDEAL(0),
 
@@ -135,12 +148,8 @@ public enum Knob {
   /** 1: a sole voter counts downtime by its wall clock too. */
   SOLE_DOWNTIME(0),
 
-  /**
-   * The round trip from which a leader takes its quorum for distant, 2 in a server; 0: it never
-   * does.
-   */
-  DISTANT(0),
-
+  /** Tasks of an event loop in ten thousand that take long. The acceptor's thread is late, too. */
+  HICCUPS(0),
   /**
    * How long a leader waits for the quorum that it asks first, before it asks the others too; 0: it
    * asks all at once.

@@ -6,7 +6,6 @@ import synod.paxos.Batch;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.store.log.Command.Capacity;
 
 /**
  * The limits of a world with {@link Knob#MEMORY}. Its replicas differ in their capacities, and its
@@ -26,6 +25,7 @@ public final class WorldLimits {
     return settings
         .with(Knob.MEMORY, 200_000)
         .with(Knob.PADDING, 0)
+        .with(Knob.LISTENERS, 0)
         .with(Knob.COMPOSED, 0)
         .with(Knob.QUEUES, 0)
         .with(Knob.WORKERS, 0)
@@ -37,18 +37,15 @@ public final class WorldLimits {
   public static WorldSettings withCaches(WorldSettings settings) {
     return limited(settings)
         .with(Knob.CACHES, 1)
+        .with(Knob.REFUSED, 0)
         .with(Knob.WAITERS, 0)
         .with(Knob.MIXED, 0)
         .with(Knob.SLOT, 0);
   }
 
-  public static Capacity capacity(WorldSettings settings, ReplicaId replica) {
-    if (!settings.is(Knob.MEMORY)) {
-      return Capacity.UNLIMITED;
-    }
-    long memory =
-        settings.get(Knob.MEMORY) * (1 + Math.floorMod(settings.seed() + replica.number(), 3));
-    return new Capacity(memory, memory * 5 / 2, COMMAND);
+  /** The bytes that the state may take at a replica. */
+  public static long memoryOf(WorldSettings settings, ReplicaId replica) {
+    return settings.get(Knob.MEMORY) * (1 + Math.floorMod(settings.seed() + replica.number(), 3));
   }
 
   /** Whether a link of this world carries the message. */

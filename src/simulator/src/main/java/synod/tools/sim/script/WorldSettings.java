@@ -3,29 +3,27 @@ package synod.tools.sim.script;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import synod.gateway.Gateway;
+import synod.base.Level;
+import synod.config.Settings;
 import synod.paxos.Epoch;
 import synod.paxos.Members;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.paxos.learner.Learner;
-import synod.paxos.proposer.ProposerSettings;
-import synod.ring.ElectorSettings;
-import synod.roles.RoleSettings;
 import synod.store.log.Command.SessionRequest;
 
 /**
  * How a {@link synod.tools.sim.world.World} is made: its seed, and the {@link Knob}s that differ
- * from those of a calm run. The roles get their settings from here.
+ * from those of a calm run.
  */
 public final class WorldSettings {
-  private static final int RETRANSMIT = 300;
-  private static final int LEADER_TIMEOUT = 1_000;
+  /** That of the user {@code default} in a world with {@link Knob#PASSWORD}. */
+  public static final String PASSWORD = "secret";
 
-  /** Longer than any suspect timeout, as that of a server is. */
-  private static final int RARE_HEARTBEAT = 2_000;
+  /** Scripts of earlier versions may have it. Each leader now behaves as that of a server. */
+  private static final String FORMER_KNOB = "distant";
 
   private final long seed;
   private final Map<Knob, Long> knobs = new EnumMap<>(Knob.class);
@@ -49,6 +47,9 @@ public final class WorldSettings {
       }
       String name = word.substring(0, equals);
       long value = Long.parseLong(word.substring(equals + 1));
+      if (name.equals(FORMER_KNOB)) {
+        continue;
+      }
       settings =
           name.equals("seed") ? settings.withSeed(value) : settings.with(Knob.of(name), value);
     }
@@ -112,7 +113,7 @@ public final class WorldSettings {
         .collect(Collectors.joining("", "world seed=" + seed, ""));
   }
 
-  // ---------------------------------------------------------------- settings of the roles
+  // ---------------------------------------------------------------- the replicas
 
   public List<ReplicaId> replicas() {
     return IntStream.rangeClosed(1, number(Knob.REPLICAS)).mapToObj(ReplicaId::new).toList();
@@ -125,12 +126,18 @@ public final class WorldSettings {
         .toList();
   }
 
-  /** The epoch in which a replica starts if its log knows none. */
-  public Epoch firstEpoch(ReplicaId self, Members members) {
-    Epoch first = Epoch.of(members);
-    return members.replicas().contains(self) || self.number() <= number(Knob.REPLICAS)
-        ? first
-        : Epoch.unknown(first.members(), members.quorums());
+  /** Where a replica listens. */
+  public static Epoch.Address addressOf(ReplicaId id) {
+    return new Epoch.Address("10.0.0." + id, 2551, 2561, 7001);
+  }
+
+  /** The first epoch of a cluster with these members. */
+  public static Epoch epochOf(Members members) {
+    List<Epoch.Member> all =
+        members.replicas().stream()
+            .map(id -> new Epoch.Member(id, addressOf(id), 0, true, Optional.empty()))
+            .toList();
+    return new Epoch(0, 1, Level.FIRST, 0, all, members.quorums());
   }
 
   /** The members of the world. A script can start a replica with other members. */
@@ -150,43 +157,21 @@ public final class WorldSettings {
     return isOneInFour(2);
   }
 
-  private boolean isOneInFour(int bit) {
+  boolean isOneInFour(int bit) {
     return (seed() >>> bit & 3) == 0;
   }
 
-  /**
-   * In one world of four an idle leader sends three keep-alives between two heartbeats. In another
-   * one it tells all replicas soon that a slot is chosen, as a real one does.
-   */
-  private ProposerSettings.Timing timing() {
-    long keepAlive = ElectorSettings.DEFAULTS.detection().keepAliveMs();
-    return new ProposerSettings.Timing(
-        is(Knob.LEARNERS) ? RARE_HEARTBEAT : keepAlive << (isOneInFour(0) ? 2 : 0),
-        keepAlive,
-        RETRANSMIT,
-        LEADER_TIMEOUT,
-        get(Knob.PATIENCE),
-        (seed() >>> 9 & 3) == 2 ? 10 : 0,
-        get(Knob.DISTANT));
-  }
-
-  public RoleSettings roles() {
-    int batch = number(Knob.BATCH_BYTES);
-    var retain =
-        is(Knob.RETAIN)
-            ? new Learner.Settings.Retain(get(Knob.RETAIN), Long.MAX_VALUE / 2)
-            : Learner.Settings.Retain.ALL;
-    return new RoleSettings(
-        timing(),
-        new ProposerSettings.Sizes(number(Knob.WINDOW), batch, 4 * batch),
-        ElectorSettings.DEFAULTS,
-        retain,
-        is(Knob.SOLE_DOWNTIME) ? ProposerSettings.Downtime.ALWAYS : ProposerSettings.Downtime.AUTO,
-        new RoleSettings.Clients(
-            number(Knob.PENDING_BYTES), new Gateway.Settings.Timing(500, 1_500), sessions()));
+  /** The file with which a replica starts. That of a newcomer lists the newcomer as well. */
+  public Settings configuration(ReplicaId self, Members members) {
+    return new ReplicaConfiguration(this, self).with(members);
   }
 
   public SessionRequest.Limits sessions() {
     return new SessionRequest.Limits(get(Knob.SESSION_TIME), number(Knob.SESSION_COUNT));
+  }
+
+  /** In bytes. */
+  public long heapOf(ReplicaId replica) {
+    return is(Knob.MEMORY) ? WorldLimits.memoryOf(this, replica) * 5 / 2 : get(Knob.HEAP) << 20;
   }
 }

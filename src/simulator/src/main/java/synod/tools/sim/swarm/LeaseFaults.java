@@ -41,7 +41,6 @@ public final class LeaseFaults {
             .with(Knob.LEASES, 1)
             .with(Knob.SKEW, Math.min(settings.get(Knob.SKEW), MOST_DRIFT))
             .with(Knob.JITTER, Math.min(settings.get(Knob.JITTER), MOST_JITTER))
-            .with(Knob.DISTANT, 2)
             .with(Knob.MIXED, 0)
             .with(Knob.UPGRADE, 0);
     return new Script(bounded, actions, script.ms()).until(script.ms());

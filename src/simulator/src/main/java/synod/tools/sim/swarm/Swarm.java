@@ -9,18 +9,9 @@ import synod.tools.sim.script.WorldSettings;
 /**
  * Draws a {@link Script} from a seed. Each run has some kinds of faults and not the others, so that
  * each kind is tested alone and together with others (Groce et al., Swarm Testing, 2012).
- *
- * <p>A feature that was added later draws from a generator of its own, so that the runs of earlier
- * seeds stay as they are.
  */
 public final class Swarm {
-  /** Tests and bugs name seeds up to this one, so these keep their worlds. */
-  private static final long LAST_RECORDED = 100_000;
-
-  /**
-   * Most bugs name seeds up to this one, so these have no pipelines, leases, expiries or directed
-   * strays.
-   */
+  /** The first seeds have the simplest worlds, which suffice for most planted bugs. */
   private static final long LAST_PLAIN = 250;
 
   private final SplittableRandom random;
@@ -34,27 +25,55 @@ public final class Swarm {
   }
 
   public static Script draw(long seed) {
-    boolean hasLimits = seed > LAST_RECORDED && new SplittableRandom(seed + 41).nextInt(8) == 0;
-    if (hasLimits) {
-      boolean hasCaches = new SplittableRandom(seed + 48).nextBoolean();
-      return hasCaches ? drawWithCaches(seed) : drawWithLimits(seed);
+    if (seed <= LAST_PLAIN) {
+      return drawPlain(seed);
     }
-    Script script = new Swarm(seed).script(seed);
-    boolean hasDatabases = seed > LAST_RECORDED && new SplittableRandom(seed + 44).nextInt(4) == 0;
-    if (hasDatabases && mayHaveQueues(script.settings())) {
-      return drawWithDatabases(seed);
-    }
-    int kind = seed > LAST_PLAIN ? new SplittableRandom(seed + 99).nextInt(10) : -1;
     Script drawn =
-        switch (kind) {
-          case 0, 1 -> withPipelines(script);
-          case 2 -> LeaseFaults.addTo(withPipelines(script));
-          case 3 -> LeaseFaults.addTo(script);
+        switch (new SplittableRandom(seed + 99).nextInt(10)) {
+          case 0, 1 -> drawWithPipelines(seed);
+          case 2 -> LeaseFaults.addTo(drawWithPipelines(seed));
+          case 3 -> LeaseFaults.addTo(drawPlain(seed));
           case 4 -> StrayFaults.draw(seed);
-          default -> script;
+          case 5 -> drawWithHabits(seed);
+          case 6 -> drawRareKind(seed);
+          default -> drawPlain(seed);
         };
-    boolean hasExpiries = seed > LAST_PLAIN && new SplittableRandom(seed + 62).nextInt(5) == 0;
-    return hasExpiries ? withExpiries(drawn) : drawn;
+    return new SplittableRandom(seed + 62).nextInt(5) == 0 ? withExpiries(drawn) : drawn;
+  }
+
+  private static Script drawRareKind(long seed) {
+    return switch (new SplittableRandom(seed + 41).nextInt(3)) {
+      case 0 -> drawWithLimits(seed);
+      case 1 -> drawWithCaches(seed);
+      default -> drawWithDatabases(seed);
+    };
+  }
+
+  /** The faults of this seed in a world whose replicas have the proportions of a server. */
+  public static Script drawWithHabits(long seed) {
+    Script script = drawPlain(seed);
+    WorldSettings settings = script.settings();
+    SplittableRandom own = new SplittableRandom(seed + 55).split();
+    long heap = pick(own, 16, 16, 256);
+    return script.with(
+        withAllCommands(settings)
+            .with(Knob.HABITS, 3)
+            .with(Knob.HEAP, heap)
+            .with(Knob.BATCH_BYTES, pick(own, 4 << 10, 64 << 10))
+            .with(Knob.PENDING_BYTES, heap << 17)
+            .with(Knob.WAITING_BYTES, heap << 17)
+            .with(Knob.TIMEOUT, pick(own, 3_000, 10_000))
+            .with(Knob.SYNC, Math.min(settings.get(Knob.SYNC), 5_000))
+            .with(Knob.CLIENTS, 1)
+            .with(Knob.PADDING, 0)
+            .with(Knob.LISTENERS, pick(own, 0, 2))
+            .with(Knob.SLOW_SOCKETS, 50)
+            .with(Knob.ORDEAL, settings.is(Knob.SPARES) ? 0 : pick(own, 0, 0, 7)));
+  }
+
+  /** The log knows all commands from its first slot on. */
+  private static WorldSettings withAllCommands(WorldSettings settings) {
+    return settings.with(Knob.MIXED, 0).with(Knob.UPGRADE, 0).with(Knob.SLOT, 0);
   }
 
   /** An ordeal measures how long clients wait, and another client would add to that. */
@@ -70,12 +89,12 @@ public final class Swarm {
 
   /** The faults of this seed in a world whose clients send pipelines. */
   public static Script drawWithPipelines(long seed) {
-    return withPipelines(new Swarm(seed).script(seed));
+    return withPipelines(drawPlain(seed));
   }
 
   /** The faults of this seed in a world with leases. Every other one has pipelines too. */
   public static Script drawWithLeases(long seed) {
-    Script script = new Swarm(seed).script(seed);
+    Script script = drawPlain(seed);
     return LeaseFaults.addTo(
         new SplittableRandom(seed + 46).nextBoolean() ? withPipelines(script) : script);
   }
@@ -88,35 +107,28 @@ public final class Swarm {
         settings
             .with(Knob.PIPELINES, 2)
             .with(Knob.CLIENTS, 1)
-            .with(Knob.DISTANT, 2)
             .with(Knob.ORDEAL, ordeal <= 2 ? ordeal : 0));
   }
 
   /** The faults of this seed in a world whose leaders always find their quorum distant. */
   public static Script drawDistant(long seed) {
-    Script script = new Swarm(seed).script(seed);
-    WorldSettings settings =
-        script.settings().with(Knob.DISTANT, 2).with(Knob.DELAY, 2_000).with(Knob.THINK, 10);
-    return new Script(settings, script.actions(), script.ms());
+    Script script = drawPlain(seed);
+    return script.with(script.settings().with(Knob.DELAY, 2_000).with(Knob.THINK, 10));
   }
 
   /** The faults of this seed in a world whose log has databases from its first slot on. */
   public static Script drawWithDatabases(long seed) {
-    Script script = new Swarm(seed).script(seed);
-    WorldSettings settings =
-        script
-            .settings()
+    Script script = drawPlain(seed);
+    return script.with(
+        withAllCommands(script.settings())
             .with(Knob.DATABASES, 2 + (seed & 1))
-            .with(Knob.MIXED, 0)
-            .with(Knob.UPGRADE, 0)
-            .with(Knob.SLOT, 0)
-            .with(Knob.ORDEAL, 0);
-    return new Script(settings, script.actions(), script.ms());
+            .with(Knob.REFUSED, 0)
+            .with(Knob.ORDEAL, 0));
   }
 
   /** The faults of this seed in a world with limits of memory and of messages. */
   public static Script drawWithLimits(long seed) {
-    Script script = new Swarm(seed).script(seed);
+    Script script = drawPlain(seed);
     return new Script(
         WorldLimits.limited(script.settings().with(Knob.WAITERS, 0)),
         script.actions(),
@@ -125,13 +137,13 @@ public final class Swarm {
 
   /** The faults of this seed in a world whose caches are written beyond the limit of memory. */
   public static Script drawWithCaches(long seed) {
-    Script script = new Swarm(seed).script(seed);
+    Script script = drawPlain(seed);
     return script.with(WorldLimits.withCaches(script.settings()));
   }
 
   private Script script(long seed) {
-    WorldSettings calm = new WorldSettings(seed).with(Knob.DISTANT, seed > LAST_RECORDED ? 2 : 0);
-    WorldSettings settings = waiters(settings(calm));
+    WorldSettings calm = new WorldSettings(seed);
+    WorldSettings settings = sockets(waiters(settings(calm)));
     long ms = pick(random, 1_500, 3_000, 3_000, 5_000, 8_000);
     FaultSchedule schedule = new FaultSchedule(settings, ms, random);
     schedule.addFaults(manyElections);
@@ -191,6 +203,18 @@ public final class Swarm {
     return own.nextInt(8) == 0 && mayHaveQueues(settings) && !settings.is(Knob.ORDEAL)
         ? settings.with(Knob.WAITERS, pick(own, 2, 4, 8))
         : settings;
+  }
+
+  /** An ordeal measures how long clients wait, and slow sockets would add to that. */
+  private static WorldSettings sockets(WorldSettings settings) {
+    SplittableRandom own = new SplittableRandom(settings.seed() + 65).split();
+    boolean mayListen = mayHaveQueues(settings) && !settings.is(Knob.ORDEAL);
+    return settings
+        .with(Knob.SLOW_SOCKETS, settings.is(Knob.ORDEAL) ? 0 : pick(own, 0, 30, 100))
+        .with(Knob.BREAKS, pick(own, 0, 0, 5, 30))
+        .with(Knob.HICCUPS, pick(own, 0, 0, 5, 50))
+        .with(Knob.PASSWORD, pick(own, 0, 0, 0, 1))
+        .with(Knob.LISTENERS, mayListen ? pick(own, 0, 0, 0, 0, 0, 3) : 0);
   }
 
   private static WorldSettings queues(WorldSettings settings) {
@@ -253,7 +277,7 @@ public final class Swarm {
   private static WorldSettings refused(WorldSettings settings) {
     boolean any = new SplittableRandom(settings.seed() + 21).nextInt(6) == 0;
     return any && !settings.is(Knob.UPGRADE)
-        ? settings.with(Knob.REFUSED, 15).with(Knob.SESSIONS, 100).with(Knob.COMPOSED, 50)
+        ? settings.with(Knob.REFUSED, 25).with(Knob.SESSIONS, 100).with(Knob.COMPOSED, 50)
         : settings;
   }
 

@@ -12,10 +12,11 @@ import synod.paxos.Members;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.replica.api.Replica;
 import synod.store.log.Command;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script.Action;
-import synod.tools.sim.world.SimulatedProcess.CrashPoint;
+import synod.tools.sim.script.WorldSettings;
 
 /**
  * Carries out the actions of a {@link synod.tools.sim.script.Script}. An action that is impossible
@@ -74,18 +75,19 @@ public final class FaultInjector {
       case "upgrade" -> keepMembers(one, Level.NEWEST);
       case "readmit" -> replaceDisk(one);
       case "put" -> put(one, words);
-      default -> world.network().inject(one, request(one, words));
+      default -> one.process().ifPresent(running -> request(running, words));
     }
   }
 
   /** The request of an operator or of the elector to a role. */
-  private static Message request(SimulatedReplica one, List<String> words) {
-    return switch (words.get(0)) {
-      case "take-over" -> new Message.TakeOver();
-      case "elect" -> new Message.Elect();
-      case "lead" -> new Message.Lead(Long.parseLong(words.get(2)), one.state().applied());
+  private static void request(SimulatedProcess at, List<String> words) {
+    switch (words.get(0)) {
+      case "take-over" -> at.request(replica -> replica.lead(outcome -> {}));
+      case "elect" -> at.request(Replica::elect);
+      case "lead" ->
+          at.inject(new Message.Lead(Long.parseLong(words.get(2)), at.machine().state().applied()));
       default -> throw new IllegalArgumentException("no such action: " + words);
-    };
+    }
   }
 
   /** Restarts a role, or the whole process, at each replica that does not lead. */
@@ -134,8 +136,8 @@ public final class FaultInjector {
     ReplicaId id = id(parts[0]);
     Epoch.Address address =
         parts.length == 1
-            ? now.member(id).map(Epoch.Member::address).orElse(SimulatedAddresses.REAL)
-            : SimulatedAddresses.Typed.valueOf(parts[1].toUpperCase(Locale.ROOT)).address();
+            ? now.member(id).map(Epoch.Member::address).orElse(WorldSettings.addressOf(id))
+            : SimulatedAddresses.Typed.valueOf(parts[1].toUpperCase(Locale.ROOT)).addressOf(id);
     return new Epoch.Member(id, address, 0, true, Optional.empty());
   }
 
@@ -154,7 +156,7 @@ public final class FaultInjector {
 
   /** An operator wants these voters, at their real addresses. */
   public void changeMembers(SimulatedReplica at, List<ReplicaId> ids, Quorums quorums) {
-    change(at, Epoch.of(new Members(ids, quorums)).members(), quorums);
+    change(at, WorldSettings.epochOf(new Members(ids, quorums)).members(), quorums);
   }
 
   private void change(SimulatedReplica at, List<Epoch.Member> voters, Quorums quorums) {
@@ -163,7 +165,8 @@ public final class FaultInjector {
     for (ReplicaId other : world.settings().all()) {
       boolean votes = voters.stream().anyMatch(voter -> voter.id().equals(other));
       if (world.settings().is(Knob.LEARNERS) && !votes) {
-        members.add(new Epoch.Member(other, SimulatedAddresses.REAL, 0, false, Optional.empty()));
+        members.add(
+            new Epoch.Member(other, WorldSettings.addressOf(other), 0, false, Optional.empty()));
       }
     }
     int level = at.epoch().leases() ? Level.LEASES : Level.MEMBERS;

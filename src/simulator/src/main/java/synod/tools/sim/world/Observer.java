@@ -21,8 +21,8 @@ public interface Observer {
   /** A process has ended, and its unsynced writes are lost or not. */
   default void processEnded(SimulatedReplica at) {}
 
-  /** A role crashed and was started again, while its process went on. */
-  default void roleCrashed(SimulatedReplica at, RoleName role) {}
+  /** A role was built again after a crash or for a new epoch, while its process went on. */
+  default void roleRebuilt(SimulatedReplica at, RoleName role) {}
 
   /**
    * A message leaves. The network may lose it.
@@ -70,6 +70,9 @@ public interface Observer {
 
   /** The disk was replaced by its copy. */
   default void diskPutBack(SimulatedReplica at) {}
+
+  /** The event loop of a process has no task left. */
+  default void idle(SimulatedProcess process) {}
 
   /** A script switches recording on or off. */
   default void recordingSwitched(boolean on) {}

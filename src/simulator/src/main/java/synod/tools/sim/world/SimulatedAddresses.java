@@ -8,16 +8,13 @@ import synod.paxos.Epoch;
 import synod.paxos.Epoch.Address;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.replica.remote.AkkaCluster;
+import synod.tools.sim.script.WorldSettings;
 
 /**
- * Where the replicas look for each other. The network finds a machine by its id, so one address
- * stands for the real one of each replica. Nothing listens at any other.
+ * Where the replicas look for each other. Each listens at {@link WorldSettings#addressOf} its id,
+ * and nothing listens at any other address.
  */
 public final class SimulatedAddresses {
-  /** The address that {@link Epoch#of} gives each member. */
-  static final Address REAL = new Address("", 0, 0, 0);
-
   /** What an operator types: the real address, or one with this part wrong. */
   public enum Typed {
     REAL,
@@ -26,14 +23,13 @@ public final class SimulatedAddresses {
     LINK,
     CLIENT;
 
-    Address address() {
-      return switch (this) {
-        case REAL -> SimulatedAddresses.REAL;
-        case HOST -> new Address("elsewhere", 0, 0, 0);
-        case ARTERY -> new Address("", 1, 0, 0);
-        case LINK -> new Address("", 0, 1, 0);
-        case CLIENT -> new Address("", 0, 0, 1);
-      };
+    Address addressOf(ReplicaId id) {
+      Address real = WorldSettings.addressOf(id);
+      return new Address(
+          this == HOST ? "elsewhere" + id : real.host(),
+          real.arteryPort() + (this == ARTERY ? 1 : 0),
+          real.linkPort() + (this == LINK ? 1 : 0),
+          real.clientPort() + (this == CLIENT ? 1 : 0));
     }
   }
 
@@ -50,14 +46,12 @@ public final class SimulatedAddresses {
   }
 
   /** Whether the message arrives at the address that its sender has for its receiver. */
-  boolean leadToReceiver(Envelope<?> envelope) {
-    if (envelope.from().equals(envelope.to())) {
-      return true;
-    }
-    Address used = used(envelope).orElse(REAL);
-    return AkkaCluster.carries(envelope.message())
-        ? used.host().equals(REAL.host()) && used.arteryPort() == REAL.arteryPort()
-        : used.hasSameLink(REAL);
+  boolean leadToReceiver(Envelope<?> envelope, SimulatedNetwork.Path path) {
+    Address real = WorldSettings.addressOf(envelope.to());
+    Address used = used(envelope).orElse(real);
+    return path == SimulatedNetwork.Path.RING
+        ? used.host().equals(real.host()) && used.arteryPort() == real.arteryPort()
+        : used.hasSameLink(real);
   }
 
   /** Empty for a replica that is no member: it is answered at the address in its greeting. */
@@ -70,10 +64,11 @@ public final class SimulatedAddresses {
 
   /** Whether the other replicas find this member at the address that the epoch has for it. */
   public static boolean isRight(Epoch epoch, ReplicaId id) {
+    Address real = WorldSettings.addressOf(id);
     return epoch
         .member(id)
         .map(Epoch.Member::address)
-        .filter(at -> at.hasSameLink(REAL) && at.arteryPort() == REAL.arteryPort())
+        .filter(at -> at.hasSameLink(real) && at.arteryPort() == real.arteryPort())
         .isPresent();
   }
 }

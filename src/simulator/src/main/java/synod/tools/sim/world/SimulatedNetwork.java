@@ -37,11 +37,16 @@ public final class SimulatedNetwork {
   private final WorldSettings settings;
   private final SplittableRandom random;
   private final SplittableRandom refusals;
-  private final TreeMap<ReplicaId, Long> lastInside = new TreeMap<>();
   private final TreeMap<Link, Long> lastArrivals = new TreeMap<>();
   private final TreeSet<Link> cuts = new TreeSet<>();
   private long messages;
   private boolean calm;
+
+  /** The two ways to a peer. Each has a port of its own. */
+  enum Path {
+    LINK,
+    RING
+  }
 
   private record Link(ReplicaId from, ReplicaId to) implements Comparable<Link> {
     @Override
@@ -84,95 +89,55 @@ public final class SimulatedNetwork {
 
   // ---------------------------------------------------------------- messages
 
-  /** A replica with other members may send to a replica that is not in this world. */
-  void send(Envelope<?> envelope) {
+  /** Tells the observers that a message leaves, and returns its number. */
+  long announce(Envelope<?> envelope) {
     long number = ++messages;
     if (envelope.message() instanceof Message.Change change) {
       world.proposed(Epoch.decode(change.epoch()));
     }
     world.publish(observer -> observer.sent(world.replica(envelope.from()), envelope, number));
+    return number;
+  }
+
+  /** A replica with other members may send to a replica that is not in this world. */
+  void send(Envelope<?> envelope, Path path) {
+    long number = announce(envelope);
     if (!world.has(envelope.to())
-        || !world.replica(envelope.from()).checks().maySend(envelope)
         || cuts.contains(new Link(envelope.from(), envelope.to()))
-        || !world.addresses().leadToReceiver(envelope)) {
-      world.publish(observer -> observer.lost(envelope, number));
-    } else if (envelope.message() instanceof Message.Timed timed) {
-      deliverInside(envelope, number, world.timeline().now() + timed.afterMs() * 1_000);
-    } else if (envelope.from().equals(envelope.to())) {
-      sendInside(envelope, number);
-    } else {
-      sendOut(envelope, number);
-    }
-  }
-
-  /** Gives a role of the replica a message that no role has sent, such as an operator's request. */
-  public void inject(SimulatedReplica replica, Message message) {
-    if (replica.isUp()) {
-      Envelope<?> envelope = new Envelope<>(replica.self(), replica.self(), message);
-      long number = ++messages;
-      world.publish(observer -> observer.sent(replica, envelope, number));
-      sendInside(envelope, number);
-    }
-  }
-
-  /**
-   * Messages between the roles of one replica are not lost or doubled, and stay in their order.
-   * They are gone when the process ends.
-   */
-  private void sendInside(Envelope<?> envelope, long number) {
-    long soonest = lastInside.getOrDefault(envelope.to(), 0L) + 1;
-    long time = Math.max(soonest, world.timeline().now() + 1 + random.nextLong(30));
-    lastInside.put(envelope.to(), time);
-    deliverInside(envelope, number, time);
-  }
-
-  private void deliverInside(Envelope<?> envelope, long number, long time) {
-    SimulatedReplica replica = world.replica(envelope.to());
-    Optional<SimulatedProcess> process = replica.process();
-    world
-        .timeline()
-        .at(
-            time,
-            () -> {
-              if (replica.process().equals(process)) {
-                replica.receive(envelope, number);
-              } else {
-                world.publish(observer -> observer.lost(envelope, number));
-              }
-            });
-  }
-
-  private void sendOut(Envelope<?> envelope, long number) {
-    if (chance(Knob.LOSS) || !WorldLimits.carries(settings, envelope)) {
+        || !world.addresses().leadToReceiver(envelope, path)) {
+      lose(envelope, number);
+    } else if (chance(Knob.LOSS) || !WorldLimits.carries(settings, envelope)) {
       world.log(() -> "lost: " + CommandArguments.withRoute(envelope));
-      world.publish(observer -> observer.lost(envelope, number));
-      return;
+      lose(envelope, number);
+    } else if (chance(Knob.OLD)) {
+      checkThatAMissingFieldIsRefused(CODEC.encode(envelope.message()));
+      lose(envelope, number);
+    } else {
+      carry(envelope, path, number);
     }
-    SimulatedPeerChecks checks = world.replica(envelope.from()).checks();
-    byte[] frame = CODEC.encode(checks.withChecksum(envelope).message());
-    if (chance(Knob.OLD)) {
-      checkThatAMissingFieldIsRefused(frame);
-      world.publish(observer -> observer.lost(envelope, number));
-      return;
-    }
-    SimulatedReplica sender = world.replica(envelope.from());
-    long cluster = checks.clusterId();
-    long members = sender.mark();
+  }
+
+  private void lose(Envelope<?> envelope, long number) {
+    world.publish(observer -> observer.lost(envelope, number));
+  }
+
+  private void carry(Envelope<?> sent, Path path, long number) {
+    byte[] frame = CODEC.encode(sent.message());
+    SimulatedReplica sender = world.replica(sent.from());
     int erasures = sender.erasures();
     Runnable arrival =
         () -> {
-          if (sender.erasures() > erasures) {
-            world.publish(observer -> observer.lost(envelope, number));
-            return;
+          Optional<SimulatedProcess> receiver = world.replica(sent.to()).process();
+          if (sender.erasures() > erasures || receiver.isEmpty()) {
+            lose(sent, number);
+          } else {
+            Message message = CODEC.decode(frame);
+            var read =
+                new Envelope<>(sent.from(), sent.to(), sent.cluster(), sent.members(), message);
+            receiver.get().receive(read, path, number);
           }
-          Message message = CODEC.decode(frame);
-          world
-              .replica(envelope.to())
-              .receive(
-                  new Envelope<>(envelope.from(), envelope.to(), cluster, members, message),
-                  number);
         };
-    world.timeline().at(calm ? inOrder(envelope) : world.timeline().now() + delay(), arrival);
+    world.timeline().at(calm ? inOrder(sent) : world.timeline().now() + delay(), arrival);
     if (chance(Knob.DOUBLE)) {
       long late = random.nextBoolean() ? delay() : random.nextLong(MUCH_LATER);
       world.timeline().in(late, arrival);
@@ -217,7 +182,11 @@ public final class SimulatedNetwork {
     for (SimulatedReplica other : world.replicas()) {
       boolean notices = refusals.nextInt(3) > 0 && !cuts.contains(new Link(gone, other.self()));
       if (notices && !other.self().equals(gone)) {
-        world.timeline().in(refusals.nextLong(20_000), () -> inject(other, new Message.Gone(gone)));
+        world
+            .timeline()
+            .in(
+                refusals.nextLong(20_000),
+                () -> other.process().ifPresent(up -> up.refusedBy(gone)));
       }
     }
   }

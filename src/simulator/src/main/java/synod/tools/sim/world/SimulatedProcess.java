@@ -1,381 +1,196 @@
 package synod.tools.sim.world;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import synod.base.StoreException;
-import synod.diagnostics.RoleName;
-import synod.gateway.Capacities;
+import synod.base.Invariant;
+import synod.config.Settings;
 import synod.gateway.ChangeOutcome;
-import synod.gateway.Gateway;
-import synod.gateway.Riders;
-import synod.heap.Accounts;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
-import synod.paxos.Network;
-import synod.paxos.Outbox;
-import synod.store.log.Command;
-import synod.store.log.Outcome;
-import synod.store.log.SessionId;
-import synod.tools.sim.script.WorldLimits;
+import synod.paxos.ReplicaId;
+import synod.paxos.time.LogClock;
+import synod.replica.Platform;
+import synod.replica.ReplicaAssembly;
+import synod.replica.ReplicaStorage;
+import synod.replica.StartedReplica;
+import synod.replica.api.Replica;
+import synod.replica.hosting.Roles;
+import synod.server.ClientService;
+import synod.server.ServerConfiguration;
+import synod.server.settings.Host;
 
 /**
- * One incarnation of a replica's process: the four roles, the gateway, and the steps that they
- * take. When the process has ended, steps that were planned for it do nothing.
+ * One incarnation of a replica's process: the replica and the server of production, on a simulated
+ * event loop, disk and network. When it has ended, steps that were planned for it do nothing.
  */
 public final class SimulatedProcess {
-  /** How long a step that finds the process or its disk stuck waits before it tries again. */
-  private static final long RETRY = 20_000;
-
-  /** So little that a write sometimes has to wait for the reads before it. */
-  private static final long RIDING_BYTES = 2000;
-
-  /** The order in which the roles start and tick. */
-  private static final List<RoleName> ROLES =
-      List.of(RoleName.ACCEPTOR, RoleName.LEARNER, RoleName.ELECTOR, RoleName.PROPOSER);
-
-  private final SimulatedReplica replica;
+  private final SimulatedReplica machine;
   private final World world;
-  private final SplittableRandom random;
-
-  /** It never crashes alone, since it owns commands that no role knows. */
-  private final Gateway gateway;
-
-  private final Outbox gatewayOutbox;
-  private final Accounts accounts = new Accounts(() -> RIDING_BYTES * 8 / 7);
-  private final Map<RoleName, SimulatedHost> hosts = new LinkedHashMap<>();
-  private final TreeSet<RoleName> flushing = new TreeSet<>();
-  private final Set<CrashPoint> crashPoints = new LinkedHashSet<>();
+  private final Scheduler scheduler;
+  private final SimulatedLoop loop;
+  private final SimulatedLinks links;
+  private final SimulatedHosts hosts;
+  private final LogClock logClock;
+  private final ReplicaAssembly assembly;
+  private final Roles roles;
+  private final StartedReplica replica;
+  private final ClientService server;
+  private final List<Runnable> atEnd = new ArrayList<>();
   private int changing;
-  private boolean ended;
-  private long pausedUntil;
 
-  /** Whether the step that runs has waited for the disk already. */
-  private boolean diskIsReady;
-
-  /** A message at which a role crashes. */
-  record CrashPoint(RoleName role, String message, Moment moment) {
-    enum Moment {
-      /** The role never gets the message. */
-      BEFORE,
-      /** The role has written, and has sent nothing. */
-      MIDWAY,
-      /** The role has sent what does not wait for the disk. */
-      AFTER
-    }
+  /** {@code joins}: see {@link ReplicaStorage}. No step of the process runs in this call. */
+  SimulatedProcess(SimulatedReplica machine, Storage storage, Settings settings, boolean joins) {
+    this.machine = machine;
+    this.world = machine.world();
+    this.scheduler = new Scheduler(world, machine);
+    this.loop =
+        new SimulatedLoop(scheduler, machine.clocks(), machine.newRandom(), machine::hiccups);
+    this.links = new SimulatedLinks(machine);
+    this.hosts = new SimulatedHosts(machine, links, loop, scheduler);
+    this.logClock = ReplicaStorage.logClock(loop);
+    var stored =
+        new ReplicaStorage(
+            storage.disk(),
+            storage.state().machine(),
+            storage.disk().incarnation().number(),
+            logClock,
+            new SimulatedDisk(machine, storage, scheduler),
+            joins);
+    var platform =
+        new Platform(
+            loop,
+            stored,
+            world.settings().heapOf(machine.self()),
+            machine.newRandom(),
+            new RoleFaults(machine, hosts),
+            why -> Invariant.check(false, "I34: %s cannot go on: %s", machine.self(), why));
+    this.assembly = new ReplicaAssembly(machine.self(), settings, platform);
+    this.roles = hosts.host(assembly.roles());
+    this.replica = assembly.start(links, roles);
+    this.server = loop.call(() -> startServer(settings));
+    loop.whenIdle(() -> world.publish(observer -> observer.idle(this)));
   }
 
-  SimulatedProcess(SimulatedReplica replica, World world, SplittableRandom random) {
-    this.replica = replica;
-    this.world = world;
-    this.random = random;
-    SessionId session = new SessionId(replica.self(), replica.disk().incarnation().number());
-    var capacities =
-        new Capacities(
-            WorldLimits.capacity(world.settings(), replica.self()),
-            () -> replica.state().capacities());
-    this.gateway = replica.roles().gateway(session, capacities);
-    replica.state().observeWith(gateway.observer());
-    this.gatewayOutbox = Outbox.speaking(outboxOwner(this::sendOfGateway));
+  private ClientService startServer(Settings settings) {
+    return ClientService.start(
+        ServerConfiguration.of(settings, settings.member(machine.self()).orElseThrow()),
+        loop,
+        replica.service(),
+        new Host(settings.live(), Optional.empty(), Host.LOGGING, replica::apply));
   }
 
-  private void sendOfGateway(Envelope<?> envelope) {
-    if (envelope.message() instanceof Message.Submit submit) {
-      replica.submits(submit.commands());
-    }
-    world.network().send(envelope);
+  public SimulatedReplica machine() {
+    return machine;
   }
 
-  /** Starts the gateway and then the roles. The disk may end the process at once. */
-  void start(SimulatedRoles roles) {
-    gateway.start(replica.clock(), gatewayOutbox);
-    ROLES.forEach(role -> hosts.put(role, world.hosts().create(roles.hosted(role, this))));
-    guarded(() -> List.copyOf(hosts.values()).forEach(SimulatedHost::start));
-    flushWhereNeeded();
-    world.timeline().in(random.nextLong(replica.tickMicros()), this::tick);
+  public SimulatedLoop loop() {
+    return loop;
   }
 
-  void end() {
-    ended = true;
-    hosts.clear();
-    flushing.clear();
-    crashPoints.clear();
+  /** Only tasks of the {@link #loop} may use it. */
+  public ClientService server() {
+    return server;
   }
 
-  Outbox.Owner outboxOwner() {
-    return outboxOwner(world.network()::send);
+  /** What the server sees. A check may look at it, and must change nothing. */
+  public Replica service() {
+    return replica.service();
   }
 
-  private Outbox.Owner outboxOwner(Network network) {
-    return new Outbox.Owner(
-        replica.self(), replica.disk(), network, replica::happened, this::useDisk);
+  StartedReplica replica() {
+    return replica;
+  }
+
+  LogClock logClock() {
+    return logClock;
   }
 
   // ---------------------------------------------------------------- faults
 
+  /** The action runs when the process ends. */
+  public void atEnd(Runnable action) {
+    atEnd.add(action);
+  }
+
+  void end() {
+    scheduler.end();
+    atEnd.forEach(Runnable::run);
+  }
+
+  public boolean hasEnded() {
+    return scheduler.hasEnded();
+  }
+
   void pause(long micros) {
-    pausedUntil = world.timeline().now() + micros;
+    scheduler.pause(micros);
   }
 
   void crashAt(CrashPoint point) {
-    crashPoints.add(point);
-  }
-
-  /** Whether a role is to crash at this message. A crash point is used once. */
-  boolean reaches(RoleName role, Message message, CrashPoint.Moment moment) {
-    return !crashPoints.isEmpty()
-        && crashPoints.remove(new CrashPoint(role, message.getClass().getSimpleName(), moment));
+    hosts.crashAt(point);
   }
 
   /** Ends faults that are under way or planned. */
   void calm() {
-    crashPoints.clear();
-    pausedUntil = 0;
+    hosts.calm();
+    scheduler.pause(0);
   }
 
-  /** Restarts the role. Messages that it had not sent yet are lost. */
-  void crash(RoleName role) {
-    SimulatedHost host = hosts.get(role);
-    if (host != null) {
-      flushing.remove(role);
-      guarded(host::crash);
-      world.publish(observer -> observer.roleCrashed(replica, role));
-      flushWhereNeeded();
-    }
+  // ---------------------------------------------------------------- the network
+
+  void receive(Envelope<?> envelope, SimulatedNetwork.Path path, long number) {
+    Runnable delivery =
+        path == SimulatedNetwork.Path.RING
+            ? () -> roles.deliver(envelope)
+            : () -> assembly.listener().received(envelope, 0, number);
+    loop.inNextPass(() -> links.arrive(envelope, number, delivery));
   }
 
-  /**
-   * The members have changed. The roles are built again one after the other, in any order. Now and
-   * then this takes so long that the others are far ahead meanwhile.
-   */
-  void rebuild(Runnable then) {
-    List<RoleName> order = new ArrayList<>();
-    ROLES.forEach(role -> order.add(random.nextInt(order.size() + 1), role));
-    int longest = random.nextInt(4) == 0 ? 50_000 : 200;
-    long at = 0;
-    for (RoleName role : order) {
-      at += 1 + random.nextInt(longest);
-      later(at, () -> crash(role));
-    }
-    later(at + 1, then);
+  /** The machine of the peer refuses connections. */
+  void refusedBy(ReplicaId peer) {
+    loop.inNextPass(
+        () -> {
+          links.refusedBy(peer);
+          assembly.listener().stopped(peer);
+        });
   }
 
-  void receiveEarly(Envelope<?> envelope) {
-    receive(envelope, 0);
+  // ---------------------------------------------------------------- past the server
+
+  /** Has the event loop make a request of the replica, as the server would. */
+  public void request(Consumer<Replica> request) {
+    loop.inNextPass(() -> request.accept(service()));
   }
 
-  private boolean isPaused() {
-    return pausedUntil > world.timeline().now();
-  }
-
-  private boolean isStuck() {
-    return replica.diskHangs() || isPaused();
-  }
-
-  // ---------------------------------------------------------------- steps
-
-  private void tick() {
-    if (ended) {
-      return;
-    }
-    if (isPaused()) {
-      world.timeline().at(pausedUntil, this::tick);
-      return;
-    }
-    guarded(() -> List.copyOf(hosts.values()).forEach(SimulatedHost::tick));
-    if (!ended) {
-      guarded(this::tickGateway);
-    }
-    flushWhereNeeded();
-    world.timeline().in(replica.tickMicros(), this::tick);
-  }
-
-  private void tickGateway() {
-    gateway.tick(replica.clock(), gatewayOutbox);
-    gatewayOutbox.release();
-  }
-
-  void receive(Envelope<?> envelope, long number) {
-    if (isPaused()) {
-      world.timeline().at(pausedUntil, () -> receiveAfterPause(envelope, number));
-    } else if (envelope.message() instanceof Message.ToGateway message) {
-      Envelope<Message.ToGateway> typed = new Envelope<>(envelope.from(), replica.self(), message);
-      handle(
-          envelope,
-          number,
-          () -> {
-            gateway.receive(typed, gatewayOutbox);
-            gatewayOutbox.release();
-          });
-    } else {
-      receive(RoleName.recipientOf(envelope.message()), envelope, number);
-    }
-  }
-
-  private void receive(RoleName role, Envelope<?> envelope, long number) {
-    if (reaches(role, envelope.message(), CrashPoint.Moment.BEFORE)) {
-      world.publish(observer -> observer.lost(envelope, number));
-      crash(role);
-      return;
-    }
-    handle(envelope, number, () -> host(role).receive(envelope));
-    if (reaches(role, envelope.message(), CrashPoint.Moment.AFTER)) {
-      crash(role);
-    }
-  }
-
-  private void handle(Envelope<?> envelope, long number, Runnable step) {
-    world.publish(observer -> observer.received(replica, envelope, number));
-    guarded(step);
-    flushWhereNeeded();
-  }
-
-  /** The next process gets the messages of other replicas, and not those of this process. */
-  private void receiveAfterPause(Envelope<?> envelope, long number) {
-    if (ended && envelope.from().equals(replica.self())) {
-      world.publish(observer -> observer.lost(envelope, number));
-    } else {
-      replica.receive(envelope, number);
-    }
-  }
-
-  private SimulatedHost host(RoleName role) {
-    return Optional.ofNullable(hosts.get(role)).orElseThrow();
-  }
-
-  void write(Command command, Consumer<Outcome> then) {
-    write(command, Riders.NONE, then);
-  }
-
-  public void write(Command command, Riders riders, Consumer<Outcome> then) {
-    gateway.write(command, riders, then);
-    flushGateway();
-  }
-
-  void read(Consumer<Outcome> then) {
-    gateway.read(then);
-    flushGateway();
-  }
-
-  /** The gateway sends together all the requests that it gets here. */
-  public void withGateway(Consumer<Gateway> requests) {
-    requests.accept(gateway);
-    flushGateway();
-  }
-
-  public Accounts accounts() {
-    return accounts;
+  /** Gives a role a message that no role has sent. */
+  public void inject(Message message) {
+    loop.inNextPass(() -> roles.deliver(new Envelope<>(machine.self(), machine.self(), message)));
   }
 
   /** An operator wants other members. */
   public void change(Epoch wanted) {
     changing++;
-    ChangeCheck.Request request = world.changes().asked(replica, wanted);
-    gateway.change(
-        wanted,
-        Set.of(),
-        outcome -> {
-          changing--;
-          world.log(() -> replica.self() + " changes the members: " + ChangeCheck.text(outcome));
-          world.changes().answered(request, outcome);
-          if (outcome instanceof ChangeOutcome.Done) {
-            world.membersHaveChanged(replica.epoch());
-          }
-        },
-        gatewayOutbox);
-    gatewayOutbox.release();
+    request(
+        service -> {
+          ChangeCheck.Request asked = world.changes().asked(machine, wanted);
+          service.change(wanted, Set.of(), outcome -> changed(asked, outcome));
+        });
+  }
+
+  private void changed(ChangeCheck.Request asked, ChangeOutcome outcome) {
+    changing--;
+    world.log(() -> machine.self() + " changes the members: " + ChangeCheck.text(outcome));
+    world.changes().answered(asked, outcome);
+    if (outcome instanceof ChangeOutcome.Done) {
+      world.membersHaveChanged(machine.epoch());
+    }
   }
 
   /** Whether an operator waits here for other members. */
   boolean isChangingMembers() {
     return changing > 0;
-  }
-
-  private void flushGateway() {
-    gateway.flush(gatewayOutbox);
-    gatewayOutbox.release();
-  }
-
-  /** Runs a step that another thread has asked for. One in four finds this thread busy. */
-  public void post(Runnable step) {
-    later(random.nextInt(4) > 0 ? 1 + random.nextLong(20) : 1 + random.nextLong(2_000), step);
-  }
-
-  private void later(long micros, Runnable step) {
-    world
-        .timeline()
-        .in(
-            micros,
-            () -> {
-              if (ended) {
-                return;
-              }
-              if (isStuck()) {
-                later(RETRY, step);
-              } else {
-                guarded(step);
-                flushWhereNeeded();
-              }
-            });
-  }
-
-  /** Runs a step. A failure of the disk in it ends the process. */
-  private void guarded(Runnable step) {
-    try {
-      step.run();
-    } catch (SimulatedJournal.PowerCut cut) {
-      replica.kill(String.valueOf(cut.getMessage()));
-    } catch (StoreException e) {
-      replica.kill("its store has failed");
-    }
-  }
-
-  // ---------------------------------------------------------------- the disk
-
-  /** Access to the disk takes a while, except in the step of a role that has waited for a sync. */
-  private void useDisk(Runnable task) {
-    if (diskIsReady) {
-      diskIsReady = false;
-      task.run();
-      return;
-    }
-    later(50 + random.nextLong(2_000), task);
-  }
-
-  /** One sync covers all that a role writes until the sync begins. */
-  private void flushWhereNeeded() {
-    hosts.forEach(
-        (role, host) -> {
-          if (host.waitsForDisk() && flushing.add(role)) {
-            long micros = 50 + random.nextLong(replica.longestSync() + 1);
-            long asked = world.timeline().now();
-            world.timeline().in(micros, () -> flush(role, host, asked));
-          }
-        });
-  }
-
-  private void flush(RoleName role, SimulatedHost host, long asked) {
-    if (ended || !flushing.contains(role)) {
-      return;
-    }
-    if (isStuck()) {
-      world.timeline().in(RETRY, () -> flush(role, host, asked));
-      return;
-    }
-    flushing.remove(role);
-    long took = world.timeline().now() - asked;
-    world.publish(observer -> observer.synced(replica, role, took));
-    diskIsReady = true;
-    guarded(host::flush);
-    diskIsReady = false;
-    flushWhereNeeded();
   }
 }

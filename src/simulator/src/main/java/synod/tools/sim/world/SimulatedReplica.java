@@ -2,32 +2,22 @@ package synod.tools.sim.world;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import synod.base.Bytes;
 import synod.base.Levels;
+import synod.config.Settings;
 import synod.diagnostics.RoleName;
-import synod.gateway.MemberView;
 import synod.paxos.Acceptance;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.DiskStatus;
-import synod.paxos.Envelope;
 import synod.paxos.Epoch;
-import synod.paxos.EpochGate;
 import synod.paxos.Event;
-import synod.paxos.Incarnation;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.paxos.acceptor.admission.StateComparison.Verdict;
-import synod.paxos.lease.ReadLease;
 import synod.paxos.time.LogClock;
-import synod.ring.Elector;
 import synod.store.log.Command;
-import synod.store.log.Command.SessionRequest.Execute;
-import synod.store.log.Command.SessionRequest.Refuse;
 import synod.store.log.Outcome;
 import synod.store.tables.Tables;
 import synod.tools.sim.script.Knob;
@@ -37,39 +27,29 @@ import synod.tools.sim.script.WorldSettings;
  * The machine of one replica: its disk and its clocks, which outlive processes, and the {@link
  * SimulatedProcess} that runs on it, if one does.
  */
-public final class SimulatedReplica implements Storage.Listener, MemberView {
-  private static final Outcome.NotDone NO_ROOM = Outcome.NotDone.of(Outcome.Cause.NO_MEMORY);
-
-  /** Its text in the simulated log. The runs of recorded seeds depend on these bytes. */
-  private static final String NO_ROOM_IN_LOG = "OOM no room";
-
+public final class SimulatedReplica implements Storage.Listener {
   private final ReplicaId self;
   private final World world;
   private final WorldSettings settings;
   private final SplittableRandom random;
-  private final SplittableRandom rooms;
   private final SkewedClock clock;
   private final Storage storage;
-  private final SimulatedRoles roles;
-  private LogClock logClock;
-  private ReadLease readLease;
-  private Optional<SimulatedProcess> process = Optional.empty();
+
+  /** The process that runs, or else the one that has run last. */
+  private Optional<SimulatedProcess> last = Optional.empty();
+
   private Levels levels = Levels.SPOKEN;
   private Members members;
-  private EpochGate gate;
-  private SimulatedPeerChecks checks;
 
   /** Whom the replica asks for the log when it starts without one; empty in the first epoch. */
-  private Optional<Epoch> joins = Optional.empty();
+  private Optional<Members> joins = Optional.empty();
 
   private int erasures;
-  private boolean leadsNext;
   private int starts;
-  private boolean shortages = true;
+  private int proposerIncarnation;
   private boolean diskHangs;
   private long diskDelay;
   private long backgroundBusyUntil;
-  private Bytes submitted = Bytes.EMPTY;
 
   SimulatedReplica(ReplicaId self, World world, SplittableRandom random) {
     this.self = self;
@@ -77,14 +57,16 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
     this.settings = world.settings();
     this.random = random;
     this.members = settings.members();
-    this.gate = new EpochGate(settings.firstEpoch(self, members));
-    this.rooms = new SplittableRandom(settings.seed() + self.number());
     this.clock = new SkewedClock(world.timeline(), settings, random);
-    this.logClock = new LogClock(clock);
-    this.readLease = newReadLease();
     this.storage = new Storage(self, settings, random, this);
-    this.checks = new SimulatedPeerChecks(this, storage, world);
-    this.roles = new SimulatedRoles(this, settings, random);
+  }
+
+  public World world() {
+    return world;
+  }
+
+  SplittableRandom newRandom() {
+    return random.split();
   }
 
   /** Stores that this replica has met the other one, as if both had voted before. */
@@ -95,10 +77,6 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
 
   public ReplicaId self() {
     return self;
-  }
-
-  SimulatedRoles roles() {
-    return roles;
   }
 
   public SimulatedJournal disk() {
@@ -114,68 +92,46 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
     return storage.state();
   }
 
-  @Override
+  /** The members as the present process knows them, or the last one. */
   public Epoch epoch() {
-    return gate.epoch();
+    return last.map(one -> one.service().members()).orElseGet(() -> WorldSettings.epochOf(members));
   }
 
-  @Override
-  public int level() {
-    return state().level();
+  /** 0 if the present process, or the last one, knows no cluster. */
+  public long clusterId() {
+    return last.map(one -> one.replica().clusterId()).orElse(0L);
   }
 
-  @Override
-  public Verdict compared(ReplicaId replica) {
-    return checks.verdict(replica);
-  }
-
-  @Override
-  public Optional<Incarnation> met(ReplicaId replica) {
-    return disk().met(replica);
-  }
-
-  @Override
-  public List<Epoch.Address> announced(ReplicaId replica) {
-    return List.of(SimulatedAddresses.REAL);
-  }
-
-  @Override
-  public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
-    world.addresses().askAt(self, addresses);
-  }
-
-  /** See {@link Epoch#mark}. */
-  long mark() {
-    return gate.mark();
-  }
-
-  /** Whether the elector that is being made should lead at once. */
-  boolean takeLead() {
-    boolean leads = leadsNext;
-    leadsNext = false;
-    return leads;
+  /** Whether the present process, or the last one, has found its state to be wrong. */
+  public boolean isDiverged() {
+    return last.filter(one -> one.replica().isDiverged()).isPresent();
   }
 
   public boolean isUp() {
-    return process.isPresent();
+    return last.isPresent() && !last.get().hasEnded();
   }
 
   /** Empty while the replica is dead. */
   public Optional<SimulatedProcess> process() {
-    return process;
+    return isUp() ? last : Optional.empty();
   }
 
+  /** Counts the incarnations of the proposer over all processes of the replica. */
   public int proposerIncarnation() {
-    return roles.proposerIncarnation();
+    return proposerIncarnation;
+  }
+
+  void proposerStarts() {
+    proposerIncarnation++;
   }
 
   /** The replica that this one takes for the leader; empty if it knows none or is dead. */
   public Optional<ReplicaId> leader() {
-    return roles.elector().flatMap(Elector::leader);
+    return process().flatMap(running -> running.service().leader());
   }
 
   public boolean leads() {
-    return roles.elector().map(Elector::state).equals(Optional.of("leading"));
+    return leader().equals(Optional.of(self));
   }
 
   /** Whether the disk is a voter's, and has lost nothing or has been repaired. */
@@ -223,20 +179,14 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
     }
     members = with;
     storage.open(world.incarnationAbove(disk().incarnation().number()));
-    Epoch first = settings.firstEpoch(self, with);
-    Epoch configured =
-        storage.identity().joins() ? Epoch.unknown(first.members(), first.quorums()) : first;
-    gate = new EpochGate(state().epoch().or(() -> joins).orElse(configured));
-    checks = new SimulatedPeerChecks(this, storage, world);
-    checks.applied(1);
-    leadsNext = false;
     levels = world.versions().next(starts++);
-    logClock = new LogClock(clock);
-    readLease = newReadLease();
+    boolean isNew =
+        joins.isPresent() || storage.identity().joins() || !with.replicas().contains(self);
+    Settings file = settings.configuration(self, joins.orElse(with));
+    ReplicaLog.divert(
+        (line, fault) -> world.log(() -> self + " logs: " + line.get()),
+        () -> last = Optional.of(new SimulatedProcess(this, storage, file, isNew)));
     world.publish(observer -> observer.processStarted(this));
-    SimulatedProcess started = new SimulatedProcess(this, world, random);
-    process = Optional.of(started);
-    started.start(roles);
   }
 
   /** Ends the process, also in the middle of a step. Writes that were not synced may be lost. */
@@ -244,9 +194,7 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
     if (!isUp()) {
       return;
     }
-    process.ifPresent(SimulatedProcess::end);
-    process = Optional.empty();
-    roles.processEnded();
+    last.orElseThrow().end();
     storage.crash();
     world.log(() -> self + " dies: " + why);
     world.publish(observer -> observer.processEnded(this));
@@ -254,104 +202,32 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
   }
 
   public void crash(RoleName role) {
-    process.ifPresent(running -> running.crash(role));
+    process().ifPresent(running -> running.service().crash(role));
   }
 
-  void crashAt(SimulatedProcess.CrashPoint point) {
-    process.ifPresent(running -> running.crashAt(point));
+  void crashAt(CrashPoint point) {
+    process().ifPresent(running -> running.crashAt(point));
   }
 
-  void pause(long micros) {
-    process.ifPresent(running -> running.pause(micros));
+  public void pause(long micros) {
+    process().ifPresent(running -> running.pause(micros));
   }
 
-  /** A replica that is short of memory refuses the command, or has the log refuse it. */
+  /** Writes without a socket. The process must run. */
   public void write(Command command, Consumer<Outcome> then) {
-    Optional<Command> admitted =
-        isShortFor(command)
-            ? Refuse.inPlaceOf(command, NO_ROOM).map(SimulatedReplica::withShortText)
-            : Optional.of(command);
-    admitted.ifPresentOrElse(
-        one -> process.orElseThrow().write(one, then), () -> then.accept(NO_ROOM));
+    process().orElseThrow().request(replica -> replica.write(command, then));
   }
 
-  private static Command withShortText(Command command) {
-    Refuse refusal = (Refuse) command;
-    return new Refuse(refusal.id(), refusal.fingerprint(), NO_ROOM_IN_LOG);
-  }
-
-  private boolean isShortFor(Command command) {
-    boolean changesKeys =
-        !(command instanceof Command.SessionRequest) || command instanceof Execute;
-    return changesKeys && shortages && rooms.nextInt(100) < settings.get(Knob.REFUSED);
-  }
-
-  /** The commands that the gateway has sent last to a leader. */
-  Bytes submitted() {
-    return submitted;
-  }
-
-  void submits(Bytes commands) {
-    submitted = commands;
-  }
-
+  /** Has a read confirmed without a socket. The process must run. */
   public void read(Consumer<Outcome> then) {
-    process.orElseThrow().read(then);
-  }
-
-  /** Replicas with other members do not talk to each other: the links refuse their messages. */
-  void receive(Envelope<?> envelope, long number) {
-    boolean isChecked = isUp() && !envelope.from().equals(self);
-    Optional<Envelope<?>> heard = isChecked ? checks.hear(envelope) : Optional.of(envelope);
-    heard.ifPresentOrElse(
-        plain -> receiveInEpoch(plain, number),
-        () -> world.publish(observer -> observer.lost(envelope, number)));
-  }
-
-  private void receiveInEpoch(Envelope<?> envelope, long number) {
-    EpochGate.Verdict verdict =
-        envelope.from().equals(self) ? EpochGate.Verdict.PASSES : gate.judge(envelope);
-    if (process.isPresent() && verdict == EpochGate.Verdict.PASSES) {
-      process.get().receive(envelope, number);
-      return;
-    }
-    world.publish(observer -> observer.lost(envelope, number));
-    if (process.isPresent()) {
-      gate.help(envelope, verdict, state().applied()).ifPresent(world.network()::send);
-    }
-  }
-
-  /** The roles enter the epoch one after the other, in any order. */
-  private void enter(Event.EpochBegan began) {
-    leadsNext =
-        began.latest()
-            && leader().filter(last -> began.epoch().firstLeader(last).equals(self)).isPresent();
-    Optional<Envelope<?>> early = gate.enter(began.epoch());
-    process.ifPresent(running -> running.rebuild(() -> early.ifPresent(running::receiveEarly)));
-  }
-
-  /** The checks of the present process, or of the last one. */
-  public SimulatedPeerChecks checks() {
-    return checks;
-  }
-
-  /** The first epoch is over, and this replica has none of its slots. */
-  void becomeNewcomer() {
-    gate.enter(Epoch.unknown(epoch().members(), epoch().quorums()));
-    process.ifPresent(running -> running.rebuild(() -> {}));
+    process().orElseThrow().request(replica -> replica.read(then));
   }
 
   void happened(Event event) {
-    if (event instanceof Event.Applied applied) {
-      checks.applied(applied.slot());
-    }
     if (event instanceof Event.Stands stands && stands.status().is(DiskStatus.Kind.VOTING)) {
       storage.repaired();
     }
     world.publish(observer -> observer.happened(this, event));
-    if (event instanceof Event.EpochBegan began) {
-      enter(began);
-    }
   }
 
   // ---------------------------------------------------------------- the disk
@@ -370,7 +246,7 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
     erasures++;
     kill("it is no member, and is erased");
     wipe();
-    joins = Optional.of(Epoch.unknown(without.members(), without.quorums()));
+    joins = Optional.of(without.voters());
     start();
   }
 
@@ -436,19 +312,23 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
 
   /** Ends all faults. */
   void calm() {
-    shortages = false;
     mend();
     state().finishSnapshots();
-    process.ifPresent(SimulatedProcess::calm);
+    process().ifPresent(SimulatedProcess::calm);
   }
 
   boolean diskHangs() {
     return diskHangs;
   }
 
-  /** In microseconds. */
-  long longestSync() {
-    return settings.get(Knob.SYNC) + diskDelay;
+  /** The time of one sync, in microseconds. */
+  long drawSync() {
+    return 50 + random.nextLong(settings.get(Knob.SYNC) + diskDelay + 1);
+  }
+
+  /** See {@link Knob#HICCUPS}. */
+  long hiccups() {
+    return world.isCalm() ? 0 : settings.get(Knob.HICCUPS);
   }
 
   // ---------------------------------------------------------------- clocks
@@ -462,9 +342,8 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
     return clock.micros();
   }
 
-  /** The time between two ticks of the roles, in microseconds of the world. */
-  long tickMicros() {
-    return clock.tick();
+  SkewedClock clocks() {
+    return clock;
   }
 
   void jump(long ms) {
@@ -482,15 +361,7 @@ public final class SimulatedReplica implements Storage.Listener, MemberView {
 
   /** The time of the log as the process tells it. */
   public LogClock logClock() {
-    return logClock;
-  }
-
-  private ReadLease newReadLease() {
-    return new ReadLease(clock, () -> state().applied(), () -> state().begun());
-  }
-
-  ReadLease readLease() {
-    return readLease;
+    return last.orElseThrow().logClock();
   }
 
   void setWallAhead(long ms) {

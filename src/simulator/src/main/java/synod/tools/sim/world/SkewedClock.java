@@ -1,15 +1,16 @@
 package synod.tools.sim.world;
 
+import java.time.Instant;
 import java.util.SplittableRandom;
-import synod.paxos.time.LogClock;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
+import synod.transport.Clock;
 
 /**
  * The clocks of one machine. The monotonic clock has its own start and its own rate, and can jump.
  * The wall clock is right until a script sets it, or lets both clocks drift.
  */
-final class SkewedClock implements LogClock.Source {
+final class SkewedClock implements Clock {
   /** In ms since 1970. */
   private static final long WALL_START = 1_700_000_000_000L;
 
@@ -17,7 +18,6 @@ final class SkewedClock implements LogClock.Source {
   private static final long MONOTONIC_START = 1_000_000_000_000L;
 
   private final Timeline timeline;
-  private final WorldSettings settings;
 
   /** Microseconds on this clock for each ms that passes. */
   private long rate;
@@ -29,7 +29,6 @@ final class SkewedClock implements LogClock.Source {
 
   SkewedClock(Timeline timeline, WorldSettings settings, SplittableRandom random) {
     this.timeline = timeline;
-    this.settings = settings;
     long skew = settings.get(Knob.SKEW);
     this.rate = 1_000 - skew + random.nextLong(2 * skew + 1);
     this.offset = MONOTONIC_START + (skew == 0 ? 0 : random.nextLong(5_000_000));
@@ -44,9 +43,9 @@ final class SkewedClock implements LogClock.Source {
     return timeline.now() * rate / 1_000 + offset;
   }
 
-  /** The microseconds that pass while this clock advances by one tick. */
-  long tick() {
-    return settings.get(Knob.TICK) * 1_000_000 / rate;
+  /** The microseconds that pass at least while this clock advances by so many. */
+  long inWorld(long micros) {
+    return (micros * 1_000 + rate - 1) / rate;
   }
 
   void jump(long ms) {
@@ -64,12 +63,17 @@ final class SkewedClock implements LogClock.Source {
   }
 
   @Override
-  public long elapsed() {
-    return ms();
+  public long now() {
+    return micros() * 1_000;
   }
 
   @Override
-  public long timeOfDay() {
+  public Instant timeOfDay() {
+    return Instant.ofEpochMilli(timeOfDayMs());
+  }
+
+  @Override
+  public long timeOfDayMs() {
     return WALL_START + (timeline.now() * wallRate / 1_000 + wallOffset) / 1_000 + wallAhead;
   }
 

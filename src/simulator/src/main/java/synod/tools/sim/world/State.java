@@ -1,5 +1,6 @@
 package synod.tools.sim.world;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -13,7 +14,6 @@ import synod.paxos.Epoch;
 import synod.paxos.learner.Snapshots;
 import synod.paxos.learner.StateMachine;
 import synod.paxos.time.LogTime;
-import synod.store.InterimState;
 import synod.store.KvStateMachine;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
@@ -39,7 +39,11 @@ public final class State implements StateMachine {
   private final MemoryState store = new MemoryState();
   private Tables snapshot = new Tables();
   private long snapshotSlot;
-  private KvStateMachine machine = KvStateMachine.open(store);
+
+  /** The results of the present slot, as the state has made them. */
+  private final List<CommandResult> whole = new ArrayList<>();
+
+  private KvStateMachine machine = open();
 
   /** Counts the processes. A snapshot that an earlier process has begun is never finished. */
   private int process;
@@ -86,9 +90,9 @@ public final class State implements StateMachine {
     return copy;
   }
 
-  /** The gateway of a new process reads between the commands of slots. */
-  void observeWith(InterimState.Observer observer) {
-    machine.observeWith(observer);
+  /** That of the next process, or of the present one. */
+  KvStateMachine machine() {
+    return machine;
   }
 
   /** A copy of the state. */
@@ -103,11 +107,22 @@ public final class State implements StateMachine {
     making = false;
     cutAtCommit = false;
     store.become(snapshot.copy());
-    machine = KvStateMachine.open(store);
+    machine = open();
     for (Batch batch : disk.after(machine.applied())) {
       long slot = machine.applied() + 1;
       locale.call(() -> machine.apply(slot, batch));
     }
+  }
+
+  /** A replica drops large answers that are not for its own clients, and the checks need them. */
+  private KvStateMachine open() {
+    KvStateMachine opened = KvStateMachine.open(store);
+    opened.handOverWith(
+        result -> {
+          whole.add(result);
+          return result;
+        });
+    return opened;
   }
 
   /** The log may have lost slots that a snapshot has: it goes on after the snapshot then. */
@@ -122,10 +137,6 @@ public final class State implements StateMachine {
     return machine.applied();
   }
 
-  long begun() {
-    return machine.begun();
-  }
-
   @Override
   public LogTime logTime() {
     return machine.logTime();
@@ -138,8 +149,9 @@ public final class State implements StateMachine {
             ? new Batch(
                 batch.level(), batch.time() + 1, batch.timeOfDay(), batch.run(), Bytes.EMPTY)
             : batch;
+    whole.clear();
     List<CommandResult> results = locale.call(() -> machine.apply(slot, taken));
-    listener.applied(slot, batch, results);
+    listener.applied(slot, batch, List.copyOf(whole));
     if (cutAtCommit) {
       throw new SimulatedJournal.PowerCut("at a commit");
     }
@@ -272,22 +284,12 @@ public final class State implements StateMachine {
     return store.tables().footprint();
   }
 
-  /** The follower stays until the process ends. */
-  public void follow(KvStateMachine.Follower follower) {
-    machine.follow(follower);
-  }
-
   public StoreReader reader() {
     return machine;
   }
 
   public StateSummary summary() {
     return machine.summary();
-  }
-
-  /** See {@link KvStateMachine#summary(long)}. */
-  Optional<StateSummary> summary(long slot) {
-    return machine.summary(slot);
   }
 
   /** The summary, made from the records themselves. */

@@ -1,6 +1,7 @@
 package synod.tools.sim.world;
 
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 import synod.base.Invariant;
 
 /**
@@ -9,7 +10,9 @@ import synod.base.Invariant;
  */
 public final class Timeline {
   /** About a hundred times what a long run needs. A run that plans more never ends. */
-  private static final long MOST_EVENTS = 5_000_000;
+  private static final long MOST_EVENTS = 30_000_000;
+
+  private static final long POLL = 100_000;
 
   private final PriorityQueue<PlannedEvent> events = new PriorityQueue<>();
   private long now;
@@ -39,11 +42,30 @@ public final class Timeline {
 
   /** Lets time pass, up to and including this moment. */
   public void run(long until) {
-    while (!events.isEmpty() && events.element().time() <= until) {
+    var unused = runUntil(() -> false, until);
+  }
+
+  /** Looks at a costly condition ten times a second. Returns whether it comes true in time. */
+  public boolean poll(long micros, BooleanSupplier condition) {
+    for (long end = now + micros; !condition.getAsBoolean(); run(now + POLL)) {
+      if (now >= end) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Lets time pass until the condition holds, and returns whether it does by the deadline. */
+  public boolean runUntil(BooleanSupplier condition, long deadline) {
+    while (!condition.getAsBoolean()) {
+      if (events.isEmpty() || events.element().time() > deadline) {
+        now = Math.max(now, deadline);
+        return false;
+      }
       PlannedEvent next = events.remove();
       now = next.time();
       next.action().run();
     }
-    now = Math.max(now, until);
+    return true;
   }
 }

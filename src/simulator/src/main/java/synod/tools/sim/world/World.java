@@ -19,7 +19,6 @@ import synod.tools.sim.script.WorldSettings;
 /** The replicas, the {@link SimulatedNetwork} between them, and the time that all share. */
 public final class World {
   private final WorldSettings settings;
-  private final SimulatedHost.Factory hosts;
   private final List<Observer> observers;
   private final Timeline timeline = new Timeline();
   private final TreeMap<ReplicaId, SimulatedReplica> replicas = new TreeMap<>();
@@ -33,9 +32,8 @@ public final class World {
   private final LeaseOperator leases = new LeaseOperator(this);
   private boolean isCalm;
 
-  public World(WorldSettings settings, SimulatedHost.Factory hosts, List<Observer> observers) {
+  public World(WorldSettings settings, List<Observer> observers) {
     this.settings = settings;
-    this.hosts = hosts;
     this.observers = new ArrayList<>(observers);
     SplittableRandom random = new SplittableRandom(settings.seed());
     this.versions = new Versions(settings);
@@ -46,7 +44,7 @@ public final class World {
     for (ReplicaId id : settings.all()) {
       replicas.put(id, new SimulatedReplica(id, this, random.split()));
     }
-    proposed.add(Epoch.of(settings.members()));
+    proposed.add(WorldSettings.epochOf(settings.members()));
     if (settings.is(Knob.VOTED)) {
       List<ReplicaId> members = settings.replicas();
       replicas.values().stream()
@@ -69,10 +67,6 @@ public final class World {
 
   public WorldSettings settings() {
     return settings;
-  }
-
-  SimulatedHost.Factory hosts() {
-    return hosts;
   }
 
   public Timeline timeline() {
@@ -103,6 +97,13 @@ public final class World {
 
   public void addObserver(Observer observer) {
     observers.add(observer);
+  }
+
+  List<RoleWatcher> watchers() {
+    return observers.stream()
+        .filter(RoleWatcher.class::isInstance)
+        .map(RoleWatcher.class::cast)
+        .toList();
   }
 
   /** Tells all observers, in the order in which they were added. */
@@ -145,7 +146,7 @@ public final class World {
         .map(replica -> replica.state().epoch())
         .flatMap(Optional::stream)
         .max(Comparator.comparingInt(Epoch::number))
-        .orElseGet(() -> Epoch.of(settings.members()));
+        .orElseGet(() -> WorldSettings.epochOf(settings.members()));
   }
 
   /** The voters of that epoch. */
@@ -247,7 +248,15 @@ public final class World {
     replicas.values().forEach(SimulatedReplica::calm);
   }
 
-  boolean isCalm() {
+  public boolean isCalm() {
     return isCalm;
+  }
+
+  /** One of the replicas that run; empty if none does. */
+  public Optional<SimulatedReplica> anyAlive(SplittableRandom random) {
+    List<SimulatedReplica> alive = alive();
+    return alive.isEmpty()
+        ? Optional.empty()
+        : Optional.of(alive.get(random.nextInt(alive.size())));
   }
 }

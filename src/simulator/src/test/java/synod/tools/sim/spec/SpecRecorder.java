@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import synod.diagnostics.RoleName;
 import synod.memory.ForwardingJournal;
 import synod.paxos.Acceptance;
@@ -23,19 +22,16 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.replica.hosting.CrashedOnPurpose;
 import synod.tools.sim.Simulation;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.script.WorldSettings;
 import synod.tools.sim.spec.SpecTrace.Step;
 import synod.tools.sim.swarm.Swarm;
-import synod.tools.sim.world.Observer;
-import synod.tools.sim.world.PlainHost;
-import synod.tools.sim.world.SimulatedHost;
-import synod.tools.sim.world.SimulatedHost.HostedRole;
+import synod.tools.sim.world.RoleWatcher;
 import synod.tools.sim.world.SimulatedJournal;
 import synod.tools.sim.world.SimulatedReplica;
-import synod.tools.sim.world.SimulatedRoles;
 
 /**
  * Records a run as a trace for {@code Trace.tla}. It stands between each role and its outbox and
@@ -45,7 +41,7 @@ import synod.tools.sim.world.SimulatedRoles;
  * <p>A repeated message is recorded once. The trace ends when it is long enough, or when a disk is
  * wiped, damaged or put back or the members change, which the specification does not describe.
  */
-public final class SpecRecorder implements Observer {
+public final class SpecRecorder implements RoleWatcher {
   private final WorldSettings settings;
   private final SpecValues values;
   private final int most;
@@ -89,7 +85,7 @@ public final class SpecRecorder implements Observer {
   public static SpecTrace record(long seed, int most) {
     Script script = Swarm.drawPlain(seed);
     SpecRecorder recorder = new SpecRecorder(script.settings(), most);
-    Simulation.Result result = new Simulation(script, recorder::host, List.of(recorder)).go();
+    Simulation.Result result = new Simulation(script, List.of(recorder)).go();
     result
         .failure()
         .ifPresent(
@@ -112,27 +108,26 @@ public final class SpecRecorder implements Observer {
 
   // ---------------------------------------------------------------- between a role and its outbox
 
-  private <M extends Message> SimulatedHost host(HostedRole<M> hosted) {
-    Outbox.Owner owner = hosted.owner();
-    String name = hosted.name().toString();
+  @Override
+  public Outbox.Owner watch(RoleName name, Outbox.Owner owner) {
     ReplicaId self = owner.self();
-    Outbox.Owner watched =
-        new Outbox.Owner(
-            self,
-            new WatchedJournal(self, name, owner.journal()),
-            envelope -> {
-              sends(hosted.name(), envelope);
-              owner.network().send(envelope);
-            },
-            event -> {
-              happens(self, event);
-              owner.events().accept(event);
-            },
-            owner.disk());
-    Supplier<Role<M>> role = () -> new WatchedRole<>(self, owner.journal(), hosted.maker().get());
-    return new PlainHost<>(
-        new HostedRole<>(
-            hosted.name(), hosted.messages(), role, watched, hosted.clock(), hosted.post()));
+    return new Outbox.Owner(
+        self,
+        new WatchedJournal(self, name.toString(), owner.journal()),
+        envelope -> {
+          sends(name, envelope);
+          owner.network().send(envelope);
+        },
+        event -> {
+          happens(self, event);
+          owner.events().accept(event);
+        },
+        owner.disk());
+  }
+
+  @Override
+  public <M extends Message> Role<M> watch(SimulatedReplica at, Role<M> role) {
+    return new WatchedRole<>(at.self(), at.disk(), role);
   }
 
   private final class WatchedJournal extends ForwardingJournal {
@@ -218,7 +213,7 @@ public final class SpecRecorder implements Observer {
       try {
         role.receive(envelope, outbox);
         returns = true;
-      } catch (SimulatedRoles.RoleCrash crash) {
+      } catch (CrashedOnPurpose crash) {
         returns = true;
         throw crash;
       } finally {

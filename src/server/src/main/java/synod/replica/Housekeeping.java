@@ -1,0 +1,171 @@
+package synod.replica;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.base.Bytes;
+import synod.config.Settings;
+import synod.diagnostics.Outages;
+import synod.diagnostics.StatusBoard;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.Message;
+import synod.paxos.proposer.BusyReplicas;
+import synod.replica.hosting.Roles;
+import synod.store.KvStateMachine;
+
+/** All that a replica does by the clock. It runs on the event loop, with each tick of the roles. */
+final class Housekeeping {
+  private static final long RESOURCES_CHECK_MS = 100;
+
+  /** So long former members are told about the change. */
+  private static final long FAREWELL_MS = 3_000;
+
+  /** A replica outside the quorum has its slots on disk after this time. */
+  private static final long LEARNED_SYNC_MS = 1_000;
+
+  /** Clients hear of a key that has expired within a second. */
+  private static final long EXPIRY_CHECK_MS = 400;
+
+  private final ReplicaParts parts;
+  private final StatusBoard board;
+  private final Roles roles;
+  private final ReplicaHealth health;
+  private final CutOffWatch cuts;
+  private final BusyReplicas busy;
+  private final Outages outages;
+  private final IdleTicker ticker;
+  private final Cleanup cleanup;
+
+  /** The epoch whose members the outages are about. */
+  private Epoch followed;
+
+  /** When an epoch began whose former members still have a link. */
+  private OptionalLong enteredAt = OptionalLong.empty();
+
+  private long resourcesCheckedAt;
+  private long expiryCheckedAt;
+  private long learnedSyncedAt;
+
+  Housekeeping(
+      ReplicaParts parts,
+      StatusBoard board,
+      Roles roles,
+      ReplicaHealth health,
+      MessageRouter router) {
+    this.parts = parts;
+    this.board = board;
+    this.roles = roles;
+    this.health = health;
+    this.cuts = new CutOffWatch(parts, board, router);
+    this.busy = router.busyReplicas();
+    this.followed = parts.membership().epoch();
+    long now = parts.loop().nowMs();
+    Settings.Liveness liveness = parts.settings().liveness();
+    this.outages =
+        new Outages(
+            parts.membership().others(),
+            followed.voters(),
+            liveness.suspect(),
+            now,
+            Housekeeping::log);
+    IdleTicker.Timer timer = IdleTicker.Timer.of(parts.loop());
+    this.ticker =
+        new IdleTicker(timer, IdleTicker.Pace.of(liveness), this::hasUnfinishedWork, this::tick);
+    this.cleanup = new Cleanup(timer, parts.storage().machine(), this::askForEmptySlot);
+    this.resourcesCheckedAt = now - RESOURCES_CHECK_MS;
+    this.expiryCheckedAt = now - EXPIRY_CHECK_MS;
+    this.learnedSyncedAt = now - LEARNED_SYNC_MS;
+  }
+
+  IdleTicker ticker() {
+    return ticker;
+  }
+
+  CutOffWatch cuts() {
+    return cuts;
+  }
+
+  void appliesLongSlot() {
+    outages.appliesLongSlot();
+    health.appliesLongSlot();
+  }
+
+  private boolean hasUnfinishedWork() {
+    return board.leader().isEmpty() || board.openSlots() > 0;
+  }
+
+  private void tick() {
+    long now = parts.loop().nowMs();
+    roles.tick();
+    health.checkPauses();
+    cuts.check(now);
+    health.checkLeader(
+        !parts.checks().isDiverged()
+            && board.leader().isEmpty()
+            && parts.storage().machine().applied() > 0);
+    if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {
+      resourcesCheckedAt = now;
+      health.checkResources();
+      parts.checks().report();
+    }
+    if (now - learnedSyncedAt > LEARNED_SYNC_MS) {
+      learnedSyncedAt = now;
+      parts.storage().disk().syncLearned();
+    }
+    if (now - expiryCheckedAt > EXPIRY_CHECK_MS) {
+      expiryCheckedAt = now;
+      if (needsCleanup()) {
+        cleanup.hurry();
+      }
+    }
+    followMembers(now);
+    checkOutages(now);
+  }
+
+  /**
+   * Keys end with the next slot after their time, and an idle cluster has none for seconds. So the
+   * leader's replica asks for empty ones if a key or an orphan is due, or the state has a backlog.
+   */
+  private boolean needsCleanup() {
+    long now = parts.storage().clock().time();
+    KvStateMachine machine = parts.storage().machine();
+    return board.leader().equals(Optional.of(parts.self()))
+        && (machine.nextExpiry() < now || machine.hasDueHolder(now) || machine.hasBacklog());
+  }
+
+  private void askForEmptySlot() {
+    roles
+        .proposer()
+        .tell(new Envelope<>(parts.self(), parts.self(), new Message.Submit(Bytes.EMPTY)));
+  }
+
+  private void followMembers(long now) {
+    if (!followed.equals(parts.membership().epoch())) {
+      followed = parts.membership().epoch();
+      outages.follow(parts.membership().others(), followed.voters(), now);
+      enteredAt = OptionalLong.of(now);
+    }
+    if (enteredAt.isPresent() && now - enteredAt.getAsLong() > FAREWELL_MS) {
+      enteredAt = OptionalLong.empty();
+      parts.membership().forgetFormerMembers();
+    }
+  }
+
+  private void checkOutages(long now) {
+    // A replica that is no member, or is diverged, hears no answers to its pings.
+    boolean isAnswered = parts.membership().isMember() && !parts.checks().isDiverged();
+    outages.excuse(busy);
+    outages.check(now, peer -> !isAnswered || board.reaches(peer), health.waitsForDiskMs());
+  }
+
+  private static void log(boolean begins, String text) {
+    Logger log = LoggerFactory.getLogger(Outages.class);
+    if (begins) {
+      log.warn("{}", text);
+    } else {
+      log.info("{}", text);
+    }
+  }
+}

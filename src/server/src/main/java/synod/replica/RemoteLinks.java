@@ -1,0 +1,164 @@
+package synod.replica;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.ActorSystem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import synod.config.Listen;
+import synod.config.Settings;
+import synod.diagnostics.RoleName;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.Message;
+import synod.paxos.ReplicaId;
+import synod.paxos.RoleInput;
+import synod.replica.remote.AkkaCluster;
+import synod.replica.remote.WireCodec;
+import synod.tls.PemFiles;
+import synod.transport.EventLoopThread;
+import synod.transport.TcpNetwork;
+import synod.transport.Tls;
+import synod.transport.TransportSettings;
+
+/** The links of a server: Akka remoting for the ring, and TCP for all other messages. */
+final class RemoteLinks implements Links, AutoCloseable {
+  private final ReplicaId self;
+  private final Membership membership;
+  private final Optional<Tls> tls;
+  private final TcpNetwork network;
+  private volatile Optional<ActorRefResolver> resolver = Optional.empty();
+  private volatile Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> electors = Map.of();
+
+  /** Listens on the link port. It connects to no peer before {@link #connect}. */
+  RemoteLinks(ReplicaAssembly replica, WireCodec codec, EventLoopThread loop) {
+    this.self = replica.parts().self();
+    this.membership = replica.parts().membership();
+    this.tls = tls(self, membership);
+    this.network = TcpNetwork.open(transportSettings(), codec, loop, replica.listener());
+    network.setContacts(addresses(membership.configured().replicas()));
+  }
+
+  private static Optional<Tls> tls(ReplicaId self, Membership members) {
+    return members
+        .settings()
+        .security()
+        .certificates()
+        .map(directory -> PemFiles.ofReplica(directory, self.number()))
+        .map(
+            files ->
+                Tls.forReplicas(
+                    files, members.address().host(), () -> !members.others().isEmpty()));
+  }
+
+  private TransportSettings transportSettings() {
+    Settings settings = membership.settings();
+    Listen listen = membership.configured().member(self).orElseThrow().listen();
+    return new TransportSettings(
+        settings.cluster(),
+        self,
+        membership.address(),
+        new TransportSettings.Member(self, listen.host(), listen.linkPort()),
+        membership::epoch,
+        Math.toIntExact(settings.links().maxQueue()),
+        Math.toIntExact(settings.links().maxMessage()),
+        tls);
+  }
+
+  private static List<TransportSettings.Member> addresses(List<Settings.Member> members) {
+    return members.stream()
+        .map(member -> new TransportSettings.Member(member.id(), member.host(), member.linkPort()))
+        .toList();
+  }
+
+  Optional<Tls> tls() {
+    return tls;
+  }
+
+  void connect(ActorSystem<?> system) {
+    resolver = Optional.of(ActorRefResolver.get(system));
+    resolveElectors();
+    network.connect();
+  }
+
+  /** By path alone, so that the references survive a restart of the other replica. */
+  private void resolveElectors() {
+    Settings settings = membership.settings();
+    Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> others = new TreeMap<>();
+    for (Settings.Member member : settings.replicas()) {
+      if (!member.id().equals(self)) {
+        String path = AkkaCluster.address(settings, member) + "/user/" + RoleName.ELECTOR;
+        others.put(member.id(), resolver.orElseThrow().resolveActorRef(path));
+      }
+    }
+    electors = others;
+  }
+
+  /** The epochs of the peers that are connected. */
+  Map<ReplicaId, Integer> announcedEpochs() {
+    return network.announcedEpochs();
+  }
+
+  @Override
+  public void send(Envelope<?> envelope) {
+    network.send(envelope);
+  }
+
+  @Override
+  public void sendToElector(Envelope<Message.ToElector> envelope) {
+    ActorRef<RoleInput<Message.ToElector>> elector = electors.get(envelope.to());
+    if (elector != null) {
+      elector.tell(envelope);
+    }
+  }
+
+  @Override
+  public void flush(List<ReplicaId> replicas) {
+    network.flush(replicas);
+  }
+
+  @Override
+  public void setMembers(List<Settings.Member> members) {
+    network.setMembers(addresses(members));
+    resolveElectors();
+  }
+
+  @Override
+  public List<Epoch.Address> announced(ReplicaId replica) {
+    return network.announced(replica);
+  }
+
+  @Override
+  public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
+    network.askAt(addresses);
+  }
+
+  @Override
+  public boolean hasEnded(ReplicaId peer) {
+    return network.hasEnded(peer);
+  }
+
+  @Override
+  public Map<ReplicaId, String> refusals() {
+    return network.refusals();
+  }
+
+  @Override
+  public Map<ReplicaId, Epoch.Address> guests() {
+    return network.guests();
+  }
+
+  @Override
+  public Optional<Instant> certificateEnds() {
+    return tls.map(Tls::expires);
+  }
+
+  @Override
+  public void close() {
+    network.close();
+    tls.ifPresent(Tls::close);
+  }
+}

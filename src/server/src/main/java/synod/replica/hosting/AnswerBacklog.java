@@ -1,0 +1,64 @@
+package synod.replica.hosting;
+
+import java.util.List;
+import synod.base.Bytes;
+import synod.heap.Account;
+import synod.heap.Accounts;
+import synod.heap.Share;
+import synod.paxos.CommandResult;
+import synod.store.log.Answer.SessionAnswer;
+import synod.store.log.AnswerCodec;
+import synod.store.log.SessionId;
+
+/**
+ * Bounds the large answers on their way from the learner to the gateway. A learner that catches up
+ * applies thousands of slots in one step, and a command of 20 bytes can have an answer of
+ * megabytes.
+ */
+public final class AnswerBacklog {
+  private static final int LARGE = 512;
+
+  private static final Bytes LOST =
+      AnswerCodec.encode(new SessionAnswer.Refusal(SessionAnswer.Reason.ANSWER_NOT_SAVED));
+
+  private final SessionId first;
+  private final Share memory;
+
+  /** {@code first} is the first session of the gateway. */
+  public AnswerBacklog(SessionId first, Accounts accounts) {
+    this.first = first;
+    this.memory = accounts.share();
+  }
+
+  /** Drops a large answer if it is for another gateway, or if too many wait. */
+  public CommandResult admit(CommandResult result) {
+    int size = result.answer().size();
+    if (size <= LARGE) {
+      return result;
+    }
+    SessionId session = SessionId.of(result.session());
+    boolean isOwn =
+        session.replica().equals(first.replica()) && session.incarnation() >= first.incarnation();
+    if (!isOwn || !memory.accounts().hasRoom(Account.RESULTS, size)) {
+      return new CommandResult(
+          result.session(), result.number(), LOST, result.cost(), result.clearings());
+    }
+    memory.add(Account.RESULTS, size);
+    return result;
+  }
+
+  /** The gateway has these results. */
+  void taken(List<CommandResult> results) {
+    for (int i = 0; i < results.size() && memory.held(Account.RESULTS) > 0; i++) {
+      int size = results.get(i).answer().size();
+      if (size > LARGE) {
+        memory.set(Account.RESULTS, Math.max(0, memory.held(Account.RESULTS) - size));
+      }
+    }
+  }
+
+  /** Forgets what is counted now and then: results are lost if their learner crashes. */
+  void reset() {
+    memory.set(Account.RESULTS, 0);
+  }
+}

@@ -1,0 +1,70 @@
+package synod.replica.hosting;
+
+import java.util.Set;
+import java.util.function.Consumer;
+import synod.gateway.ChangeOutcome;
+import synod.gateway.Riders;
+import synod.paxos.Envelope;
+import synod.paxos.Epoch;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+import synod.paxos.ReplicaId;
+import synod.paxos.RoleInput;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+
+/** A message that only this replica sends to a role or to the gateway. */
+public sealed interface ControlMessage<M extends Message> extends RoleInput<M> {
+
+  /** All mailboxes of the replica exist, so the role may start. */
+  record Start<M extends Message>() implements ControlMessage<M> {}
+
+  /** The members have changed: the role is built again from what is on disk. */
+  record Rebuild<M extends Message>() implements ControlMessage<M> {}
+
+  /** Lets the role check its timeouts. */
+  record Tick<M extends Message>() implements ControlMessage<M> {}
+
+  /** A role sends it to itself, after the messages that are already in its mailbox. */
+  record Flush<M extends Message>() implements ControlMessage<M> {}
+
+  /** From the disk thread: this many writes of the outbox are durable. */
+  record Synced<M extends Message>(Outbox outbox, long writes) implements ControlMessage<M> {}
+
+  /** Makes the role throw, so that a person or a test can watch its restart. */
+  record Crash<M extends Message>(String why) implements ControlMessage<M> {}
+
+  /**
+   * An envelope while a trace runs.
+   *
+   * @param id links the sending of the message to its receipt
+   * @param trace records what happens to the message
+   */
+  record Traced<M extends Message>(String id, Envelope<M> envelope, TraceRecorder trace)
+      implements ControlMessage<M> {}
+
+  /** A request from the server, which always gets an outcome. */
+  sealed interface ClientRequest {
+    Consumer<Outcome> then();
+  }
+
+  /** The replica is cut off, and has sent its clients away. */
+  record GiveUp() implements ControlMessage<Message.ToGateway> {}
+
+  /** Requests have gathered. */
+  record Requests(GatheredRequests gathered) implements ControlMessage<Message.ToGateway> {}
+
+  record Write(Command command, Riders riders, Consumer<Outcome> then) implements ClientRequest {
+    public Write(Command command, Consumer<Outcome> then) {
+      this(command, Riders.NONE, then);
+    }
+  }
+
+  /** An operator wants the next epoch. It does not come if one of {@code needed} is silent. */
+  record ChangeMembers(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then)
+      implements ControlMessage<Message.ToGateway> {}
+
+  record Read(Consumer<Outcome> then) implements ClientRequest {}
+
+  record ReadAfterSlot(Consumer<Outcome> then) implements ClientRequest {}
+}

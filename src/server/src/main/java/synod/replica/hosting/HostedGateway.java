@@ -1,0 +1,103 @@
+package synod.replica.hosting;
+
+import java.util.Collections;
+import java.util.Iterator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.gateway.Gateway;
+import synod.paxos.Envelope;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+import synod.paxos.RoleInput;
+
+/**
+ * Passes inputs to the gateway. It gathers client requests until a flush that it sends to its own
+ * mailbox. Under load, one message to the leader therefore carries many commands, while a single
+ * command leaves at once.
+ *
+ * <p>No host may restart it, since only the gateway knows its pending commands.
+ */
+public final class HostedGateway implements Hosted<Message.ToGateway> {
+  private static final Logger LOG = LoggerFactory.getLogger(HostedGateway.class);
+
+  private final Gateway gateway;
+  private final AnswerBacklog backlog;
+  private final Outbox outbox;
+  private final RoleContext shared;
+  private boolean flushing;
+
+  /** The requests of the current message that the gateway does not have yet. */
+  private Iterator<ControlMessage.ClientRequest> arrived = Collections.emptyIterator();
+
+  public HostedGateway(Gateway gateway, AnswerBacklog backlog, RoleContext shared) {
+    this.gateway = gateway;
+    this.backlog = backlog;
+    this.shared = shared;
+    this.outbox = Outbox.speaking(shared.owner());
+  }
+
+  @Override
+  public void handle(RoleInput<Message.ToGateway> input, Mailbox<Message.ToGateway> self) {
+    if (input instanceof ControlMessage.Requests requests) {
+      arrived = requests.gathered().take().iterator();
+      while (arrived.hasNext()) {
+        accept(arrived.next());
+      }
+      arrived = Collections.emptyIterator();
+      flushSoon(self);
+    } else if (input instanceof ControlMessage.ChangeMembers change) {
+      gateway.change(change.wanted(), change.needed(), change.then(), outbox);
+    } else if (input instanceof ControlMessage.GiveUp) {
+      gateway.giveUpAll();
+    } else if (input instanceof ControlMessage.Flush) {
+      flushing = false;
+      gateway.flush(outbox);
+    } else if (input instanceof ControlMessage.Tick) {
+      backlog.reset();
+      gateway.tick(shared.clock().getAsLong(), outbox);
+    } else if (input instanceof ControlMessage.Start) {
+      gateway.start(shared.clock().getAsLong(), outbox);
+    } else if (input instanceof Envelope<Message.ToGateway> envelope) {
+      receive(envelope);
+    } else if (input instanceof ControlMessage.Traced<Message.ToGateway> traced) {
+      shared.observers().trace().received(traced);
+      receive(traced.envelope());
+    }
+    outbox.release();
+  }
+
+  /** No further input comes. Each pending request gets an outcome. */
+  public void stop() {
+    gateway.stop();
+    arrived.forEachRemaining(GatheredRequests::refuse);
+  }
+
+  private void accept(ControlMessage.ClientRequest request) {
+    if (request instanceof ControlMessage.Write write) {
+      gateway.write(write.command(), write.riders(), write.then());
+    } else if (request instanceof ControlMessage.Read read) {
+      gateway.read(read.then());
+    } else if (request instanceof ControlMessage.ReadAfterSlot read) {
+      gateway.readAfterSlot(read.then());
+    }
+  }
+
+  private void receive(Envelope<Message.ToGateway> envelope) {
+    boolean understood = ((Envelope<?>) envelope).message() instanceof Message.ToGateway;
+    if (understood && shared.filters().admits().test(envelope)) {
+      if (envelope.message() instanceof Message.Applied applied) {
+        backlog.taken(applied.results());
+      }
+      gateway.receive(envelope, outbox);
+    } else {
+      LOG.warn("dropped {}: not for the gateway here", envelope);
+    }
+  }
+
+  private void flushSoon(Mailbox<Message.ToGateway> self) {
+    if (!flushing) {
+      flushing = true;
+      self.tell(new ControlMessage.Flush<>());
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package synod.replica.hosting;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.diagnostics.RoleName;
+import synod.paxos.Envelope;
+import synod.paxos.Event;
+import synod.paxos.Message;
+import synod.paxos.Outbox;
+import synod.paxos.Role;
+import synod.paxos.RoleInput;
+
+/**
+ * Passes inputs to a role, and releases its outbox. If the outbox has unsynced writes, it first
+ * sends a flush to its own mailbox, so that one sync covers all inputs that are there by then.
+ *
+ * <p>A crash loses the current input and the contents of the outbox. The host then calls {@link
+ * #restart}, which builds the role again from durable state. The mailbox survives.
+ *
+ * @param <M> the messages of the role
+ */
+public final class HostedRole<M extends Message> implements Hosted<M> {
+  private static final Logger LOG = LoggerFactory.getLogger(HostedRole.class);
+
+  private final RoleName name;
+  private final Class<M> messages;
+  private final Supplier<Role<M>> maker;
+  private final RoleContext shared;
+  private @Nullable Incarnation current;
+  private int starts;
+
+  /** {@code maker} builds the role from durable state. */
+  public HostedRole(RoleName name, Class<M> messages, Supplier<Role<M>> maker, RoleContext shared) {
+    this.name = name;
+    this.messages = messages;
+    this.maker = maker;
+    this.shared = shared;
+  }
+
+  public RoleName name() {
+    return name;
+  }
+
+  /** Drops all inputs before {@link ControlMessage.Start}: the other roles may not exist yet. */
+  @Override
+  public void handle(RoleInput<M> input, Mailbox<M> self) {
+    if (current == null) {
+      if (input instanceof ControlMessage.Start) {
+        start(self);
+      }
+    } else if (input instanceof ControlMessage.Rebuild) {
+      build(self);
+    } else {
+      try {
+        current.handle(input);
+      } catch (Exception e) {
+        emit(new Event.RoleCrashed(name.toString(), String.valueOf(e)));
+        throw e;
+      }
+    }
+  }
+
+  /** Builds the role again after a crash. Does nothing if it has never started. */
+  public void restart(Mailbox<M> self) {
+    if (starts > 0) {
+      start(self);
+    }
+  }
+
+  private void start(Mailbox<M> self) {
+    emit(new Event.RoleStarted(name.toString(), starts++));
+    build(self);
+  }
+
+  private void build(Mailbox<M> self) {
+    Outbox outbox =
+        name.writes() ? Outbox.writing(shared.owner()) : Outbox.speaking(shared.owner());
+    Role<M> role = maker.get();
+    role.start(now(), outbox);
+    current = new Incarnation(role, outbox, self);
+    current.release();
+  }
+
+  private long now() {
+    return shared.clock().getAsLong();
+  }
+
+  private TraceRecorder trace() {
+    return shared.observers().trace();
+  }
+
+  private void emit(Event event) {
+    shared.owner().events().accept(event);
+  }
+
+  /** The role between two crashes. */
+  private final class Incarnation {
+    private final Role<M> role;
+    private final Outbox outbox;
+    private final Mailbox<M> self;
+    private boolean flushing;
+
+    Incarnation(Role<M> role, Outbox outbox, Mailbox<M> self) {
+      this.role = role;
+      this.outbox = outbox;
+      this.self = self;
+    }
+
+    void handle(RoleInput<M> input) {
+      if (input instanceof Envelope<M> envelope) {
+        if (!shared.filters().ignores().test(envelope)) {
+          trace().receivedByAkka(envelope);
+          receive(envelope);
+        }
+      } else if (input instanceof ControlMessage.Traced<M> traced) {
+        trace().received(traced);
+        receive(traced.envelope());
+      } else if (input instanceof ControlMessage.Tick) {
+        role.tick(now(), outbox);
+        release();
+      } else if (input instanceof ControlMessage.Flush) {
+        flush();
+      } else if (input instanceof ControlMessage.Synced<M> synced) {
+        synced(synced);
+      } else if (input instanceof ControlMessage.Crash<M> crash) {
+        throw new CrashedOnPurpose(crash.why());
+      }
+    }
+
+    /** Anyone who can connect can send anything. */
+    private void receive(Envelope<M> envelope) {
+      if (messages.isInstance(envelope.message()) && shared.filters().admits().test(envelope)) {
+        if (shared.filters().needsTick().test(envelope)) {
+          role.tick(now(), outbox);
+        }
+        role.receive(envelope, outbox);
+        release();
+      } else {
+        LOG.warn("dropped {}: not for the {} here", envelope, name);
+      }
+    }
+
+    /** Releases the outbox, now or after a sync. */
+    void release() {
+      if (!outbox.needsSync()) {
+        outbox.release();
+      } else if (!flushing) {
+        flushing = true;
+        self.tell(new ControlMessage.Flush<>());
+      }
+    }
+
+    /** Only the acceptor may wait for the disk: the other roles share a thread with the sockets. */
+    private void flush() {
+      if (name == RoleName.ACCEPTOR) {
+        flushing = false;
+        syncAndRelease();
+      } else {
+        syncInBackground();
+      }
+    }
+
+    /** The disk listener hears no end if the disk fails. */
+    private void syncAndRelease() {
+      shared.observers().disk().begins(name);
+      if (outbox.needsSync()) {
+        long began = shared.observers().clock().now();
+        outbox.sync();
+        reportSync(began);
+      }
+      outbox.release();
+      shared.observers().disk().ends(name);
+    }
+
+    private void syncInBackground() {
+      long began = shared.observers().clock().now();
+      outbox.syncBehind(
+          writes -> {
+            reportSync(began);
+            self.tell(new ControlMessage.Synced<>(outbox, writes));
+          });
+    }
+
+    private void reportSync(long began) {
+      long nanos = shared.observers().clock().now() - began;
+      shared.observers().disk().synced(name, nanos);
+      trace().synced(name, nanos);
+    }
+
+    private void synced(ControlMessage.Synced<M> synced) {
+      boolean beforeTheCrash = synced.outbox() != outbox;
+      if (!beforeTheCrash) {
+        flushing = false;
+        outbox.synced(synced.writes());
+        release();
+      }
+    }
+  }
+}

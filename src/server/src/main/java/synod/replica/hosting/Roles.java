@@ -1,0 +1,89 @@
+package synod.replica.hosting;
+
+import synod.diagnostics.RoleName;
+import synod.paxos.Envelope;
+import synod.paxos.Message;
+import synod.paxos.RoleInput;
+
+/** The mailboxes of one replica. */
+public record Roles(
+    Mailbox<Message.ToProposer> proposer,
+    Mailbox<Message.ToAcceptor> acceptor,
+    Mailbox<Message.ToLearner> learner,
+    Mailbox<Message.ToElector> elector,
+    Mailbox<Message.ToGateway> gateway) {
+
+  /** Those of a replica that has not started: they drop all inputs. */
+  public static final Roles NONE =
+      new Roles(input -> {}, input -> {}, input -> {}, input -> {}, input -> {});
+
+  /** Delivers an envelope, traced or not, to the role that its message is for. */
+  public void deliver(RoleInput<?> input) {
+    Message message = message(input);
+    if (message instanceof Message.ToAcceptor) {
+      acceptor.tell(typed(input));
+    } else if (message instanceof Message.ToLearner) {
+      learner.tell(typed(input));
+    } else if (message instanceof Message.ToProposer) {
+      proposer.tell(typed(input));
+    } else if (message instanceof Message.ToGateway) {
+      gateway.tell(typed(input));
+    } else if (message instanceof Message.ToElector) {
+      elector.tell(typed(input));
+    }
+  }
+
+  private static Message message(RoleInput<?> input) {
+    return input instanceof ControlMessage.Traced<?> traced
+        ? traced.envelope().message()
+        : ((Envelope<?>) input).message();
+  }
+
+  /** Safe because the caller has checked the type of the message. */
+  @SuppressWarnings("unchecked")
+  private static <M extends Message> RoleInput<M> typed(RoleInput<?> input) {
+    return (RoleInput<M>) input;
+  }
+
+  /** Safe because the caller has checked the type of the message. */
+  @SuppressWarnings("unchecked")
+  public static <M extends Message> Envelope<M> as(Envelope<?> envelope) {
+    return (Envelope<M>) envelope;
+  }
+
+  public void start() {
+    elector.tell(new ControlMessage.Start<>());
+    gateway.tell(new ControlMessage.Start<>());
+    acceptor.tell(new ControlMessage.Start<>());
+    learner.tell(new ControlMessage.Start<>());
+    proposer.tell(new ControlMessage.Start<>());
+  }
+
+  /**
+   * Builds all roles again, as after a crash. The elector comes last, since it may ask the proposer
+   * to lead.
+   */
+  public void rebuild() {
+    proposer.tell(new ControlMessage.Rebuild<>());
+    acceptor.tell(new ControlMessage.Rebuild<>());
+    learner.tell(new ControlMessage.Rebuild<>());
+    elector.tell(new ControlMessage.Rebuild<>());
+  }
+
+  public void tick() {
+    elector.tell(new ControlMessage.Tick<>());
+    gateway.tell(new ControlMessage.Tick<>());
+    acceptor.tell(new ControlMessage.Tick<>());
+    learner.tell(new ControlMessage.Tick<>());
+    proposer.tell(new ControlMessage.Tick<>());
+  }
+
+  public void crash(RoleName role, String why) {
+    switch (role) {
+      case PROPOSER -> proposer.tell(new ControlMessage.Crash<>(why));
+      case ACCEPTOR -> acceptor.tell(new ControlMessage.Crash<>(why));
+      case LEARNER -> learner.tell(new ControlMessage.Crash<>(why));
+      case ELECTOR -> elector.tell(new ControlMessage.Crash<>(why));
+    }
+  }
+}

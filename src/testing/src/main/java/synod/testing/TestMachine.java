@@ -1,0 +1,119 @@
+package synod.testing;
+
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.config.Settings;
+import synod.memory.MemoryJournal;
+import synod.memory.MemoryState;
+import synod.paxos.Event;
+import synod.paxos.ReplicaId;
+import synod.paxos.time.LogClock;
+import synod.replica.Hooks;
+import synod.replica.Platform;
+import synod.replica.ReplicaAssembly;
+import synod.replica.ReplicaStorage;
+import synod.replica.StartedReplica;
+import synod.replica.api.Replica;
+import synod.replica.hosting.LoopRoles;
+import synod.server.Server;
+import synod.server.ServerConfiguration;
+import synod.server.settings.Host;
+import synod.store.KvStateMachine;
+import synod.transport.EventLoopThread;
+
+/** The machine of one replica: its port and its disk in memory, and the replica while it runs. */
+final class TestMachine {
+  private static final Logger LOG = LoggerFactory.getLogger(TestMachine.class);
+
+  private final ReplicaId self;
+  private final EventLoopThread loop;
+  private final TestClock time;
+  private final ReservedPort port = new ReservedPort();
+  private final MemoryJournal journal = new MemoryJournal();
+  private final MemoryState state = new MemoryState();
+  private long incarnation;
+  private Optional<Running> running = Optional.empty();
+
+  private record Running(StartedReplica replica, LoopRoles hosts, LogClock clock, Server server) {}
+
+  TestMachine(ReplicaId self, EventLoopThread loop, TestClock time) {
+    this.self = self;
+    this.loop = loop;
+    this.time = time;
+  }
+
+  int port() {
+    return port.number();
+  }
+
+  /** Empty while it is stopped. */
+  Optional<Replica> replica() {
+    return running.map(one -> one.replica().service());
+  }
+
+  void start(Settings settings, TestNetwork network) {
+    if (incarnation++ > 0) {
+      journal.reopen(incarnation);
+    }
+    LogClock clock = new LogClock(time);
+    var storage =
+        new ReplicaStorage(journal, KvStateMachine.open(state), incarnation, clock, Runnable::run);
+    var platform =
+        new Platform(loop, storage, new Snapshots(), why -> LOG.error("replica {}: {}", self, why));
+    ReplicaAssembly assembly = new ReplicaAssembly(self, settings, platform);
+    LoopRoles hosts = new LoopRoles(assembly.roles(), loop);
+    loop.await(() -> network.open(self, assembly.listener(), hosts.roles().elector()));
+    StartedReplica replica = assembly.start(network, hosts.roles());
+    port.release();
+    Server server =
+        Server.open(
+            ServerConfiguration.of(settings, settings.member(self).orElseThrow()),
+            loop,
+            replica.service(),
+            new Host(settings.live(), Optional.empty(), Host.LOGGING, replica::apply));
+    running = Optional.of(new Running(replica, hosts, clock, server));
+  }
+
+  /** The state in memory is the snapshot, and covers all that the log truncates. */
+  private final class Snapshots implements Hooks {
+    @Override
+    public void happened(Event event) {
+      if (event instanceof Event.Truncated truncated) {
+        journal.covered(truncated.slot());
+      }
+    }
+  }
+
+  /** So much time has passed since the last slot, as the next one will say. Runs on the loop. */
+  void leap(long ms) {
+    running.ifPresent(
+        one -> {
+          List<ReplicaId> voters = one.replica().service().members().voters().replicas();
+          one.clock().leap(ms);
+          one.clock().timeOfDay().agreed(time.timeOfDay() - time.elapsed(), voters);
+        });
+  }
+
+  /** Each pending request gets an outcome. */
+  void stop(TestNetwork network) {
+    running.ifPresent(
+        one -> {
+          loop.await(
+              () -> {
+                one.replica().stopTimers();
+                network.close(self);
+                one.hosts().stop();
+              });
+          one.server().close();
+          one.replica().close();
+          port.hold();
+        });
+    running = Optional.empty();
+  }
+
+  void releasePort() {
+    port.release();
+  }
+}
