@@ -115,7 +115,11 @@ class AgreedLimitTest {
   private Answer transaction(int level, String... requests) {
     List<List<Bytes>> calls = Stream.of(requests).map(StateMachineFixture::argumentsOf).toList();
     CallLimits reserve = new CallLimits(1000, 1000, Command.Room.RESERVE, Bytes.EMPTY);
-    Batch batch = state.batch(new Command.Transaction(List.of(), calls, reserve));
+    return applyAt(level, new Command.Transaction(List.of(), calls, reserve));
+  }
+
+  private Answer applyAt(int level, Command command) {
+    Batch batch = state.batch(command);
     long now = StateMachineFixture.NOW;
     return state.apply(new Batch(level, now, now, batch.commands())).get(0);
   }
@@ -132,13 +136,11 @@ class AgreedLimitTest {
   }
 
   private Answer moveInAFullStore(int level) {
-    run("rpush jobs a");
+    applyAt(level, call("rpush jobs a"));
     String move = "redis.call('rpush', 'done', redis.call('lpop', 'jobs'))";
     List<Bytes> eval = Stream.of("eval", move, "0").map(Bytes::utf8).toList();
     CallLimits full = new CallLimits(1000, 1000, Command.Room.FULL, Bytes.EMPTY);
-    Batch batch = state.batch(new Command.Call(eval, full));
-    long now = StateMachineFixture.NOW;
-    return state.apply(new Batch(level, now, now, batch.commands())).get(0);
+    return applyAt(level, new Command.Call(eval, full));
   }
 
   @Test

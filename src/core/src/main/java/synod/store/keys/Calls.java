@@ -102,7 +102,7 @@ public final class Calls {
   private static Reply unlessRefused(Reply reply, Keyspace keys) {
     if (reply instanceof Reply.Failure error
         && keys.rules().undoesRefusedScripts()
-        && error.text().startsWith(RefusalCode.NO_ROOM.format())) {
+        && error.text().startsWith(RefusalCode.NO_ROOM.beginning())) {
       throw CommandError.of(error);
     }
     return reply;
