@@ -100,7 +100,7 @@ final class PeerChecks implements ClusterId.Host, StateComparison.Host, Starting
     if (cluster.hear(envelope, now)) {
       Optional<Envelope<?>> heard = comparison.hear(envelope, now);
       heard.ifPresent(this::compareClocks);
-      return heard.filter(plain -> start.hear(plain, now));
+      return heard.filter(plain -> start.hear(envelope, now));
     }
     if (cluster.showsWrongGuess(envelope)) {
       comparison.stop(new Divergence(1, List.of(envelope.from())));

@@ -25,6 +25,8 @@ import synod.paxos.acceptor.admission.StateComparison.Divergence;
  *       If no leader answers in time, the cluster may need the slots to get one.
  *   <li>Even then it gives them only if its disk may vote ({@link AcceptorAdmission}). The
  *       exception is a peer in an earlier epoch, which cannot judge the disk.
+ *   <li>A peer in a later epoch never gets them: in one history it would have them already. A sole
+ *       voter that hears of such a peer is diverged.
  * </ol>
  *
  * <p>Thread-safe.
@@ -79,6 +81,9 @@ public final class StartingState {
       hasWaited = now - firstHeard >= PATIENCE_MS;
     }
     Message message = envelope.message();
+    if (message instanceof Message.CheckedPing ping && ping.slot() < slot && outranks(envelope)) {
+      host.stop(new Divergence(slot, List.of(envelope.from())));
+    }
     if (message instanceof Message.ReadIndex index) {
       if (index.id() == readId) {
         judge(index, envelope);
@@ -97,9 +102,20 @@ public final class StartingState {
     }
   }
 
+  /** A sole voter asks no leader: it elects itself. */
+  private boolean outranks(Envelope<?> heard) {
+    return isLater(heard) && host.epoch().voters().replicas().equals(List.of(heard.to()));
+  }
+
+  private boolean isLater(Envelope<?> heard) {
+    return Epoch.numberIn(heard.members()) > Math.max(0, host.epoch().number());
+  }
+
   private boolean mayGive(Envelope<?> fetch) {
     boolean isEarlier = Math.max(0, Epoch.numberIn(fetch.members())) < host.epoch().number();
-    return isBelieved() && (isEarlier || host.diskStatus().is(DiskStatus.Kind.VOTING));
+    return !isLater(fetch)
+        && isBelieved()
+        && (isEarlier || host.diskStatus().is(DiskStatus.Kind.VOTING));
   }
 
   /** A peer of an earlier epoch that was told of a foreign slot would wait for it for ever. */

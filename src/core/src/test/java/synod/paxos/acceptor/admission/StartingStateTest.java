@@ -121,4 +121,29 @@ class StartingStateTest implements StartingState.Host {
 
     assertTrue(gives(10, PATIENCE_MS));
   }
+
+  private static Envelope<?> ofALaterEpoch(Message message) {
+    Epoch later = FIRST.next(FIRST.level(), FIRST.members(), FIRST.quorums());
+    return new Envelope<>(TWO, ONE, 1, later.mark(), message);
+  }
+
+  @Test
+  void aPeerOfALaterEpochNeverGetsTheStartingSlots() {
+    applied = 11;
+
+    assertFalse(start.hear(ofALaterEpoch(new Message.Fetch(10)), 0));
+    assertTrue(start.hear(ofALaterEpoch(new Message.Fetch(11)), 0));
+  }
+
+  @Test
+  void aSoleVoterStopsIfALaterEpochHasFewerSlots() {
+    epoch = Epoch.of(Members.of(List.of(ONE)));
+    applied = 11;
+
+    start.hear(ofALaterEpoch(new Message.CheckedPing(0, 10, 0)), 0);
+    assertEquals(List.of(), found);
+
+    start.hear(ofALaterEpoch(new Message.CheckedPing(0, 9, 0)), 0);
+    assertEquals(List.of(new Divergence(10, List.of(TWO))), found);
+  }
 }
