@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import synod.paxos.Ballot;
+import synod.paxos.Epoch;
 import synod.paxos.Event;
 import synod.paxos.Event.ClockState;
 import synod.paxos.ReplicaId;
@@ -71,7 +72,8 @@ public final class StatusBoard implements Consumer<Event> {
     } else if (event instanceof Event.SnapshotInstalled
         || event instanceof Event.SnapshotAbandoned) {
       learner = behind ? "catching-up" : "following";
-    } else if (event instanceof Event.EpochBegan) {
+    } else if (event instanceof Event.EpochBegan began) {
+      forgetLeaderOutside(began.epoch());
       proposer = "idle";
       proposed = 0;
       behind = false;
@@ -100,6 +102,13 @@ public final class StatusBoard implements Consumer<Event> {
       reach = e.reach();
     } else if (event instanceof Event.ClockCompared e) {
       clock = e.state() == ClockState.RIGHT ? "right" : EventText.of(e);
+    }
+  }
+
+  /** The elector of a removed replica is on no ring, and never learns of another leader. */
+  private void forgetLeaderOutside(Epoch epoch) {
+    if (!leader.equals(Ballot.NONE) && !epoch.voters().replicas().contains(leader.replica())) {
+      leaderChanged(Ballot.NONE);
     }
   }
 
