@@ -79,7 +79,7 @@ public final class PubSub implements StoreEvents.Listener {
     boolean mayRead(int database, Bytes key);
 
     /** Messages for the client may have been dropped. */
-    void hasMissedMessages();
+    void hasMissedMessages(String why);
   }
 
   // ---------------------------------------------------------------- subscriptions
@@ -285,11 +285,17 @@ public final class PubSub implements StoreEvents.Listener {
   public void skipped() {
     passed = history.next();
     allWatchers().forEach(WatchStream::skipped);
+    topics.all().forEach(one -> one.hasMissedMessages("the replica has skipped to a snapshot"));
   }
 
   @Override
   public void overflowed() {
     allWatchers().forEach(watcher -> watcher.fallBehind(passed));
-    topics.all().forEach(Subscriber::hasMissedMessages);
+    topics
+        .all()
+        .forEach(
+            one ->
+                one.hasMissedMessages(
+                    "the replica has applied more messages at once than its memory holds"));
   }
 }

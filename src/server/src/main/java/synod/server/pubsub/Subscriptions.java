@@ -66,8 +66,8 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   }
 
   @Override
-  public void hasMissedMessages() {
-    disconnect("the replica has applied more messages at once than its memory holds");
+  public void hasMissedMessages(String why) {
+    disconnect(why);
   }
 
   private void disconnect(String why) {
