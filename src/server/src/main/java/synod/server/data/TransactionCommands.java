@@ -61,7 +61,8 @@ public final class TransactionCommands {
   public List<CommandSpec> specs() {
     return List.of(
         CommandSpec.exclusive("multi", 1, "Begins a transaction", TransactionCommands::multi)
-            .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION)
+            // If it were refused, the commands of a pipeline after it would run one by one.
+            .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION, Trait.PASSES_CATCH_UP)
             .in(Category.FAST, Category.TRANSACTION),
         new CommandSpec(
             new Usage("exec", 1, Kind.EXCLUSIVE, Keys.NONE, "Runs the queued commands, atomically")
@@ -70,7 +71,7 @@ public final class TransactionCommands {
             this::exec),
         CommandSpec.exclusive(
                 "discard", 1, "Ends a transaction without a change", TransactionCommands::discard)
-            .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION)
+            .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION, Trait.PASSES_CATCH_UP)
             .in(Category.FAST, Category.TRANSACTION),
         new CommandSpec(
             new Usage(
