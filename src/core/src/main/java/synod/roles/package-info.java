@@ -1,6 +1,6 @@
 /**
- * Builds the roles of a replica. The server, the simulator and the store for tests all use {@link
- * synod.roles.RoleFactory}, so they differ only in their settings, disks, clocks and networks.
+ * Builds the roles of a replica from its settings and its durable state: see {@link
+ * synod.roles.RoleFactory}.
  *
  * <p>The package has no threads, clocks, disks or random numbers of its own.
  */

@@ -3,10 +3,11 @@
  * network.
  *
  * <ul>
- *   <li>{@link synod.replica.RunningReplica} starts and stops it, and {@link synod.replica.api} is
- *       its interface for the server.
+ *   <li>{@link synod.replica.ReplicaAssembly} connects its parts on a {@link
+ *       synod.replica.Platform}. {@link synod.replica.RunningReplica} does so for a real process,
+ *       and {@link synod.replica.api} is its interface for the server.
  *   <li>{@link synod.replica.actors.Guardian} spawns and supervises the actors. {@link
- *       synod.replica.actors.RoleActor} hosts any of the roles.
+ *       synod.replica.actors.RoleActor} runs any of the roles in {@link synod.replica.hosting}.
  *   <li>{@link synod.replica.MessageRouter} delivers messages to local roles and to other replicas.
  * </ul>
  *
