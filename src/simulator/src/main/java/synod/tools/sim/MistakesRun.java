@@ -98,6 +98,7 @@ final class MistakesRun {
         () -> world.replicas().stream().allMatch(one -> one.state().applied() > 0),
         "no cluster begins");
     cluster = world.voters().get(0).clusterId();
+    history.follow(cluster);
     backup = world.voters().get(0).state().tables();
   }
 

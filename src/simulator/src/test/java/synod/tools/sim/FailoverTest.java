@@ -29,10 +29,10 @@ class FailoverTest {
 
   @Test
   void withoutOpenSlotsALeaderServesAfterOneRoundTripAndTheElectionIsCounted() {
-    Costs costs = run("at 2100 kill 1; run 6000");
+    Costs costs = run("at 2130 kill 1; run 6000");
 
     assertEquals(1, costs.roundTrips());
-    assertTrue(costs.ledAt - 2_100 > 500);
+    assertTrue(costs.ledAt - 2_130 > 500);
     assertTrue(costs.lostMs() <= 2 * ROUND_TRIP_MS + TICK_MS, costs::toString);
   }
 

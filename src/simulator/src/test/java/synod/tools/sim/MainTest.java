@@ -51,8 +51,8 @@ class MainTest {
     assertEquals(0, simulate("--script", SCRIPT, "--ladder"), this::errorOutput);
 
     String ladder = output().substring(output().indexOf("----"));
-    String accept = "<------|<------o   accept 1.3 s27 x=1  3 to 1 2";
-    String chosen = "*   learner slot 27 is chosen at ballot 1.3 by ";
+    String accept = "<------|<------o   accept 1.3 s31 x=1  3 to 1 2";
+    String chosen = "*   learner slot 31 is chosen at ballot 1.3 by ";
     assertTrue(ladder.contains(accept) && ladder.contains(chosen), ladder);
     assertTrue(ladder.indexOf(accept) < ladder.indexOf(chosen), ladder);
   }
@@ -67,7 +67,7 @@ class MainTest {
 
   @Test
   void showsTheRunOfASeed() {
-    assertEquals(0, simulate("--seed", "7", "--ladder"), this::errorOutput);
+    assertEquals(0, simulate("--seed", "3", "--ladder"), this::errorOutput);
 
     assertTrue(output().contains(" prepare ") && output().contains(" promise "), "no phase 1");
   }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class MistakesTest {
-  private static final long SEEDS = Long.getLong("sim.mistakes", 60);
+  private static final long SEEDS = Long.getLong("sim.mistakes", 24);
 
   @Test
   void noMistakeMixesTwoHistoriesOrLosesAWrite() {

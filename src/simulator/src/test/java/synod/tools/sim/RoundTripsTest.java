@@ -52,6 +52,7 @@ class RoundTripsTest {
 
   private static final String SET = "set k v";
   private static final String GET = "get k";
+  private static final String SCRIPT = "eval return(redis.call('incr',KEYS[1])) 1 n";
 
   /** So many clients send each of the pipelines. A client sends its pipeline at once. */
   private record Load(int clients, List<List<String>> pipelines) {
@@ -74,7 +75,7 @@ class RoundTripsTest {
           "GET of 64 clients", Load.of(64, GET),
           "GET beside SET", new Load(32, List.of(List.of(GET), List.of(SET))),
           "HGETALL HSET EXPIRE", Load.of(1, "hgetall h", "hset h f v", "expire h 60"),
-          "64 short scripts", Load.repeated(64, "eval return(redis.call('incr',KEYS[1])) 1 n"),
+          "64 short scripts", Load.repeated(64, SCRIPT),
           "SET and GET in turns", Load.repeated(32, SET, GET));
 
   private final SplittableRandom random = new SplittableRandom(1);
@@ -133,11 +134,15 @@ class RoundTripsTest {
     world.timeline().in(ROUND_TRIP, this::keepReading);
   }
 
-  /** The first command of a gateway opens its session, which takes a round trip of its own. */
+  /**
+   * The first command of a gateway opens its session, which takes a round trip of its own. A
+   * replica sends only 16 scripts of a connection at once until it knows their cost.
+   */
   private void start() {
     world.start();
     pass(3_000_000);
     world.replicas().forEach(replica -> replica.write(call(SET), outcome -> {}));
+    world.replicas().forEach(replica -> new Client(replica, List.of(SCRIPT)).sendSoon());
     pass(1_000_000);
   }
 

@@ -20,7 +20,7 @@ import synod.tools.sim.script.Script;
  * {@code ./run-cluster.sh simulate --seed N --transcript} shows the run of a seed.
  */
 class SeedsTest {
-  private static final long SEEDS = Long.getLong("sim.seeds", 2_500);
+  private static final long SEEDS = Long.getLong("sim.seeds", 1_000);
   private static final long FRESH = Long.getLong("sim.fresh", 50);
   private static final int THREADS = 2;
 

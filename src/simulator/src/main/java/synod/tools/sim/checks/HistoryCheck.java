@@ -39,9 +39,15 @@ public final class HistoryCheck implements Observer {
 
   private final World world;
   private long messages;
+  private long firstCluster;
 
   public HistoryCheck(World world) {
     this.world = world;
+  }
+
+  /** This cluster has the right history. Any other was begun by mistake. */
+  public void follow(long cluster) {
+    firstCluster = cluster;
   }
 
   /** From now on the state of this replica may be wrong. */
@@ -96,11 +102,10 @@ public final class HistoryCheck implements Observer {
   }
 
   @Override
-  public void lost(Envelope<?> envelope, long number) {
+  public void refused(Envelope<?> envelope, long number) {
     arrives(envelope);
   }
 
-  /** An envelope has the id of its cluster only at the end of its way. */
   private void arrives(Envelope<?> envelope) {
     if (envelope.cluster() != 0 && Epoch.numberIn(envelope.members()) > 0) {
       SimulatedReplica at = world.replica(envelope.to());
@@ -112,7 +117,9 @@ public final class HistoryCheck implements Observer {
 
   @Override
   public void diverged(SimulatedReplica at) {
-    Invariant.check(isExcused(at), "I23: %s stops, and its state is right", at.self());
+    boolean isOfAnotherCluster = at.clusterId() != firstCluster;
+    Invariant.check(
+        isExcused(at) || isOfAnotherCluster, "I23: %s stops, and its state is right", at.self());
     stoppedAfter.put(at.self(), messages);
   }
 

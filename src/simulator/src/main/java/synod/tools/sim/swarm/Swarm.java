@@ -231,7 +231,7 @@ public final class Swarm {
   /** The log of a mixed world begins with the level of the version before. */
   private static WorldSettings mixed(WorldSettings settings) {
     return new SplittableRandom(settings.seed() + 32).nextInt(6) == 0 && !settings.is(Knob.UPGRADE)
-        ? settings.with(Knob.MIXED, 1)
+        ? settings.with(Knob.MIXED, 1).with(Knob.REFUSED, 0)
         : settings;
   }
 
@@ -273,10 +273,10 @@ public final class Swarm {
         : settings.with(Knob.UPGRADE, (settings.seed() & 3) == 2 ? 1 : 0);
   }
 
-  /** The rules of the first level deny the repeats that have other limits. */
+  /** Only at the newest level: the others refuse a script or a transaction in part. */
   private static WorldSettings refused(WorldSettings settings) {
     boolean any = new SplittableRandom(settings.seed() + 21).nextInt(6) == 0;
-    return any && !settings.is(Knob.UPGRADE)
+    return any && !settings.is(Knob.UPGRADE) && !settings.is(Knob.SLOT)
         ? settings.with(Knob.REFUSED, 25).with(Knob.SESSIONS, 100).with(Knob.COMPOSED, 50)
         : settings;
   }

@@ -37,6 +37,11 @@ public interface Observer {
   /** A message was lost on its way, or its receiver is dead. */
   default void lost(Envelope<?> envelope, long number) {}
 
+  /** The message has reached its replica, which gives it to no role. */
+  default void refused(Envelope<?> envelope, long number) {
+    lost(envelope, number);
+  }
+
   default void happened(SimulatedReplica at, Event event) {}
 
   /** A client puts a value at the request of the script. */

@@ -43,7 +43,7 @@ final class SimulatedLinks implements Links {
     step.run();
     if (arriving != 0) {
       arriving = 0;
-      world.publish(observer -> observer.lost(envelope, number));
+      world.publish(observer -> observer.refused(envelope, number));
     }
   }
 

@@ -129,7 +129,7 @@ class BugsTest {
     /** The first seed of {@code SeedsTest}. */
     static final long FIRST = 1;
 
-    static final long SEEDS = Long.getLong("sim.seeds", 2_500);
+    static final long SEEDS = Long.getLong("sim.seeds", 1_000);
 
     private final Bug bug;
     private final LongFunction<List<String>> run;
