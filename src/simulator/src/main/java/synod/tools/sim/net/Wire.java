@@ -102,6 +102,7 @@ public final class Wire {
   /** Gives the client all that the server's socket has taken so far. */
   public void receiveAll() {
     if (outbound.isReadable() && !hasClientGone) {
+      isAcknowledged = true;
       deliver(outbound.readableBytes());
     }
   }
@@ -193,7 +194,7 @@ public final class Wire {
 
   private void deliverSegment() {
     isDeliveryPlanned = false;
-    if (silentSince.isPresent()) {
+    if (silentSince.isPresent() || (hasClientGone && isAcknowledged)) {
       return;
     }
     isAcknowledged = true;
