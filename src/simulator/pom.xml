@@ -25,6 +25,12 @@
       <version>${project.version}</version>
     </dependency>
 
+    <!-- The log of a simulated replica goes into the transcript of its run. -->
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <version>${logback.version}</version>
+    </dependency>
     <dependency>
       <groupId>synod</groupId>
       <artifactId>synod-core</artifactId>
@@ -51,12 +57,6 @@
       <artifactId>synod-tools</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-actor-testkit-typed_2.13</artifactId>
-      <version>${akka.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

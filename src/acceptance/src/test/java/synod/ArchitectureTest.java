@@ -429,7 +429,9 @@ class ArchitectureTest {
         List.of("synod", "synod.replica..", "synod.config", "synod.akka", "synod.lease"),
         "com.typesafe.config..");
     onlyIn(List.of("synod.replica.remote", "synod.tools.sim.world"), "com.fasterxml..");
-    onlyIn(List.of("synod.server", "synod.server.net", "synod.transport", "synod.tools.sim.net"), "io.netty..");
+    onlyIn(
+        List.of("synod.server", "synod.server.net", "synod.transport", "synod.tools.sim.net"),
+        "io.netty..");
     onlyIn(List.of("synod.tools.console", "synod.tools.console.top"), "org.jline..");
     onlyIn(List.of("synod.logging", "synod.tools.sim.world"), "ch.qos.logback..");
     onlyIn(List.of("synod.server.call", "synod.tools.load"), "org.HdrHistogram..");

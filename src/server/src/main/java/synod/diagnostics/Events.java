@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -90,7 +91,7 @@ public final class Events implements Consumer<Event> {
   public CompletableFuture<TakeoverOutcome> nextTakeover() {
     CompletableFuture<TakeoverOutcome> end = new CompletableFuture<>();
     takeovers.add(end);
-    var unused = end.thenRun(() -> takeovers.remove(end));
+    var unused = end.thenRun(() -> takeovers.removeIf(Future::isDone));
     return end;
   }
 

@@ -44,7 +44,7 @@ public final class AcceptorThreads extends Setup {
 
   /**
    * If the answer must wait for earlier writes, the acceptor sends itself a {@link
-   * ControlMessage.Flush}. The flush runs on its own thread.
+   * synod.replica.hosting.ControlMessage.Flush}. The flush runs on its own thread.
    */
   private static boolean needsNoDisk(@Nullable Envelope next) {
     return next != null

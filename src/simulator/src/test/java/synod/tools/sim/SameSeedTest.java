@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** I17: the same seed gives the same run. */
 @Tag("full")
 class SameSeedTest {
-  private static final String SEED = "4";
+  /** Its world has habits. */
+  private static final String SEED = "283";
 
   private final Path directory;
 
@@ -28,7 +29,7 @@ class SameSeedTest {
 
   @Test
   void twoProcessesWriteTheSameTranscriptByteForByte() throws IOException, InterruptedException {
-    byte[] first = transcript("-XX:hashCode=2", "-Xint");
+    byte[] first = transcript("-XX:hashCode=2", "-XX:TieredStopAtLevel=1");
     byte[] second = transcript("-XX:hashCode=0", "-XX:+UseParallelGC");
 
     assertTrue(new String(first, UTF_8).lines().count() > 1_000);

@@ -25,7 +25,7 @@ final class SentinelClients implements Listeners.Listener {
   private final SplittableRandom random;
   private final List<Follower> followers = new ArrayList<>();
 
-  private final class Follower {
+  private static final class Follower {
     private final RedisConnection connection;
     private Optional<String> master = Optional.empty();
 

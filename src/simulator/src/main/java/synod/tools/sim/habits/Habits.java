@@ -20,6 +20,8 @@ public final class Habits {
   /** The keys of an interrupted habit may stay, and must leave room for those of the others. */
   private static final int MOST_DURING_FAULTS = 3;
 
+  private static final List<Habit> ALL = List.of(Habit.values());
+
   private final ClientNetwork network;
   private final World world;
   private final SplittableRandom random;
@@ -56,16 +58,16 @@ public final class Habits {
     }
   }
 
-  public void check(Habit habit) {
+  private void check(Habit habit) {
     try {
       run(habit, Long.MAX_VALUE);
     } catch (Program.Interrupted e) {
-      Invariant.check(false, "I37: %s: %s", habit, e.getMessage());
+      Invariant.check(false, "I37: %s: %s", habit, String.valueOf(e.getMessage()));
     }
   }
 
   private Habit draw() {
-    return Habit.values()[random.nextInt(Habit.values().length)];
+    return ALL.get(random.nextInt(ALL.size()));
   }
 
   private void run(Habit habit, long end) {

@@ -34,19 +34,21 @@ final class Queues {
   }
 
   /**
-   * The jobs are there when the workers come, and a client of any replica takes some meanwhile. The
-   * workers that get none time out.
+   * The jobs are there when a pause releases all workers at once, and a client of any replica takes
+   * some meanwhile. The workers that get none time out.
    */
   static void fewerJobsThanWorkers(Program program) {
     String queue = program.key("jobs");
-    int count = program.between(0, 1) == 0 ? program.between(2, 10) : program.between(140, 200);
+    int count = program.between(0, 3) == 0 ? program.between(2, 10) : program.between(140, 200);
     List<String> jobs = IntStream.range(1, count).mapToObj(i -> "job" + i).sorted().toList();
     BlockingClient rival = program.connectElsewhere();
     List<BlockingClient> workers = program.connect(count);
     rival.call(Stream.concat(Stream.of("RPUSH", queue), jobs.stream()).toArray(String[]::new));
-    program.pass(SETTLED);
+    BlockingClient operator = program.connect();
+    operator.ok("CLIENT", "PAUSE", "10000", "WRITE");
     workers.forEach(worker -> worker.send("BLPOP", queue, "0.2"));
-    program.pass(program.between(0, 1_000));
+    program.pass(SETTLED);
+    operator.ok("CLIENT", "UNPAUSE");
     List<String> taken = new ArrayList<>();
     Reply.itemsOf(rival.call("LPOP", queue, "" + count / 2))
         .forEach(job -> taken.add(Replies.text(job)));

@@ -41,7 +41,7 @@ final class ChannelLoop extends AbstractEventExecutor implements EventLoop {
   }
 
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // the interface demands it
   public ChannelFuture register(Channel channel, ChannelPromise promise) {
     return register(promise);
   }

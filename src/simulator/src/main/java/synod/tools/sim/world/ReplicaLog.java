@@ -23,7 +23,7 @@ final class ReplicaLog extends TurboFilter {
   private ReplicaLog() {}
 
   /** Each planted bug loads this class again, and all of them share the first filter. */
-  @SuppressWarnings("unchecked")
+  @SuppressWarnings({"unchecked", "LockOnNonEnclosingClassLiteral"})
   private static ThreadLocal<@Nullable BiConsumer<Supplier<String>, Optional<Throwable>>>
       install() {
     synchronized (LoggerFactory.class) {

@@ -69,7 +69,7 @@ public final class SimulatedLoop implements EventLoop {
       whenIdle.run();
     } else {
       boolean isHiccup = random.nextInt(10_000) < hiccups.getAsLong();
-      long took = 1 + random.nextInt(isHiccup ? LONGEST_HICCUP : LONGEST_TASK);
+      long took = 1L + random.nextInt(isHiccup ? LONGEST_HICCUP : LONGEST_TASK);
       workedMicros += took;
       scheduler.in(took, step);
     }
