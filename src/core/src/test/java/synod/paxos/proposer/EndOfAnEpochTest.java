@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.paxos.Probe.ballot;
 import static synod.paxos.Probe.batch;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -13,14 +15,21 @@ import synod.fixtures.Clocks;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
+import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
+import synod.paxos.InEpoch;
+import synod.paxos.Incarnation;
+import synod.paxos.IncarnationHistory;
+import synod.paxos.Lease;
 import synod.paxos.Members;
 import synod.paxos.Message;
+import synod.paxos.Outbox;
 import synod.paxos.Probe;
 import synod.paxos.Quorums;
 import synod.paxos.RecordingMachine;
 import synod.paxos.ReplicaId;
+import synod.paxos.Role;
 import synod.paxos.learner.Learner;
 import synod.paxos.proposer.ProposerSettings.Sizes;
 import synod.paxos.proposer.ProposerSettings.Timing;
@@ -90,5 +99,62 @@ class EndOfAnEpochTest {
     proposer.tick(200, probe.outbox());
     List<Message> said = probe.all().stream().<Message>map(Envelope::message).toList();
     assertTrue(said.stream().allMatch(Message.Chosen.class::isInstance), said::toString);
+  }
+
+  private Proposer proposerOfTheFirstEpoch(AtomicInteger epochOfLog) {
+    var settings =
+        new ProposerSettings(REPLICAS, QUORUMS, new Timing(100, 50, 500), new Sizes(2, 8, 16));
+    return new Proposer(
+        probe.journal(), settings, Clocks.standing(), epochOfLog::get, Lease.Holder.NONE);
+  }
+
+  /** A replaced disk does not know the ballots that its replica has made in the earlier epoch. */
+  @Test
+  void aProposerMakesNoBallotInAnEpochThatItsLogHasLeft() {
+    Proposer proposer = proposerOfTheFirstEpoch(new AtomicInteger(1));
+
+    probe.tell(proposer, 1, new Message.Lead(0, 0));
+
+    assertEquals(Ballot.NONE, probe.journal().ownBallot());
+  }
+
+  @Test
+  void aProposerDoesNotLeadIfItsLogLeavesTheEpochDuringPhase1() {
+    AtomicInteger epochOfLog = new AtomicInteger();
+    Proposer proposer = proposerOfTheFirstEpoch(epochOfLog);
+    probe.tell(proposer, 1, new Message.Lead(0, 0));
+    Ballot ballot = probe.journal().ownBallot();
+
+    epochOfLog.set(1);
+    for (int acceptor = 1; acceptor <= 2; acceptor++) {
+      probe.tell(proposer, acceptor, new Message.Promise(ballot, 1, List.of(), 0, 0, 0));
+    }
+
+    assertEquals(List.of(), probe.only(Message.Accept.class));
+  }
+
+  @Test
+  void anAcceptorJudgesNoDiskOnceItsReplicaIsInTheNextEpoch() {
+    List<Message> heard = new ArrayList<>();
+    Role<Message.ToAcceptor> acceptor =
+        new Role<>() {
+          @Override
+          public void start(long now, Outbox out) {}
+
+          @Override
+          public void receive(Envelope<Message.ToAcceptor> envelope, Outbox out) {
+            heard.add(envelope.message());
+          }
+
+          @Override
+          public void tick(long now, Outbox out) {}
+        };
+    var history = IncarnationHistory.of(new Incarnation(1, 7));
+    var hello = new Message.Hello(history, DiskStatus.Kind.RETURNING);
+
+    probe.tell(new InEpoch<>(acceptor, 0, () -> 0), 2, hello);
+    probe.tell(new InEpoch<>(acceptor, 0, () -> 1), 2, hello);
+
+    assertEquals(List.of(hello), heard);
   }
 }

@@ -409,4 +409,16 @@ class TakesTest {
   private List<Orphaned> orphaned() {
     return events.stream().flatMap(slot -> slot.orphaned().stream()).toList();
   }
+
+  @Test
+  void aPopThatReachesTheLogAfterItsDeadlineTakesNothing() {
+    state.applyOne(Command.Call.of("rpush", "jobs", "a"));
+    String deadline = Long.toString(StateMachineFixture.NOW - 1);
+
+    Answer late =
+        state.applyOne(Command.Call.of("synod", "take", deadline, "1", "blpop", "jobs", "0"));
+
+    assertEquals(new Answer.Replied(Reply.NIL), late);
+    assertEquals(1, state.machine().summary().keys());
+  }
 }
