@@ -234,12 +234,12 @@ class TransactionsTest {
   void commandsThatAddAreRefusedInScriptsWhileTheReplicaIsShortOfMemory() {
     state.call("set l me");
     CallLimits full = new CallLimits(1000, 1000, false);
-    String release = "eval redis.call('del','l')return~redis.pcall('set','a',1) 0";
+    String release = "eval redis.call('del','l')return~redis.pcall('set','a',1).err:find('OOM') 0";
 
     Answer answer =
         state.applyOne(new Command.Call(StateMachineFixture.argumentsOf(release), full));
 
-    assertTrue(answer.toString().contains("OOM"), answer.toString());
+    assertEquals(new Answer.Replied(new Reply.Int(1)), answer);
     assertEquals("none none", state.describe("l") + " " + state.describe("a"));
   }
 }

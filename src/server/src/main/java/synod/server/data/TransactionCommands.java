@@ -61,8 +61,7 @@ public final class TransactionCommands {
   public List<CommandSpec> specs() {
     return List.of(
         CommandSpec.exclusive("multi", 1, "Begins a transaction", TransactionCommands::multi)
-            // If it were refused, the commands of a pipeline after it would run one by one.
-            .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION, Trait.PASSES_CATCH_UP)
+            .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION)
             .in(Category.FAST, Category.TRANSACTION),
         new CommandSpec(
             new Usage("exec", 1, Kind.EXCLUSIVE, Keys.NONE, "Runs the queued commands, atomically")
@@ -71,7 +70,7 @@ public final class TransactionCommands {
             this::exec),
         CommandSpec.exclusive(
                 "discard", 1, "Ends a transaction without a change", TransactionCommands::discard)
-            .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION, Trait.PASSES_CATCH_UP)
+            .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION)
             .in(Category.FAST, Category.TRANSACTION),
         new CommandSpec(
             new Usage(
