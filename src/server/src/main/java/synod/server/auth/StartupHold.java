@@ -44,22 +44,27 @@ public final class StartupHold implements Hold {
 
   @Override
   public boolean admits(Call call) {
-    if (isDone || needsNoOther(call) || refusal(call).isPresent()) {
+    if (isDone || needsNoOther(call) || failureOf(call).isPresent()) {
       return true;
     }
     // A replica that serves no client refuses at once, and a connection at work is not woken.
-    return tryAgain() || refusal(call).isPresent();
+    return tryAgain() || failureOf(call).isPresent();
   }
 
   private static boolean needsNoOther(Call call) {
     return call.kind() == Kind.LOCAL || call.has(Trait.PASSES_CATCH_UP);
   }
 
+  /** If {@code MULTI} were refused, the commands after it in a pipeline could run one by one. */
   @Override
   public Optional<Outcome> refusal(Call call) {
-    return isDone || needsNoOther(call)
+    return isDone || needsNoOther(call) || call.is(0, "multi") || call.is(0, "discard")
         ? Optional.empty()
-        : failure.filter(last -> last.settles(call)).map(Failure::outcome);
+        : failureOf(call);
+  }
+
+  private Optional<Outcome> failureOf(Call call) {
+    return failure.filter(last -> last.settles(call)).map(Failure::outcome);
   }
 
   /** Confirms that this replica is up to date, unless that is under way. */
