@@ -67,7 +67,10 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
 
   @Override
   public void hasMissedMessages(String why) {
-    disconnect(why);
+    boolean needsNoLog = topics.equals(Set.of(Topic.NEW_LEADER));
+    if (!needsNoLog) {
+      disconnect(why);
+    }
   }
 
   private void disconnect(String why) {
