@@ -93,7 +93,12 @@ final class Housekeeping {
   }
 
   private boolean hasUnfinishedWork() {
-    return board.leader().isEmpty() || board.openSlots() > 0;
+    return lacksLeader() || board.openSlots() > 0;
+  }
+
+  /** A replica that was removed hears of no leader, and needs none. */
+  private boolean lacksLeader() {
+    return board.leader().isEmpty() && parts.membership().isMember();
   }
 
   private void tick() {
@@ -102,9 +107,7 @@ final class Housekeeping {
     health.checkPauses();
     cuts.check(now);
     health.checkLeader(
-        !parts.checks().isDiverged()
-            && board.leader().isEmpty()
-            && parts.storage().machine().applied() > 0);
+        !parts.checks().isDiverged() && lacksLeader() && parts.storage().machine().applied() > 0);
     if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {
       resourcesCheckedAt = now;
       health.checkResources();
