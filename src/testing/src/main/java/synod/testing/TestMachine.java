@@ -67,13 +67,28 @@ final class TestMachine {
     loop.await(() -> network.open(self, assembly.listener(), hosts.roles().elector()));
     StartedReplica replica = assembly.start(network, hosts.roles());
     port.release();
-    Server server =
-        Server.open(
-            ServerConfiguration.of(settings, settings.member(self).orElseThrow()),
-            loop,
-            replica.service(),
-            new Host(settings.live(), Optional.empty(), Host.LOGGING, replica::apply));
-    running = Optional.of(new Running(replica, hosts, clock, server));
+    try {
+      Server server =
+          Server.open(
+              ServerConfiguration.of(settings, settings.member(self).orElseThrow()),
+              loop,
+              replica.service(),
+              new Host(settings.live(), Optional.empty(), Host.LOGGING, replica::apply));
+      running = Optional.of(new Running(replica, hosts, clock, server));
+    } catch (RuntimeException portIsTaken) {
+      stopRoles(replica, hosts, network);
+      replica.close();
+      throw portIsTaken;
+    }
+  }
+
+  private void stopRoles(StartedReplica replica, LoopRoles hosts, TestNetwork network) {
+    loop.await(
+        () -> {
+          replica.stopTimers();
+          network.close(self);
+          hosts.stop();
+        });
   }
 
   /** The state in memory is the snapshot, and covers all that the log truncates. */
@@ -100,12 +115,7 @@ final class TestMachine {
   void stop(TestNetwork network) {
     running.ifPresent(
         one -> {
-          loop.await(
-              () -> {
-                one.replica().stopTimers();
-                network.close(self);
-                one.hosts().stop();
-              });
+          stopRoles(one.replica(), one.hosts(), network);
           one.server().close();
           one.replica().close();
           port.hold();
