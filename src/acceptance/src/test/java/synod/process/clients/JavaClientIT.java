@@ -1,7 +1,6 @@
 package synod.process.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +56,7 @@ final class JavaClientIT {
       }
       threads.forEach(Thread::start);
       LeaderTrouble.make(processes, LEASE);
+      Await.until("the lock is often held", () -> held.count("lock") > 100, failures::toString);
       isEnding.set(true);
       Threads.join(threads);
 
@@ -66,7 +66,6 @@ final class JavaClientIT {
     assertEquals(LongStream.rangeClosed(0, added.get()).boxed().toList(), seen);
     assertEquals(List.of(), failures);
     assertEquals(List.of(), held.overlaps());
-    assertTrue(held.count("lock") > 100, "the lock was held " + held.count("lock") + " times");
   }
 
   private static Processes started(Path directory) {
