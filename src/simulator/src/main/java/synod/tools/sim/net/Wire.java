@@ -13,10 +13,10 @@ import synod.tools.sim.world.World;
 /**
  * One TCP connection, as its client uses it.
  *
- * <pre>
- *   client --send--> unsent --> inbound (one window) --> server
- *   client <--------------- outbound (one window) <----- server
- * </pre>
+ * <pre>{@code
+ * client --send--> unsent --> inbound (one window) --> server
+ * client <--------------- outbound (one window) <----- server
+ * }</pre>
  *
  * Each side stops when the window is full. A reset loses all bytes that are on their way.
  */
