@@ -25,12 +25,18 @@ import synod.transport.Tls;
  * that loop may use it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
-public final class ClientService implements AutoCloseable {
+public final class ClientService {
   /** Unread replies fill the client's and the kernel's buffers first, then this one. */
   private static final WriteBufferWaterMark WRITE_BUFFER =
       new WriteBufferWaterMark(64 * 1024, 128 * 1024);
 
   private static final Duration SWEEP = Duration.ofMillis(500);
+
+  /** So long a stop waits for the last replies. */
+  private static final Duration LAST_REPLIES = Duration.ofSeconds(1);
+
+  /** So long it then waits until the log has the reports on pops. An election fits into it. */
+  private static final Duration LAST_REPORTS = Duration.ofSeconds(3);
 
   private final EventLoop loop;
   private final ServerParts parts;
@@ -118,25 +124,23 @@ public final class ClientService implements AutoCloseable {
     return parts.running();
   }
 
-  // ---------------------------------------------------------------- the end, in this order
-
-  /** Ends all waits and timeouts. The result completes when each client has its last reply. */
-  public CompletableFuture<Void> finish() {
+  /**
+   * Answers the requests that have arrived if that is possible soon, closes all connections, and
+   * reports on their pops. Each step has a time limit, so the result always completes.
+   */
+  public CompletableFuture<Void> stop() {
     nextSweep.cancel();
     sentinel.ifPresent(SentinelPort::close);
-    return parts.finish();
+    return atMost(LAST_REPLIES, parts.finish())
+        .thenCompose(answered -> atMost(LAST_REPORTS, parts.closeConnections()))
+        .thenRun(parts::close);
   }
 
-  /**
-   * Closes all connections. Unanswered requests get no reply. The result completes when the log
-   * knows which pops were delivered.
-   */
-  public CompletableFuture<Void> closeConnections() {
-    return parts.closeConnections();
-  }
-
-  @Override
-  public void close() {
-    parts.close();
+  /** Completes in a task of its own, when the step has ended or its time is over. */
+  private CompletableFuture<Void> atMost(Duration time, CompletableFuture<Void> step) {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    EventLoop.Timer limit = loop.after(time, () -> end.complete(null));
+    step.thenRun(() -> loop.post(() -> end.complete(null)));
+    return end.thenRun(limit::cancel);
   }
 }

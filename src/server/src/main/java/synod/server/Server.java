@@ -1,7 +1,5 @@
 package synod.server;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -31,12 +29,6 @@ public final class Server implements AutoCloseable {
 
   /** Events that a client follows can fill all buffers, and replies come after them. */
   private static final int MAX_UNSENT = 128 * 1024;
-
-  /** So long the end of a server waits for the last replies. */
-  private static final long MAX_FAREWELL_MS = 1000;
-
-  /** So long it then waits until the log has the reports on pops. An election fits into it. */
-  private static final long MAX_REPORT_MS = 3000;
 
   private final EventLoopThread loop;
   private final ClientService service;
@@ -162,10 +154,7 @@ public final class Server implements AutoCloseable {
     return ((InetSocketAddress) listener.localAddress()).getPort();
   }
 
-  /**
-   * Refuses new clients, answers the requests that have arrived if that is possible soon, closes
-   * all connections, and reports on their pops.
-   */
+  /** Refuses new clients, and waits for {@link ClientService#stop}. */
   @Override
   public void close() {
     if (isClosed.getAndSet(true)) {
@@ -173,11 +162,7 @@ public final class Server implements AutoCloseable {
     }
     metrics.ifPresent(MetricsFile::close);
     listeners.forEach(listener -> listener.close().awaitUninterruptibly());
-    loop.call(service::finish).completeOnTimeout(null, MAX_FAREWELL_MS, MILLISECONDS).join();
-    loop.call(service::closeConnections)
-        .completeOnTimeout(null, MAX_REPORT_MS, MILLISECONDS)
-        .join();
-    loop.await(service::close);
+    loop.call(service::stop).join();
     tls.ifPresent(Tls::close);
   }
 }
