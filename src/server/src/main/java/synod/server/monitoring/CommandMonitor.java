@@ -168,7 +168,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
     long nanos = clock.now() - call.workBegan();
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
     stats.recordCall(micros, call.failure().isEmpty());
-    if (nanos > slowNanos) {
+    if (nanos >= slowNanos) {
       addSlow(call, micros);
     }
   }
