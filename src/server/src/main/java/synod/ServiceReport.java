@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.paxos.ReplicaId;
@@ -12,8 +13,7 @@ import synod.replica.api.Diagnostics;
 import synod.replica.api.Replica;
 import synod.replica.api.ReplicatedStore;
 import synod.store.log.Outcome;
-import synod.transport.EventLoopThread;
-import synod.transport.NotifySocket;
+import synod.transport.EventLoop;
 
 /**
  * Tells a service manager when this replica is ready, and in a line who leads.
@@ -33,10 +33,10 @@ final class ServiceReport {
 
   private final Diagnostics replica;
   private final ReplicatedStore data;
-  private final EventLoopThread loop;
-  private final NotifySocket manager;
+  private final EventLoop loop;
+  private final Consumer<List<String>> manager;
   private final Duration patience;
-  private final long begun = System.nanoTime();
+  private final long begun;
 
   // Only the thread of the loop uses these.
   private boolean isServing;
@@ -45,16 +45,17 @@ final class ServiceReport {
   private String told = "";
 
   private ServiceReport(
-      Replica replica, EventLoopThread loop, NotifySocket manager, Duration patience) {
+      Replica replica, EventLoop loop, Consumer<List<String>> manager, Duration patience) {
     this.replica = replica;
     this.data = replica;
     this.loop = loop;
     this.manager = manager;
     this.patience = patience;
+    this.begun = loop.now();
   }
 
   static ServiceReport begin(
-      Replica replica, EventLoopThread loop, NotifySocket manager, Duration patience) {
+      Replica replica, EventLoop loop, Consumer<List<String>> manager, Duration patience) {
     ServiceReport report = new ServiceReport(replica, loop, manager, patience);
     loop.run(report::ask);
     loop.run(report::tell);
@@ -66,7 +67,7 @@ final class ServiceReport {
     loop.run(
         () -> {
           hasEnded = true;
-          manager.send(List.of("STOPPING=1", "STATUS=" + why));
+          manager.accept(List.of("STOPPING=1", "STATUS=" + why));
         });
   }
 
@@ -90,7 +91,6 @@ final class ServiceReport {
     later(this::tell);
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
   private void later(Runnable task) {
     if (!hasEnded) {
       loop.after(INTERVAL, task);
@@ -110,7 +110,7 @@ final class ServiceReport {
       news.add("STATUS=" + text);
     }
     if (!news.isEmpty() && !hasEnded) {
-      manager.send(news);
+      manager.accept(news);
     }
   }
 
@@ -119,8 +119,7 @@ final class ServiceReport {
         !isServing
             && voters().contains(replica.self())
             && status.leader().filter(leader -> !leader.equals(status.self())).isPresent();
-    return System.nanoTime() - begun
-        > TimeUnit.NANOSECONDS.convert(catchesUp ? CATCH_UP : patience);
+    return loop.now() - begun > TimeUnit.NANOSECONDS.convert(catchesUp ? CATCH_UP : patience);
   }
 
   private boolean votesOrLearns(Status status) {

@@ -167,7 +167,8 @@ public final class Synod implements Extension, AutoCloseable {
    * @param patience see {@link ServiceReport}
    */
   ServiceReport reportTo(String socket, Duration patience) {
-    return ServiceReport.begin(replica.service(), loop, new NotifySocket(loop, socket), patience);
+    return ServiceReport.begin(
+        replica.service(), loop, new NotifySocket(loop, socket)::send, patience);
   }
 
   /** Stops the replica gracefully. Its data stays. */

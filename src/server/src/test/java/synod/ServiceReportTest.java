@@ -1,7 +1,6 @@
 package synod;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -28,9 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.FreePorts;
-import synod.server.MemoryReplica;
-import synod.transport.EventLoopThread;
-import synod.transport.NotifySocket;
 
 /** What systemd hears on its socket. */
 class ServiceReportTest {
@@ -103,21 +99,6 @@ class ServiceReportTest {
 
       report.end("stops");
       assertTrue(hear("STOPPING=1").endsWith("STOPPING=1\nSTATUS=stops\n"));
-    }
-  }
-
-  @Test
-  void aReplicaThatCatchesUpIsNotReadyYet(@TempDir Path directory) throws Exception {
-    String socket = directory.resolve("notify").toString();
-    listen(socket);
-    MemoryReplica replica = new MemoryReplica();
-    replica.hold();
-    try (EventLoopThread thread = EventLoopThread.start("report")) {
-      ServiceReport.begin(replica, thread, new NotifySocket(thread, socket), Duration.ZERO);
-      assertEquals("STATUS=follows replica 1, which leads\n", hear("STATUS="));
-
-      replica.releaseAll();
-      hear("READY=1");
     }
   }
 

@@ -7,11 +7,11 @@ import synod.config.Settings;
 import synod.fixtures.FreePorts;
 
 /** Settings of replicas 1, 2, … on the loopback interface, at ports that nobody else has. */
-final class TestSettings {
+public final class TestSettings {
   private TestSettings() {}
 
   /** With these lines of configuration too. */
-  static Settings of(int size, String configuration) {
+  public static Settings of(int size, String configuration) {
     List<Integer> ports = FreePorts.find(3 * size);
     StringBuilder hocon = new StringBuilder("cluster = test\nreplicas = [\n");
     for (int i = 0; i < size; i++) {

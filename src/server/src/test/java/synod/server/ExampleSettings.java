@@ -1,6 +1,7 @@
 package synod.server;
 
 import java.time.Duration;
+import java.util.Optional;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Access;
 import synod.server.call.ServerSettings.Discovery;
@@ -9,6 +10,13 @@ import synod.server.call.ServerSettings.Monitoring;
 
 /** The settings of a server at a free port of this machine, with defaults for what is not given. */
 public final class ExampleSettings {
+  /** Keys of 64 bytes, values of one MiB, and 64 arguments and connections. */
+  public static final Limits SMALL = limits(64, 1 << 20, 4 << 20, 16 << 20, 64, 64);
+
+  /** Clients of other machines need no password. */
+  public static final Access OPEN =
+      new Access(false, Optional.empty(), Optional.empty(), Optional.empty());
+
   private static final ServerSettings DEFAULTS = ServerSettings.of("127.0.0.1", 0);
 
   private ExampleSettings() {}
@@ -18,7 +26,7 @@ public final class ExampleSettings {
   }
 
   public static ServerSettings of(Limits limits, Monitoring monitoring) {
-    return of(limits, monitoring, DEFAULTS.access());
+    return of(limits, monitoring, OPEN);
   }
 
   public static ServerSettings of(Limits limits, Monitoring monitoring, Access access) {
@@ -30,7 +38,7 @@ public final class ExampleSettings {
   }
 
   public static ServerSettings withDatabases(Limits limits, int count) {
-    return of(limits, DEFAULTS.monitoring(), DEFAULTS.access(), DEFAULTS.discovery(), count);
+    return of(limits, DEFAULTS.monitoring(), OPEN, DEFAULTS.discovery(), count);
   }
 
   private static ServerSettings of(

@@ -17,6 +17,7 @@ public final class RequestFuzz {
 
   private static final EventLoopThread LOOP = EventLoopThread.start("fuzz");
   private static Optional<Server> server = Optional.empty();
+  private static Optional<SoleReplica> replica = Optional.empty();
   private static int inputs;
 
   private RequestFuzz() {}
@@ -42,9 +43,10 @@ public final class RequestFuzz {
   public static void fuzzerTestOneInput(byte[] input) throws IOException {
     if (inputs++ % INPUTS_PER_STORE == 0) {
       server.ifPresent(Server::close);
+      replica.ifPresent(SoleReplica::close);
+      replica = Optional.of(new SoleReplica(LOOP));
       server =
-          Optional.of(
-              Server.open(ServerSettings.of("127.0.0.1", 0), LOOP, new MemoryReplica(LOOP)));
+          replica.map(one -> Server.open(ServerSettings.of("127.0.0.1", 0), LOOP, one.service()));
     }
     Stranger.send(server.orElseThrow().port(), input);
   }

@@ -2,16 +2,20 @@ package synod.server;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import synod.replica.api.Replica;
 import synod.server.call.ServerSettings;
-import synod.store.log.Outcome;
 import synod.transport.EventLoopThread;
 
-/** A server with small limits on a free port, in front of an in-memory store. */
+/**
+ * A server with small limits on a free port, in front of a {@link SoleReplica}. It is for what only
+ * real sockets, threads and libraries can show. Tests of logic extend {@code SimulatedFixture}.
+ */
 public abstract class ServerFixture {
   public static final int MIB = 1024 * 1024;
 
   public final EventLoopThread loop = EventLoopThread.start("server");
-  public final MemoryReplica replica = new MemoryReplica(loop);
+  public final SoleReplica sole = new SoleReplica(loop);
+  public final Replica replica = sole.service();
   public Server server;
 
   @BeforeEach
@@ -21,16 +25,12 @@ public abstract class ServerFixture {
 
   @AfterEach
   void closeServer() {
-    if (replica.held() > 0) {
-      // The server would wait a second for the answers.
-      replica.endWith(Outcome.NotDone.of(Outcome.Cause.NO_LEADER));
-      replica.releaseAll();
-    }
     server.close();
+    sole.close();
     loop.close();
   }
 
   public ServerSettings.Limits limits() {
-    return ExampleSettings.limits(64, MIB, 4 * MIB, 16 * MIB, 64, 64);
+    return ExampleSettings.SMALL;
   }
 }

@@ -24,27 +24,38 @@ import synod.commands.HeldPops.Orphans;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
 import synod.commands.table.Wait;
+import synod.gateway.Confirmation;
+import synod.memory.MemoryState;
+import synod.paxos.Batch;
+import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;
-import synod.server.MemoryReplica;
 import synod.server.call.Outcomes;
+import synod.store.KvStateMachine;
 import synod.store.StoreReader;
 import synod.store.held.Holder;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
+import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.OfPops;
+import synod.store.log.CommandCodec;
+import synod.store.log.CommandId;
 import synod.store.log.Outcome;
+import synod.store.log.SessionId;
 import synod.store.tables.LimitExceeded;
+import synod.waiting.WaitingClient.Denied;
+import synod.waiting.WaitingClient.Granted;
+import synod.waiting.WaitingClient.Permission;
 import synod.waiting.WaitingClient.Presence;
 
 /** The role alone, step by step. */
 final class WaitersTest {
   private static final Reply NO_RIGHT = new Reply.Failure("NOPERM no more");
 
-  private final MemoryReplica replica = new MemoryReplica();
+  private final Log log = new Log();
   private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
   private final ArrayDeque<Outcome> refusals = new ArrayDeque<>();
   private final List<Command> written = new ArrayList<>();
@@ -115,13 +126,13 @@ final class WaitersTest {
     push("a");
     finishSteps();
     pass(Waiters.CHECK_MS);
-    assertEquals(1, replica.state().heldPops());
+    assertEquals(1, log.machine.heldPops());
 
     role.sent(worker, true);
     assertFalse(role.isSettled());
     pass(Deliveries.GATHER_MS);
 
-    assertEquals(0, replica.state().heldPops());
+    assertEquals(0, log.machine.heldPops());
     assertEquals(Reply.texts(List.of()), queue());
     assertTrue(role.isSettled());
   }
@@ -140,7 +151,7 @@ final class WaitersTest {
   @ParameterizedTest
   @ValueSource(ints = {9, Level.NEWEST})
   void aJobGoesBackIfItsSocketClosesFirst(int level) {
-    replica.stayAt(level);
+    log.level = level;
     push("a");
     Worker worker = waiting("brpop", "jobs", "0");
 
@@ -152,7 +163,7 @@ final class WaitersTest {
 
   @Test
   void anOlderLevelPushesAJobBackUntilTheLogTakesIt() {
-    replica.stayAt(Level.HELD_POPS - 1);
+    log.level = Level.HELD_POPS - 1;
     push("a");
     Worker worker = waiting("brpop", "jobs", "0");
     refusals.add(Outcome.NotDone.of(Outcome.Cause.NO_MEMORY));
@@ -186,12 +197,12 @@ final class WaitersTest {
     waiting("brpop", "jobs", "0");
 
     for (long ms = 0; ms < 3 * Holder.LAPSE_MS; ms += 500) {
-      replica.advance(500);
+      log.time += 500;
       write("ping");
       pass(500);
     }
 
-    assertEquals(1, replica.state().heldPops());
+    assertEquals(1, log.machine.heldPops());
   }
 
   /** The job may be an orphan by then, and have gone to another worker. */
@@ -208,7 +219,7 @@ final class WaitersTest {
     finishSteps();
 
     assertEquals(job("a"), worker.reply);
-    assertEquals(1, replica.state().heldPops());
+    assertEquals(1, log.machine.heldPops());
   }
 
   @Test
@@ -271,7 +282,7 @@ final class WaitersTest {
     push("a");
     waiting("brpop", "jobs", "0");
     Waiters next = new Waiters(new Host());
-    replica.beginNextSession();
+    log.session++;
 
     next.endEarlierPops();
     finishSteps();
@@ -297,11 +308,11 @@ final class WaitersTest {
   void aWorkerCostsTheSameHoweverManyGroupsWaitForItsStream() {
     List<Worker> workers = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
-      replica.write(Command.Call.of("xgroup", "create", "s", "g" + i, "$", "mkstream"), done -> {});
+      log.apply(Command.Call.of("xgroup", "create", "s", "g" + i, "$", "mkstream"));
       workers.add(waiting("xreadgroup", "group", "g" + i, "c", "block", "0", "streams", "s", ">"));
     }
 
-    replica.write(Command.Call.of("xadd", "s", "1-1", "f", "v"), outcome -> role.skipped());
+    write("xadd", "s", "1-1", "f", "v");
     finishSteps();
 
     workers.forEach(worker -> assertTrue(worker.reply.orElseThrow().toString().contains("1-1")));
@@ -486,7 +497,8 @@ final class WaitersTest {
   }
 
   private void write(String... command) {
-    replica.write(Command.Call.of(command), outcome -> role.skipped());
+    log.apply(Command.Call.of(command));
+    role.skipped();
   }
 
   private void refuseNextWrite(LimitExceeded limit) {
@@ -514,7 +526,7 @@ final class WaitersTest {
 
   private Reply queue() {
     List<Bytes> arguments = Command.Call.of("lrange", "jobs", "0", "-1").arguments();
-    return replica.state().read(arguments, CallLimits.NONE);
+    return log.machine.read(arguments, CallLimits.NONE);
   }
 
   private static Optional<Reply> job(String name) {
@@ -551,15 +563,32 @@ final class WaitersTest {
     }
   }
 
+  /** The state, and a slot for each command. */
+  private static final class Log {
+    private static final ReplicaId SELF = new ReplicaId(2);
+
+    private final KvStateMachine machine = KvStateMachine.open(new MemoryState());
+    private long session = new SessionId(SELF, 1).value();
+    private int level = Level.NEWEST;
+    private long time = 1000;
+
+    Outcome apply(Command command) {
+      long slot = machine.applied() + 1;
+      Bytes encoded = CommandCodec.encode(new CommandId(session, slot, slot), command);
+      CommandResult result = machine.apply(slot, new Batch(level, ++time, time, encoded)).get(0);
+      return new Outcome.Done(AnswerCodec.decode(result.answer()));
+    }
+  }
+
   private final class Host implements WaitingHost {
     @Override
     public ReplicaId self() {
-      return replica.self();
+      return Log.SELF;
     }
 
     @Override
     public int level() {
-      return replica.level();
+      return log.level;
     }
 
     @Override
@@ -570,14 +599,14 @@ final class WaitersTest {
     @Override
     public StoreReader state() {
       looksAtState++;
-      return replica.state();
+      return log.machine;
     }
 
     @Override
     public void write(Command command, Consumer<Outcome> then) {
       written.add(command);
       if (refusals.isEmpty()) {
-        steps.add(() -> replica.write(command, then));
+        steps.add(() -> then.accept(log.apply(command)));
       } else {
         Outcome refused = refusals.remove();
         steps.add(() -> then.accept(refused));
@@ -586,12 +615,12 @@ final class WaitersTest {
 
     @Override
     public void read(Consumer<Outcome> then) {
-      steps.add(() -> replica.read(then));
+      steps.add(() -> then.accept(Confirmation.at(log.time)));
     }
 
     @Override
     public void readAfterSlot(Consumer<Outcome> then) {
-      steps.add(() -> replica.readAfterSlot(then));
+      write(Command.Call.of("ping"), done -> then.accept(Confirmation.BY_SLOT));
     }
 
     @Override

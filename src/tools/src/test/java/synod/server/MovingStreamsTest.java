@@ -24,7 +24,6 @@ final class MovingStreamsTest extends MovingFixture {
   @BeforeEach
   void startRedis(@TempDir Path directory) throws Exception {
     connect(RedisServer.start(directory));
-    replica.advance(System.currentTimeMillis() + 60_000); // no time of Redis is in the log's future
   }
 
   @Test

@@ -65,7 +65,8 @@ final class MovingTest extends MovingFixture {
   /** The source names other addresses than the given one, as it does behind a forwarded port. */
   @Test
   void readsAnotherSynodAtTheGivenAddress() throws Exception {
-    try (Server from = Server.open(ExampleSettings.of(limits()), loop, new MemoryReplica(loop));
+    try (SoleReplica second = new SoleReplica(loop);
+        Server from = Server.open(ExampleSettings.of(limits()), loop, second.service());
         Jedis source = new Jedis("127.0.0.1", from.port());
         Jedis target = new Jedis("127.0.0.1", server.port())) {
       source.set("colour", "blue");

@@ -3,8 +3,8 @@ package synod.server.tracking;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static synod.server.tracking.TrackingFixture.ask;
-import static synod.server.tracking.TrackingFixture.message;
+import static synod.server.tracking.CacheDialogue.ask;
+import static synod.server.tracking.CacheDialogue.message;
 
 import io.lettuce.core.TrackingArgs;
 import io.lettuce.core.support.caching.CacheAccessor;
@@ -97,7 +97,7 @@ final class ClientCachesTest {
       ask(cache, "HELLO 3; CLIENT TRACKING ON; GET k");
       store.stop(2);
       store.stop(3);
-      assertEquals(TrackingFixture.ALL, ask(cache, "SET k v"));
+      assertEquals(CacheDialogue.ALL, ask(cache, "SET k v"));
       assertEquals(message("k"), cache.reply());
     }
   }

@@ -17,9 +17,7 @@ import synod.base.Invariant;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.heap.Accounts;
-import synod.server.MemoryReplica;
-import synod.store.log.Command;
-import synod.transport.Clock;
+import synod.store.StateMachineFixture;
 import synod.transport.EventLoop;
 import synod.transport.EventLoopThread;
 
@@ -54,13 +52,12 @@ final class CallTest {
 
   @Test
   void noOtherThreadMayApplyASlotThatTheServerFollows() {
-    MemoryReplica onThisThread = new MemoryReplica();
-    onThisThread.followStore(
-        new StoreEvents(loop, new Accounts(() -> 1 << 20), new ServerStats(Clock.MACHINE)));
+    StateMachineFixture state = new StateMachineFixture();
+    state
+        .machine()
+        .follow(new StoreEvents(loop, new Accounts(() -> 1 << 20), new ServerStats(loop)));
 
-    assertThrows(
-        Invariant.Violation.class,
-        () -> onThisThread.write(Command.Call.of("set", "a", "1"), outcome -> {}));
+    assertThrows(Invariant.Violation.class, () -> state.call("set a 1"));
   }
 
   @Test

@@ -87,7 +87,7 @@ abstract class DifferentialFixture extends ServerFixture {
         seed++) {
       List<Step> steps = new Generator(seed, families).sequence(known);
       int protocol = Generator.protocol(seed);
-      Optional<Difference> difference = run(steps, protocol);
+      Optional<Difference> difference = Trial.run(steps, protocol, servers);
       if (difference.isPresent() && !found.containsKey(difference.get().topic())) {
         String shrunk = shrink(steps, protocol, difference.get()).description();
         found.put(difference.get().topic(), "\nseed " + seed + ", RESP" + protocol + "\n" + shrunk);
@@ -136,11 +136,6 @@ abstract class DifferentialFixture extends ServerFixture {
     return all;
   }
 
-  private Optional<Difference> run(List<Step> steps, int protocol) {
-    replica.setTimeOfDay(System.currentTimeMillis());
-    return Trial.run(steps, protocol, servers);
-  }
-
   /** Removes ever smaller runs of steps, as long as the difference stays. */
   private Difference shrink(List<Step> all, int protocol, Difference first) {
     List<Step> steps = all;
@@ -149,7 +144,7 @@ abstract class DifferentialFixture extends ServerFixture {
       for (int end = steps.size(); end > 0; end -= length) {
         List<Step> fewer = new ArrayList<>(steps);
         fewer.subList(Math.max(0, end - length), end).clear();
-        Optional<Difference> difference = run(fewer, protocol);
+        Optional<Difference> difference = Trial.run(fewer, protocol, servers);
         if (difference.isPresent() && difference.get().topic().equals(first.topic())) {
           steps = fewer;
           shortest = difference.get();

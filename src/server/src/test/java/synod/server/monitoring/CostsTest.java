@@ -14,7 +14,7 @@ import synod.server.RawClient;
 import synod.server.ServerFixture;
 import synod.server.call.Client;
 
-/** Which client costs the most, and who has a lock. */
+/** Which client costs the most, by the time that its commands really take. */
 final class CostsTest extends ServerFixture {
   private static final String LOOP =
       "for i = 1, 300000 do end return redis.call('set', KEYS[1], 1)";
@@ -74,45 +74,5 @@ final class CostsTest extends ServerFixture {
     now[0] = TimeUnit.SECONDS.toNanos(61);
     assertEquals("", costs.loudest());
     assertEquals(List.of(), costs.lines(9));
-  }
-
-  @Test
-  void explainsWhoHasALock() throws IOException {
-    try (RawClient owner = new RawClient(server);
-        RawClient rival = new RawClient(server)) {
-      owner.call("CLIENT", "SETNAME", "worker-3").reply();
-      rival.call("CLIENT", "SETNAME", "rival").reply();
-
-      owner.call("SET", "job", "ann", "NX", "PX", "30000").reply();
-      rival.call("SET", "job", "bob", "NX", "PX", "30000").reply();
-      rival.call("EVAL", "return redis.call('get', KEYS[1]) == ARGV[1]", "1", "job", "bob").reply();
-      String held = rival.call("SYNOD", "EXPLAIN", "KEY", "job").reply();
-      assertTrue(held.contains("holder.client, id="), held);
-      assertTrue(held.contains("name=worker-3, holder.at, "), held);
-      assertTrue(held.contains("holder.connected, yes"), held);
-
-      owner.call("DEL", "job").reply();
-      rival.call("SYNOD", "LOCK", "job", "bob", "PX", "30000").reply();
-      assertTrue(owner.call("SYNOD", "EXPLAIN", "KEY", "job").reply().contains("name=rival, "));
-
-      rival.call("SET", "job", "stolen").reply();
-      String taken = owner.call("SYNOD", "EXPLAIN", "KEY", "job").reply();
-      assertTrue(!taken.contains("holder."), taken);
-    }
-  }
-
-  /** Redisson's locks are hashes, which its scripts take and renew. */
-  @Test
-  void explainsWhoHasALockThatAScriptTook() throws IOException {
-    try (RawClient owner = new RawClient(server)) {
-      owner.call("CLIENT", "SETNAME", "redisson").reply();
-      owner
-          .call("EVAL", "redis.call('hincrby', KEYS[1], ARGV[2], 1)", "1", "lock", "30000", "me:1")
-          .reply();
-
-      String held = owner.call("SYNOD", "EXPLAIN", "KEY", "lock").reply();
-
-      assertTrue(held.contains("name=redisson, "), held);
-    }
   }
 }

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.commands.HeldPops.Orphans;
 import synod.fixtures.Tools;
-import synod.server.MemoryReplica;
 import synod.server.RawClient;
 import synod.server.Server;
+import synod.server.SoleReplica;
 import synod.server.call.ServerSettings;
 import synod.transport.EventLoopThread;
 
@@ -130,7 +130,7 @@ final class VanishingClientsIT {
               ServerSettings.Discovery.DEFAULTS,
               16,
               Orphans.RETURN);
-      return Server.open(settings, loop, new MemoryReplica(loop));
+      return Server.open(settings, loop, new SoleReplica(loop).service());
     }
 
     /** Sends the request from the other machine. The process prints what it receives. */

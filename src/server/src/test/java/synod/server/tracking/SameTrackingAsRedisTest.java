@@ -1,8 +1,8 @@
 package synod.server.tracking;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static synod.server.tracking.TrackingFixture.ask;
-import static synod.server.tracking.TrackingFixture.received;
+import static synod.server.tracking.CacheDialogue.ask;
+import static synod.server.tracking.CacheDialogue.received;
 
 import java.io.IOException;
 import java.nio.file.Files;

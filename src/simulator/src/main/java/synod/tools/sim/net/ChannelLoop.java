@@ -63,13 +63,13 @@ final class ChannelLoop extends AbstractEventExecutor implements EventLoop {
 
   @Override
   public Future<?> shutdownGracefully(long quietPeriod, long timeout, TimeUnit unit) {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("the loop ends with its process");
   }
 
   @Override
   @Deprecated
   public void shutdown() {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("the loop ends with its process");
   }
 
   @Override

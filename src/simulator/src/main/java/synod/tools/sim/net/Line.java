@@ -12,9 +12,15 @@ import synod.tools.sim.script.WorldSettings;
  * @param segment the most bytes that arrive at once
  * @param latency in microseconds
  * @param breaks segments in a thousand at which the connection is reset, until the faults end
+ * @param isLocal whether the client runs on the machine of the replica
  */
-public record Line(int window, int segment, long latency, int breaks) {
+public record Line(int window, int segment, long latency, int breaks, boolean isLocal) {
   public static final Line FAST = new Line(64 << 10, 64 << 10, 20, 0);
+
+  /** From another machine. */
+  public Line(int window, int segment, long latency, int breaks) {
+    this(window, segment, latency, breaks, false);
+  }
 
   /** One of the lines that a world has. */
   public static Line draw(WorldSettings world, SplittableRandom random) {
@@ -30,5 +36,9 @@ public record Line(int window, int segment, long latency, int breaks) {
 
   public Line unbreakable() {
     return new Line(window, segment, latency, 0);
+  }
+
+  public Line local() {
+    return new Line(window, segment, latency, breaks, true);
   }
 }

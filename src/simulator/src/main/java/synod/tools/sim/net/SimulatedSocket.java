@@ -30,7 +30,8 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
   private static final ChannelMetadata METADATA = new ChannelMetadata(false);
   private static final int MOST_BYTES_PER_READ = 32 << 10;
   private static final int MOST_READS_PER_PASS = 16;
-  private static final SocketAddress CLIENT = address(100, 40_000);
+  private static final int CLIENT_PORT = 40_000;
+  private static final SocketAddress CLIENT = address(100, CLIENT_PORT);
 
   private final Wire wire;
   private final SimulatedProcess process;
@@ -160,7 +161,7 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
   private final class SocketUnsafe extends AbstractUnsafe {
     @Override
     public void connect(SocketAddress remote, SocketAddress local, ChannelPromise promise) {
-      promise.setFailure(new UnsupportedOperationException());
+      promise.setFailure(new UnsupportedOperationException("a server never asks for this"));
     }
 
     void writeFlushed() {
@@ -237,7 +238,7 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
 
   @Override
   public ChannelFuture shutdownInput(ChannelPromise promise) {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("a server never asks for this");
   }
 
   @Override
@@ -247,12 +248,12 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
 
   @Override
   public ChannelFuture shutdown(ChannelPromise promise) {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("a server never asks for this");
   }
 
   @Override
   protected void doBind(SocketAddress address) {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("a server never asks for this");
   }
 
   // ---------------------------------------------------------------- properties
@@ -270,7 +271,7 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
 
   @Override
   protected SocketAddress remoteAddress0() {
-    return CLIENT;
+    return wire.isLocal() ? address(process.machine().self().number(), CLIENT_PORT) : CLIENT;
   }
 
   private static SocketAddress address(int machine, int port) {

@@ -88,6 +88,11 @@ public final class Wire {
     return !unsent.isReadable();
   }
 
+  /** Whether the server has sent bytes that the client has not taken. */
+  public boolean hasUnread() {
+    return outbound.isReadable();
+  }
+
   public void setReading(boolean on) {
     isReading = on;
     planDelivery(1);
@@ -217,7 +222,8 @@ public final class Wire {
     client.received(bytes);
   }
 
-  private void reset() {
+  /** Both ends lose all bytes that are on their way. */
+  public void reset() {
     if (!isReset) {
       isReset = true;
       hasServerEnded = true;
@@ -233,6 +239,10 @@ public final class Wire {
 
   int window() {
     return line.window();
+  }
+
+  boolean isLocal() {
+    return line.isLocal();
   }
 
   boolean isReset() {

@@ -60,7 +60,11 @@ final class ReplicaLog extends TurboFilter {
     if (sink == null) {
       return FilterReply.NEUTRAL;
     }
-    if (format != null && level.isGreaterOrEqual(Level.INFO)) {
+    if (!level.isGreaterOrEqual(Level.INFO)) {
+      return FilterReply.DENY;
+    } else if (format == null) {
+      return FilterReply.ACCEPT; // the caller asks whether the level is on
+    } else {
       Throwable cause = thrown == null ? MessageFormatter.getThrowableCandidate(arguments) : thrown;
       sink.accept(
           () -> MessageFormatter.arrayFormat(format, arguments).getMessage(),

@@ -22,7 +22,7 @@ public final class SimulatedLoop implements EventLoop {
   private static final int LONGEST_TASK = 8;
 
   private static final int LONGEST_HICCUP = 5_000;
-  private static final int LONGEST_WORK = 2_000;
+  static final int LONGEST_WORK = 2_000;
 
   private final Scheduler scheduler;
   private final SkewedClock clock;

@@ -21,6 +21,7 @@ import synod.replica.api.Replica;
 import synod.replica.hosting.Roles;
 import synod.server.ClientService;
 import synod.server.ServerConfiguration;
+import synod.server.call.ServerSettings;
 import synod.server.settings.Host;
 
 /**
@@ -38,8 +39,9 @@ public final class SimulatedProcess {
   private final ReplicaAssembly assembly;
   private final Roles roles;
   private final StartedReplica replica;
-  private final ClientService server;
+  private final Host host;
   private final List<Runnable> atEnd = new ArrayList<>();
+  private ClientService server;
   private int changing;
 
   /** {@code joins}: see {@link ReplicaStorage}. No step of the process runs in this call. */
@@ -71,16 +73,25 @@ public final class SimulatedProcess {
     this.assembly = new ReplicaAssembly(machine.self(), settings, platform);
     this.roles = hosts.host(assembly.roles());
     this.replica = assembly.start(links, roles);
-    this.server = loop.call(() -> startServer(settings));
+    this.host = new Host(settings.live(), Optional.empty(), Host.LOGGING, replica::apply);
+    this.server =
+        startServer(
+            ServerConfiguration.of(settings, settings.member(machine.self()).orElseThrow()),
+            replica.service());
     loop.whenIdle(() -> world.publish(observer -> observer.idle(this)));
   }
 
-  private ClientService startServer(Settings settings) {
-    return ClientService.start(
-        ServerConfiguration.of(settings, settings.member(machine.self()).orElseThrow()),
-        loop,
-        replica.service(),
-        new Host(settings.live(), Optional.empty(), Host.LOGGING, replica::apply));
+  private ClientService startServer(ServerSettings settings, Replica service) {
+    return loop.call(() -> ClientService.start(settings, loop, service, host));
+  }
+
+  /**
+   * New connections go to another server from now on. The last one should have stopped.
+   *
+   * @param service the {@link #service}, or something in front of it
+   */
+  public void replaceServer(ServerSettings settings, Replica service) {
+    server = startServer(settings, service);
   }
 
   public SimulatedReplica machine() {

@@ -45,6 +45,13 @@ public final class Timeline {
     var unused = runUntil(() -> false, until);
   }
 
+  /** Lets time pass until no event is planned for so many microseconds. */
+  void runUntilQuiet(long micros) {
+    while (!events.isEmpty() && events.element().time() - now <= micros) {
+      run(events.element().time());
+    }
+  }
+
   /** Looks at a costly condition ten times a second. Returns whether it comes true in time. */
   public boolean poll(long micros, BooleanSupplier condition) {
     for (long end = now + micros; !condition.getAsBoolean(); run(now + POLL)) {

@@ -65,6 +65,14 @@ public final class World {
     replicas.values().forEach(SimulatedReplica::start);
   }
 
+  /**
+   * Lets time pass until only timers are left. That suits a world whose disks and links are faster
+   * than the work beside an event loop.
+   */
+  public void runUntilIdle() {
+    timeline.runUntilQuiet(SimulatedLoop.LONGEST_WORK);
+  }
+
   public WorldSettings settings() {
     return settings;
   }

@@ -1,0 +1,40 @@
+package synod.server.net;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import synod.server.RawClient;
+import synod.server.ServerFixture;
+
+/** The server goes by the time that a read really takes. In a simulation it takes none. */
+final class LongReadsTest extends ServerFixture {
+  /** On a busy machine the other client may itself be late, so there are several rounds. */
+  @Test
+  void otherClientsAreServedBetweenLongReads() throws Exception {
+    int most = 0;
+    for (int round = 0; round < 10 && most <= 2; round++) {
+      most = Math.max(most, valuesSeenByLongReads(12));
+    }
+    assertTrue(most > 2, "the reads saw " + most + " values");
+  }
+
+  /** Sends all reads at once, while another client counts. */
+  private int valuesSeenByLongReads(int reads) throws IOException {
+    String script = "for i = 1, 1000000 do end return redis.call('get', 'a')";
+    try (RawClient client = new RawClient(server);
+        RawClient other = new RawClient(server)) {
+      client.send(RawClient.frame("EVAL_RO", script, "0").repeat(reads));
+      for (int i = 0; i < reads; i++) {
+        other.call("INCR", "a").reply();
+      }
+      Set<String> seen = new TreeSet<>();
+      for (int i = 0; i < reads; i++) {
+        seen.add(client.reply());
+      }
+      return seen.size();
+    }
+  }
+}

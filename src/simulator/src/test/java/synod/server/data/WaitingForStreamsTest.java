@@ -1,0 +1,121 @@
+package synod.server.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.server.SimulatedFixture;
+import synod.server.TestClient;
+
+/** {@code XREAD} and {@code XREADGROUP} with {@code BLOCK}. */
+final class WaitingForStreamsTest extends SimulatedFixture {
+  private TestClient consumer(String group, String name) {
+    return waiting(
+        "XREADGROUP", "GROUP", group, name, "COUNT", "1", "BLOCK", "0", "STREAMS", "s", ">");
+  }
+
+  @Test
+  void allReadersGetANewEntryWithoutASlot() {
+    ask("XADD", "s", "1", "f", "old");
+    long before = loggedCommands();
+    try (TestClient first = waiting("XREAD", "BLOCK", "0", "STREAMS", "other", "s", "$", "$");
+        TestClient second = waiting("XREAD", "BLOCK", "0", "STREAMS", "s", "1");
+        TestClient ahead = waiting("XREAD", "BLOCK", "0", "STREAMS", "s", "2")) {
+      ask("XADD", "s", "2", "f", "new");
+      assertEquals("[[s, [[2-0, [f, new]]]]]", first.reply());
+      assertEquals("[[s, [[2-0, [f, new]]]]]", second.reply());
+
+      ask("XADD", "s", "3", "f", "last");
+      assertEquals("[[s, [[3-0, [f, last]]]]]", ahead.reply());
+    }
+    assertEquals(before + 2, loggedCommands());
+  }
+
+  /** The reply is too large for one turn of the event loop, so it comes from a frozen state. */
+  @Test
+  void aReaderGetsVeryManyNewEntriesAtOnce() {
+    TestClient reader = waiting("XREAD", "BLOCK", "0", "STREAMS", "s", "$");
+    ask("EVAL", "for i = 1, 3000 do redis.call('xadd', 's', i, 'f', ('x'):rep(3000)) end", "0");
+
+    assertEquals(ask("XREAD", "STREAMS", "s", "0"), reader.reply());
+    assertEquals(":3000", ask("XLEN", "s"));
+  }
+
+  @Test
+  void aPlusIsTheNewestEntryAndWaitsOnlyForAnEmptyStream() {
+    try (TestClient reader = waiting("XREAD", "BLOCK", "0", "STREAMS", "s", "+")) {
+      ask("EVAL", "redis.call('xadd','s',1,'f','a') redis.call('xadd','s',2,'f','b')", "0");
+      assertEquals("[[s, [[2-0, [f, b]]]]]", reader.reply());
+    }
+    ask("XDEL", "s", "2");
+    assertEquals("[[s, [[1-0, [f, a]]]]]", ask("XREAD", "BLOCK", "0", "STREAMS", "s", "+"));
+  }
+
+  @Test
+  void eachGroupGivesAnEntryToTheConsumerThatHasWaitedLongest() {
+    ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    ask("XGROUP", "CREATE", "s", "h", "$");
+    try (TestClient first = consumer("g", "z");
+        TestClient second = consumer("g", "a");
+        TestClient other = consumer("h", "a")) {
+      long before = loggedCommands();
+      ask("XADD", "s", "1", "f", "v");
+      assertEquals("[[s, [[1-0, [f, v]]]]]", first.reply());
+      assertEquals("[[s, [[1-0, [f, v]]]]]", other.reply());
+      assertEquals(before + 3, loggedCommands());
+
+      ask("XGROUP", "SETID", "s", "g", "0");
+      assertEquals("[[s, [[1-0, [f, v]]]]]", second.reply());
+    }
+    assertEquals("[:1, 1-0, 1-0, [[a, 1]]]", ask("XPENDING", "s", "g"));
+  }
+
+  @Test
+  void onlyTheFirstWaitOfAConsumerCostsASlot() {
+    ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    long before = loggedCommands();
+    for (int i = 0; i < 3; i++) {
+      assertEquals(
+          "nil array", ask("XREADGROUP", "GROUP", "g", "c", "BLOCK", "1", "STREAMS", "s", ">"));
+    }
+
+    assertEquals(before + 1, loggedCommands());
+    assertTrue(ask("XINFO", "CONSUMERS", "s", "g").startsWith("[[name, c, "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"XGROUP DESTROY s g", "DEL s", "RENAME s t", "FLUSHALL"})
+  void theEndOfAGroupEndsTheWaitsOfItsConsumers(String end) {
+    ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    TestClient first = consumer("g", "a");
+    TestClient second = consumer("g", "b");
+    ask(end.split(" ", -1));
+
+    assertTrue(first.reply().startsWith("-NOGROUP"));
+    assertTrue(second.reply().startsWith("-NOGROUP"));
+  }
+
+  @Test
+  void aWrongRequestDoesNotWait() {
+    ask("SET", "text", "x");
+
+    assertTrue(ask("XREAD", "BLOCK", "0", "STREAMS", "text", "$").startsWith("-WRONGTYPE"));
+    assertTrue(ask("XREAD", "BLOCK", "0", "STREAMS", "s", "x").startsWith("-ERR Invalid stream"));
+    assertTrue(ask("XREAD", "BLOCK", "0", "STREAMS", "s").startsWith("-ERR Unbalanced"));
+    assertEquals("-ERR timeout is negative", ask("XREAD", "BLOCK", "-1", "STREAMS", "s", "$"));
+  }
+
+  @Test
+  void aReaderThatHasLostItsRightsGetsNoEntry() {
+    ask("ACL", "SETUSER", "shop", "on", "nopass", "~s", "+@all");
+    TestClient client = connect();
+    assertEquals("+OK", client.call("AUTH", "shop", "x").reply());
+    beginWait(client, "XREAD", "BLOCK", "0", "STREAMS", "s", "$");
+    ask("ACL", "SETUSER", "shop", "resetkeys");
+    ask("XADD", "s", "1", "f", "secret");
+
+    assertTrue(client.reply().startsWith("-NOPERM"));
+  }
+}

@@ -1,0 +1,117 @@
+package synod.server.pubsub;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import synod.server.SimulatedFixture;
+import synod.server.TestClient;
+
+/** The events that subscribers get. {@code SameAsValkeyTest} compares those of all commands. */
+final class NotificationsTest extends SimulatedFixture {
+  private static final String EVENTS = "__keyevent@0__:";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ping              | set a 1 ex 9; persist a   | set a, expire a, persist a
+          set a 1           | getex a persist; expire a 0 | del a
+          set a 1           | rename a b                | rename_from a, rename_to b
+          rpush a x         | lmove a b left right      | rpush b, lpop a, del a
+          rpush a x         | lpop a                    | lpop a, del a
+          rpush a x         | ltrim a 0 5; ltrim a 1 0  | ltrim a, ltrim a, del a
+          sadd a x          | smove a b x               | srem a, del a, sadd b
+          set a 1           | sinterstore a b; sinterstore a b | del a
+          ping              | hmset a f 1; zincrby b 1 m | hset a, zincr b
+          xadd a 1 f v      | xadd a maxlen 1 2 f v     | xadd a, xtrim a
+          xgroup create a g 0 mkstream | xreadgroup group g c streams a > | xgroup-createconsumer a
+          ping | multi; incr a; publish __keyevent@0__:own m; del a; exec | incrby a, own m, del a
+          """)
+  void aPatternGetsTheEventsOfRedis(String before, String requests, String events) {
+    run(before);
+
+    assertEquals(events, received(List.of("PSUBSCRIBE", EVENTS + "*"), requests));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          set a 1      | rename a b           | rename  | rename b
+          set a 1      | rename a b           | del     | del a
+          set a 1 ex 9 | persist a            | expire  | expire a
+          rpush a x y  | lmove a b left right | lmove   | lmove b, lmove a
+          ping         | hmset a f 1          | hmset   | hmset a
+          rpush a x    | lpop a               | del     | del a
+          set a 1      | set a 2; set b 2     | new     | new b
+          """)
+  void aSubscriberOfAnotherNameGetsItOnce(
+      String before, String requests, String channel, String events) {
+    run(before);
+
+    assertEquals(events, received(List.of("SUBSCRIBE", EVENTS + channel), requests));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          *            |          | own m
+          ?*:*         |          | own m
+          *keyevent*   |          | set a, own m
+          __*:[so]??   |          | set a, own m
+          *event@?__:* |          | set a, own m
+          *event*      | KEA      | set a, own m
+          *event*      | KEA no 1 | own m
+          *event*      | EA,A     | own m
+          """)
+  void aPatternThatDoesNotNameNotificationsGetsThemOnlyWhileTheyAreTurnedOn(
+      String pattern, String settings, String events) {
+    for (String flags : settings == null ? new String[0] : settings.split(",", -1)) {
+      run("config set notify-keyspace-events " + flags);
+    }
+    TestClient other = connect();
+    other.call("SUBSCRIBE", EVENTS + "expired").reply();
+
+    String requests = "set a 1; publish " + EVENTS + "own m";
+    assertEquals(events, received(List.of("PSUBSCRIBE", pattern), requests));
+  }
+
+  @Test
+  void aScriptThatIsUndoneSendsNothing() {
+    String endless = "redis.call('ltrim','a',0,5)redis.call('incr','n')while(1)do\nend";
+    run("rpush a x");
+
+    String events = received(List.of("PSUBSCRIBE", EVENTS + "*"), "eval " + endless + " 0; del a");
+
+    assertEquals("del a", events);
+  }
+
+  private void run(String requests) {
+    TestClient client = connect();
+    for (String request : requests.split("; ", -1)) {
+      client.call(request.split(" ", -1)).reply();
+    }
+  }
+
+  private String received(List<String> subscription, String requests) {
+    TestClient subscriber = connect();
+    subscriber.call(subscription.toArray(String[]::new)).reply();
+    subscriber.call("SUBSCRIBE", "end").reply();
+    run(requests + "; publish end now");
+    List<String> events = new ArrayList<>();
+    for (String got = subscriber.reply(); got.contains(EVENTS); got = subscriber.reply()) {
+      String message = got.substring(got.lastIndexOf(EVENTS) + EVENTS.length(), got.length() - 1);
+      events.add(String.join(" ", Arrays.asList(message.split(", ", -1))));
+    }
+    return String.join(", ", events);
+  }
+}
