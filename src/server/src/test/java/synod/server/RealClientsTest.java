@@ -100,7 +100,7 @@ final class RealClientsTest extends ServerFixture {
       assertTrue(jedis.ttl("s") > 0);
       assertEquals(1, jedis.persist("s"));
       assertEquals(-1, jedis.pttl("s"));
-      assertEquals(1, jedis.expire("s", 100, ExpiryOption.NX));
+      assertEquals(1, jedis.expire("s", 1000, ExpiryOption.NX));
       assertEquals(0, jedis.pexpire("s", 5, ExpiryOption.GT));
       assertEquals(1, jedis.msetnx("x", "1", "y", "2"));
       assertEquals("1", jedis.getDel("x"));

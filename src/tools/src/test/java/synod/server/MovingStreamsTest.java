@@ -16,10 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import synod.fixtures.RedisServer;
+import synod.server.call.ServerSettings;
 
 /** Streams move between a real Redis 7 and the store, with their groups and pending entries. */
 final class MovingStreamsTest extends MovingFixture {
   private static final long HOUR = 3_600_000;
+
+  /** A request has at most 8 MiB. */
+  @Override
+  public ServerSettings.Limits limits() {
+    return ExampleSettings.limits(4096, 4 * MIB, 8 * MIB, 48 * MIB, MIB, 64);
+  }
 
   @BeforeEach
   void startRedis(@TempDir Path directory) throws Exception {
