@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.Reply;
 import synod.heap.Account;
+import synod.heap.Accounts;
 import synod.heap.Share;
 import synod.server.call.Call;
 import synod.server.call.Client;
@@ -203,9 +204,7 @@ final class ConnectionWriter {
         return false;
       }
       long bytes = Reply.memoryOf(reply);
-      boolean isWhole =
-          !ReplyPieces.isLarge(reply, bytes)
-              && (bytes <= Share.SMALL || memory.accounts().hasRoom(Account.OUTPUT, bytes));
+      boolean isWhole = !ReplyPieces.isLarge(reply, bytes) && mayEncodeWhole(call, bytes);
       // After NEEDS_SLOT the call gets another answer. The reply of a write is counted already.
       if (reply instanceof Reply.NeedsSlot
           || (!isWhole && answer instanceof Reply.Deferred && !isSent(reply) && !reserve(bytes))) {
@@ -228,6 +227,20 @@ final class ConnectionWriter {
       ReplyEncoder.write(out, FAULT, call.protocol());
     }
     return true;
+  }
+
+  /**
+   * The answer of a write borrows no memory for that. It stays among the {@link Account#ANSWERS}
+   * instead, where the flow control of the gateway sees that its client has not taken it.
+   */
+  private boolean mayEncodeWhole(Call call, long bytes) {
+    if (bytes <= Share.SMALL) {
+      return true;
+    }
+    Accounts accounts = memory.accounts();
+    return accounts.hasRoom(Account.OUTPUT, bytes)
+        && (call.answerBytes() == 0
+            || accounts.used(Account.OUTPUT) + bytes <= accounts.own(Account.OUTPUT));
   }
 
   /** Whether another client is being sent the same, so that it needs no further memory. */
