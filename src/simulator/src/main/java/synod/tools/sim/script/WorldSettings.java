@@ -56,7 +56,7 @@ public final class WorldSettings {
     return settings;
   }
 
-  private WorldSettings withSeed(long other) {
+  public WorldSettings withSeed(long other) {
     WorldSettings changed = new WorldSettings(other);
     changed.knobs.putAll(knobs);
     return changed;

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param seed a seed that catches the bug
  * @param run the class that runs a seed: a public {@code LongFunction<List<String>>} like {@link
  *     PatchedLoader.SeedRun}, which runs the replicas and is the default; or the file of a {@link
- *     ScriptedRun}
+ *     ScriptedRun}; or the method of a {@link TestRun}
  */
 record Bug(
     String name,

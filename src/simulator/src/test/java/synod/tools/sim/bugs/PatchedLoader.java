@@ -1,5 +1,6 @@
 package synod.tools.sim.bugs;
 
+import com.tngtech.archunit.core.importer.Location;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,7 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import synod.commands.usage.Usage.Kind;
 import synod.fixtures.Sources;
 import synod.tools.sim.Simulation;
 import synod.tools.sim.swarm.Swarm;
@@ -44,11 +46,12 @@ public final class PatchedLoader extends ClassLoader {
   @SuppressWarnings("unchecked")
   LongFunction<List<String>> seedRun(String run) {
     try {
-      Object made =
-          run.endsWith(".txt")
-              ? loadClass(ScriptedRun.class.getName()).getConstructor(String.class).newInstance(run)
-              : loadClass(run).getConstructor().newInstance();
-      return (LongFunction<List<String>>) made;
+      if (run.endsWith(".txt") || run.contains("#")) {
+        Class<?> kind = run.contains("#") ? TestRun.class : ScriptedRun.class;
+        return (LongFunction<List<String>>)
+            loadClass(kind.getName()).getConstructor(String.class).newInstance(run);
+      }
+      return (LongFunction<List<String>>) loadClass(run).getConstructor().newInstance();
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
