@@ -9,7 +9,7 @@ import java.util.Deque;
  * Congestion Avoidance and Control, 1988, section 1).
  *
  * <p>Commands take effect in order, so a message that overtakes a repeated one is wasted. Without
- * the limit, a leader with little room, or a network that reorders messages, would receive all
+ * the limit, a leader with a short queue, or a network that reorders messages, would receive all
  * commands again and again and accept only a few each time.
  */
 final class CongestionWindow {

@@ -60,7 +60,7 @@ import synod.store.log.Outcome.NotDone;
  * carries. It also announces what its replica can hold, ahead of the commands of its clients.
  *
  * <p><b>Large answers.</b> While clients have not taken unexpectedly large answers and memory is
- * short, commands wait, for half of their timeout at most. An answer that finds no room is lost.
+ * short, commands wait, for half of their timeout at most. An answer that finds no memory is lost.
  *
  * <p><b>After its replica has left the members</b>, no leader makes itself known here. The gateway
  * sends its last requests to the replica that should lead first, and soon gives up on them: its
@@ -93,8 +93,8 @@ public final class Gateway implements Role<Message.ToGateway> {
   private final CongestionWindow window = new CongestionWindow();
   private BusyReplicas busy = BusyReplicas.NONE;
   private BooleanSupplier leaseAllowsRead = () -> false;
-  private BooleanSupplier lacksRoomForAnswers = () -> false;
-  private boolean awaitsRoom;
+  private BooleanSupplier isShortOfMemoryForAnswers = () -> false;
+  private boolean isPaused;
   private LongSupplier timeUnderLease = () -> 0;
   private Ballot leader = Ballot.NONE;
   private long applied;
@@ -163,7 +163,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   /** From now on commands wait while their answers might find no memory. */
   public Gateway waitingWhile(BooleanSupplier isShort) {
-    lacksRoomForAnswers = isShort;
+    isShortOfMemoryForAnswers = isShort;
     return this;
   }
 
@@ -207,7 +207,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       refuse(command, tooLarge.get(), then);
       return;
     }
-    // Large commands count apart, so they take no room from the others.
+    // Large commands count apart, so they do not crowd out the others.
     if (Batch.isLarge(size)
         && commands.largeBytes() > HeapPlan.largestRequest(capacities.own().heap())) {
       then.accept(NotDone.of(Cause.OVERLOAD, commands.largeBytes()));
@@ -288,11 +288,11 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (reads.needSlot()) {
       addEmptyCommand(reads.takeForSlot());
     }
-    awaitsRoom =
+    isPaused =
         commands.hasUnsent()
             && commands.nextEndsAfter(deadline() - settings.timing().timeoutMs() / 2)
-            && lacksRoomForAnswers.getAsBoolean();
-    while (!awaitsRoom && commands.hasUnsent() && window.maySend()) {
+            && isShortOfMemoryForAnswers.getAsBoolean();
+    while (!isPaused && commands.hasUnsent() && window.maySend()) {
       out.send(leader.replica(), new Message.Submit(commands.takeUnsent(settings.submitBytes())));
       window.sent(commands.lastSent());
     }
@@ -440,7 +440,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (commands.isEmpty() && commands.hasLargeAnswers() && isMember(out)) {
       addEmptyCommand(outcome -> {});
       flush(out);
-    } else if (announce(out) || awaitsRoom) {
+    } else if (announce(out) || isPaused) {
       flush(out);
     }
   }

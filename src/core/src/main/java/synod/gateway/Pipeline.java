@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Reply;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.store.FrozenState;
 import synod.store.InterimState;
 import synod.store.StoreReader;
@@ -47,17 +47,17 @@ import synod.store.log.ReplyCodec;
  *       before its place is reached, so the elements of a collection do not count. A frozen state
  *       shares them with the store.
  *   <li>No write passes a script beside a cache. The script may have to run again, once the cache
- *       has made room for it.
+ *       has freed memory for it.
  * </ol>
  */
 public final class Pipeline {
   private static final Result SKIPPED = refusal(Cause.READ_SKIPPED);
   private static final Result OUTGROWN = refusal(Cause.READ_OUTGROWN);
 
-  /** A reply that needs so few further bytes has room, whatever other connections hold. */
+  /** A reply that needs so few further bytes is kept, whatever other connections hold. */
   private static final int SMALL_REPLY = 1024;
 
-  private final Share memory;
+  private final ClientMemory memory;
 
   /** The reads that no write has passed yet. */
   private final Deque<Read> unpassed = new ArrayDeque<>(2);
@@ -76,7 +76,7 @@ public final class Pipeline {
   /** The newest frozen state, until all passed reads have ended. No write passes meanwhile. */
   private InterimState.@Nullable Kept frozen;
 
-  public Pipeline(Share memory) {
+  public Pipeline(ClientMemory memory) {
     this.memory = memory;
   }
 
@@ -167,7 +167,7 @@ public final class Pipeline {
   private void freeze(Read first, long last, InterimState state) {
     Result result = OUTGROWN;
     Optional<InterimState.Kept> kept =
-        memory.accounts().hasRoom(Account.RIDING, 0) ? state.freeze(frozen) : Optional.empty();
+        memory.accounts().hasCapacity(Account.RIDING, 0) ? state.freeze(frozen) : Optional.empty();
     if (kept.isPresent()) {
       frozen = kept.get();
       memory.add(Account.RIDING, frozen.bytes());

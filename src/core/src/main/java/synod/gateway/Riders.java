@@ -8,7 +8,7 @@ import synod.store.log.Outcome;
 /** The reads that ride on one write: those of its {@link Pipeline} up to a number. */
 public final class Riders {
   /** For a write that no unfinished read precedes. */
-  public static final Riders NONE = new Riders(new Pipeline(new Accounts(() -> 0).share()), 0);
+  public static final Riders NONE = new Riders(new Pipeline(new Accounts(() -> 0).newClient()), 0);
 
   private final Pipeline pipeline;
   private final long last;

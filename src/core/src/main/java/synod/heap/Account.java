@@ -8,11 +8,11 @@ public enum Account {
   REQUESTS(
       2,
       "parsed requests, open transactions and their watched keys",
-      "connections run one request at a time; a large one waits its turn, or gets `BUSY`"),
+      "connections run one request at a time; a large one waits in a queue, or gets `BUSY`"),
   COMMANDS(
       3,
       "requests that wait for the log or a quorum",
-      "connections run one request at a time; one of more than 2 KiB waits its turn"),
+      "connections run one request at a time; one of more than 2 KiB waits in a queue"),
   RIDING(
       1,
       "replies and frozen states of reads that ride on a write",
@@ -24,8 +24,8 @@ public enum Account {
   ANSWERS(
       1,
       "large replies of writes, until their clients take them",
-      "writes that return much data wait their turn; then `ANSWERLOST`"),
-  REPLIES(2, "large replies of reads, while they are written", "the read waits its turn"),
+      "writes that return much data wait in a queue; then `ANSWERLOST`"),
+  REPLIES(2, "large replies of reads, while they are written", "the read waits in a queue"),
   OUTPUT(
       1,
       "encoded bytes that the network has not taken",
@@ -62,7 +62,7 @@ public enum Account {
     return content;
   }
 
-  /** What happens while it has no room, before a client has to pay. */
+  /** What happens while it is full, before a client is disconnected. */
   public String whenFull() {
     return whenFull;
   }

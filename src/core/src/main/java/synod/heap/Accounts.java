@@ -20,8 +20,8 @@ import synod.base.Bytes;
  * <ol>
  *   <li>An {@link Account} may borrow what the others do not use, until seven eighths of the memory
  *       are taken. The next sixteenth is for accounts within their own parts, and the last one for
- *       what can neither wait nor be refused. So clients that can wait make nobody pay.
- *   <li>Clients that wait for an account get their turns in the order in which they asked.
+ *       what can neither wait nor be refused. So clients that can wait never cause a disconnection.
+ *   <li>Clients that wait for an account are resumed in the order in which they asked.
  *   <li>If more than all memory is in use, the clients that hold the most are disconnected.
  *   <li>While a client waits or is refused, so are the largest of those that have stalled.
  * </ol>
@@ -34,10 +34,10 @@ public final class Accounts {
 
   private final LongSupplier planned;
   private final long[] used = new long[COUNT];
-  private final Set<Share> clients = new LinkedHashSet<>();
+  private final Set<ClientMemory> clients = new LinkedHashSet<>();
 
-  /** The clients that wait for an account, and the bytes that they need. No line is empty. */
-  private final Map<Account, Map<Share, Long>> lines = new EnumMap<>(Account.class);
+  /** The clients that wait for an account, and the bytes that they need. No queue is empty. */
+  private final Map<Account, Map<ClientMemory, Long>> queues = new EnumMap<>(Account.class);
 
   private long size;
   private long total;
@@ -46,16 +46,16 @@ public final class Accounts {
   /** The answers that commands under way are expected to get. They take no memory yet. */
   private long expected;
 
-  /** The part of {@link Account#ANSWERS} that was expected, and so has waited for its room. */
+  /** The part of {@link Account#ANSWERS} that was expected, and so has waited for its memory. */
   long foreseen;
 
   /** The most that a client was refused since the last sweep. */
   private long refused;
 
   /** The client that held the most at the last search. A request may ask for each argument. */
-  private @Nullable Share large;
+  private @Nullable ClientMemory large;
 
-  private @Nullable Share resumed;
+  private @Nullable ClientMemory resumed;
   private Consumer<Runnable> later = task -> {};
   private boolean isScheduled;
 
@@ -77,8 +77,8 @@ public final class Accounts {
     isScheduled = false;
   }
 
-  public Share share() {
-    return new Share(this);
+  public ClientMemory newClient() {
+    return new ClientMemory(this);
   }
 
   // ---------------------------------------------------------------- figures
@@ -127,10 +127,10 @@ public final class Accounts {
   }
 
   /** An empty account takes one item of any size. */
-  public boolean hasRoom(Account account, long bytes) {
+  public boolean hasCapacity(Account account, long bytes) {
     long before = used(account);
     if (before < own(account)) {
-      // A command is counted already, and results leave within one turn of the event loop.
+      // A command is counted already, and results leave within one pass of the event loop.
       boolean addsNothing = account == Account.COMMANDS || account == Account.RESULTS;
       return before == 0 || addsNothing || total + bytes <= size - size / 16;
     }
@@ -139,12 +139,12 @@ public final class Accounts {
 
   /**
    * Whether all writes should wait, because answers that nobody has expected fill the memory.
-   * Stalled clients pay meanwhile.
+   * Stalled clients are disconnected meanwhile.
    */
-  public boolean lacksRoomForAnswers() {
+  public boolean isShortOfMemoryForAnswers() {
     boolean lacks =
         used(Account.ANSWERS) - foreseen >= own(Account.ANSWERS)
-            && !hasRoom(Account.ANSWERS, margin());
+            && !hasCapacity(Account.ANSWERS, margin());
     refused = lacks ? Math.max(refused, margin()) : refused;
     return lacks;
   }
@@ -157,13 +157,13 @@ public final class Accounts {
   /** A command with an answer of about so many bytes begins, or ends if they are negative. */
   public void expectAnswer(long bytes) {
     expected += bytes;
-    add(Account.ANSWERS, 0); // the line may go on
+    add(Account.ANSWERS, 0); // the queue may go on
   }
 
   /** Whether a client that could wait may have so many bytes. */
   boolean admits(Account account, long bytes) {
     if (account != Account.ANSWERS) {
-      return hasRoom(account, bytes);
+      return hasCapacity(account, bytes);
     }
     long before = used(account) + expected;
     // Each large answer takes a slot, for which the later writes of the gateway wait.
@@ -171,7 +171,7 @@ public final class Accounts {
         && (before < own(account) || before + bytes + margin() < capacity(account));
   }
 
-  /** Whether a client holds an equal string already: see {@link Share#send}. */
+  /** Whether a client holds an equal string already: see {@link ClientMemory#send}. */
   public boolean isSending(Bytes string) {
     return strings.has(string);
   }
@@ -180,7 +180,7 @@ public final class Accounts {
   public void add(Account account, long bytes) {
     used[account.ordinal()] += bytes;
     total += bytes;
-    if (!isScheduled && (bytes > 0 ? total > size : !lines.isEmpty())) {
+    if (!isScheduled && (bytes > 0 ? total > size : !queues.isEmpty())) {
       isScheduled = true;
       later.accept(this::settle);
     }
@@ -188,14 +188,14 @@ public final class Accounts {
 
   // ---------------------------------------------------------------- clients
 
-  void enter(Share client) {
+  void enter(ClientMemory client) {
     clients.add(client);
   }
 
-  void leave(Share client) {
+  void leave(ClientMemory client) {
     clients.remove(client);
-    lines.values().forEach(line -> line.remove(client));
-    lines.values().removeIf(Map::isEmpty);
+    queues.values().forEach(queue -> queue.remove(client));
+    queues.values().removeIf(Map::isEmpty);
     if (client.frozen() > 0) {
       countFrozen();
     }
@@ -203,23 +203,23 @@ public final class Accounts {
 
   /** {@code claim}: what the client would hold with these bytes. */
   boolean grantsAtExpense(long claim, long bytes) {
-    if (claim <= Share.SMALL) {
+    if (claim <= ClientMemory.SMALL) {
       return true;
     }
     if (large == null || large.claim() < 2 * claim) {
-      large = clients.stream().max(Comparator.comparingLong(Share::claim)).orElse(null);
+      large = clients.stream().max(Comparator.comparingLong(ClientMemory::claim)).orElse(null);
     }
     boolean grants = large != null && large.claim() >= 2 * claim;
     refused = grants ? refused : Math.max(refused, bytes);
     return grants;
   }
 
-  boolean isNext(Share client, Account account) {
-    return client.equals(resumed) || !lines.containsKey(account);
+  boolean isNext(ClientMemory client, Account account) {
+    return client.equals(resumed) || !queues.containsKey(account);
   }
 
-  void queue(Share client, Account account, long bytes) {
-    lines.computeIfAbsent(account, first -> new LinkedHashMap<>()).put(client, bytes);
+  void queue(ClientMemory client, Account account, long bytes) {
+    queues.computeIfAbsent(account, first -> new LinkedHashMap<>()).put(client, bytes);
   }
 
   // ---------------------------------------------------------------- shortage
@@ -227,19 +227,19 @@ public final class Accounts {
   /** Follows the plan, and ends a shortage that stalled clients cause. Call it now and then. */
   public void sweep() {
     size = planned.getAsLong();
-    clients.forEach(Share::measureFrozen);
+    clients.forEach(ClientMemory::measureFrozen);
     countFrozen();
     long wanted = refused;
     refused = 0;
-    for (var line : lines.entrySet()) {
-      if (line.getKey() == Account.ANSWERS) {
-        wanted += margin() + line.getValue().values().iterator().next();
-      } else if (line.getKey() != Account.COMMANDS) { // it waits for the log, and for no client
-        wanted += line.getValue().values().stream().mapToLong(Long::longValue).sum();
+    for (var queue : queues.entrySet()) {
+      if (queue.getKey() == Account.ANSWERS) {
+        wanted += margin() + queue.getValue().values().iterator().next();
+      } else if (queue.getKey() != Account.COMMANDS) { // it waits for the log, and for no client
+        wanted += queue.getValue().values().stream().mapToLong(Long::longValue).sum();
       }
     }
     if (wanted > 0) {
-      long least = Math.min(Share.SMALL, halfOfEqualShare());
+      long least = Math.min(ClientMemory.SMALL, halfOfFairShare());
       evictDownTo(
           lendable() - wanted, client -> client.claim() > least && client.owner().isStalled());
     }
@@ -247,44 +247,46 @@ public final class Accounts {
   }
 
   private void countFrozen() {
-    long oldest = clients.stream().mapToLong(Share::frozen).max().orElse(0);
+    long oldest = clients.stream().mapToLong(ClientMemory::frozen).max().orElse(0);
     add(Account.FROZEN, oldest - used(Account.FROZEN));
   }
 
   private void settle() {
     isScheduled = false;
-    long least = halfOfEqualShare();
+    long least = halfOfFairShare();
     evictDownTo(size + used(Account.RESULTS), client -> client.claim() > least);
-    List.copyOf(lines.keySet()).forEach(this::resumeLine);
+    List.copyOf(queues.keySet()).forEach(this::resumeQueue);
   }
 
   /** A client with less is not the cause of a shortage. */
-  private long halfOfEqualShare() {
+  private long halfOfFairShare() {
     return size / 2 / Math.max(1, clients.size());
   }
 
-  private void evictDownTo(long target, Predicate<Share> mayPay) {
+  private void evictDownTo(long target, Predicate<ClientMemory> mayEvict) {
     if (total <= target) {
       return;
     }
-    List<Share> payers = new ArrayList<>(clients.stream().filter(mayPay).toList());
-    payers.sort(Comparator.comparing(Share::paysLast).thenComparingLong(client -> -client.claim()));
-    for (int i = 0; i < payers.size() && total > target; i++) {
-      payers.get(i).owner().evict();
-      payers.get(i).close();
+    List<ClientMemory> victims = new ArrayList<>(clients.stream().filter(mayEvict).toList());
+    victims.sort(
+        Comparator.comparing(ClientMemory::isEvictedLast)
+            .thenComparingLong(client -> -client.claim()));
+    for (int i = 0; i < victims.size() && total > target; i++) {
+      victims.get(i).owner().evict();
+      victims.get(i).close();
     }
   }
 
-  /** A client that joins the line again meanwhile has to wait for the next release. */
-  private void resumeLine(Account account) {
-    Map<Share, Long> line = lines.getOrDefault(account, new LinkedHashMap<>());
-    for (int turns = line.size(); turns > 0 && !line.isEmpty(); turns--) {
-      Share first = line.keySet().iterator().next();
-      if (!admits(account, line.getOrDefault(first, 0L))) {
+  /** A client that joins the queue again meanwhile has to wait for the next release. */
+  private void resumeQueue(Account account) {
+    Map<ClientMemory, Long> queue = queues.getOrDefault(account, new LinkedHashMap<>());
+    for (int left = queue.size(); left > 0 && !queue.isEmpty(); left--) {
+      ClientMemory first = queue.keySet().iterator().next();
+      if (!admits(account, queue.getOrDefault(first, 0L))) {
         return;
       }
-      line.remove(first);
-      lines.values().removeIf(Map::isEmpty);
+      queue.remove(first);
+      queues.values().removeIf(Map::isEmpty);
       resumed = first;
       first.owner().resume();
       resumed = null;

@@ -68,8 +68,8 @@ public record HeapPlan(long heap, long state) {
   }
 
   /**
-   * The rest, which {@link Accounts} divides. It has room for the largest request even if the other
-   * parts leave none, since a client must be able to empty the store.
+   * The rest, which {@link Accounts} divides. It holds the largest request even if the other parts
+   * leave none, since a client must be able to empty the store.
    */
   public long clients() {
     return Math.max(scale() / 8, heap - process() - state - snapshot() - slot() - replication());

@@ -23,7 +23,7 @@ final class AttemptWindow {
   private int onTheirWay;
 
   /** Whether a new attempt can be sent at once. */
-  boolean hasRoom() {
+  boolean isOpen() {
     return onTheirWay < size && queued.isEmpty();
   }
 
@@ -32,7 +32,7 @@ final class AttemptWindow {
     queued.add(waiter);
   }
 
-  /** Removes the oldest attempt, if there is room to send it. */
+  /** Removes the oldest attempt, if the window allows to send it. */
   Optional<Waiter> next() {
     if (onTheirWay >= size || queued.isEmpty()) {
       return Optional.empty();

@@ -112,7 +112,7 @@ final class Attempts {
       // One entry may wake thousands of readers, and their copies must not wait in memory.
       List<Bytes> take = take(waiter, Long.MAX_VALUE);
       endAttempt(waiter, new Reply.Deferred(() -> readLocally(waiter, take)));
-    } else if (window.hasRoom()) {
+    } else if (window.isOpen()) {
       send(waiter);
     } else {
       window.add(waiter);

@@ -53,7 +53,7 @@ class PipelineTest {
           Capacities.UNLIMITED);
   private final KvStateMachine machine = KvStateMachine.open(new MemoryState());
   private final Accounts accounts = new Accounts(() -> 4 * MIB * 8 / 7);
-  private final Pipeline pipeline = new Pipeline(accounts.share());
+  private final Pipeline pipeline = new Pipeline(accounts.newClient());
   private final List<Outcome> ofWrites = new ArrayList<>();
   private long time = 1000;
 
@@ -212,7 +212,7 @@ class PipelineTest {
     choose(submitted());
     List<Pipeline> others = new ArrayList<>();
     do {
-      others.add(0, new Pipeline(accounts.share()));
+      others.add(0, new Pipeline(accounts.newClient()));
       read(others.get(0), "get k");
     } while (others.get(0).admitsWrite(machine));
     read("get k");
@@ -296,7 +296,7 @@ class PipelineTest {
       large.add(read("get large"));
       write("bitop not large large");
     }
-    Pipeline other = new Pipeline(accounts.share());
+    Pipeline other = new Pipeline(accounts.newClient());
     Started small = read(other, "get k");
     write(other, "incr k");
 
@@ -312,7 +312,7 @@ class PipelineTest {
     write("setrange k " + MIB / 4 + " x");
     choose(submitted());
     for (int i = 0; i < 50; i++) {
-      Pipeline closing = new Pipeline(accounts.share());
+      Pipeline closing = new Pipeline(accounts.newClient());
       read(closing, "get k");
       write(closing, "set other 1");
       if (i % 2 == 0) {

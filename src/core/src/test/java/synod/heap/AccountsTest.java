@@ -28,8 +28,8 @@ final class AccountsTest {
   private final Deque<Runnable> loop = new ArrayDeque<>();
   private final List<String> events = new ArrayList<>();
 
-  private final class Client implements Share.Owner {
-    final Share share = accounts.share();
+  private final class Client implements ClientMemory.Owner {
+    final ClientMemory share = accounts.newClient();
     final String name;
     boolean isStalled;
     long frozen;
@@ -80,13 +80,13 @@ final class AccountsTest {
   void anAccountBorrowsWhatOthersDoNotUseAndLeavesThemAReserve() {
     new Client("a", INPUT, 13 * MIB);
 
-    assertTrue(accounts.hasRoom(INPUT, MIB - 1));
-    assertFalse(accounts.hasRoom(INPUT, MIB + 1));
-    assertTrue(accounts.hasRoom(REPLIES, 5 * MIB));
+    assertTrue(accounts.hasCapacity(INPUT, MIB - 1));
+    assertFalse(accounts.hasCapacity(INPUT, MIB + 1));
+    assertTrue(accounts.hasCapacity(REPLIES, 5 * MIB));
     new Client("b", REPLIES, MIB);
-    assertFalse(accounts.hasRoom(INPUT, 1));
-    assertTrue(accounts.hasRoom(REPLIES, MIB));
-    assertFalse(accounts.hasRoom(REPLIES, MIB + 1));
+    assertFalse(accounts.hasCapacity(INPUT, 1));
+    assertTrue(accounts.hasCapacity(REPLIES, MIB));
+    assertFalse(accounts.hasCapacity(REPLIES, MIB + 1));
     assertEvents();
   }
 
@@ -94,11 +94,11 @@ final class AccountsTest {
   void commandsBorrowNothing() {
     new Client("a", COMMANDS, 3 * MIB);
 
-    assertFalse(accounts.hasRoom(COMMANDS, 1));
+    assertFalse(accounts.hasCapacity(COMMANDS, 1));
   }
 
   @Test
-  void theClientThatHoldsTheMostPaysAndNoOther() {
+  void theClientThatHoldsTheMostIsDisconnectedAndNoOther() {
     new Client("middle", REQUESTS, 5 * MIB);
     new Client("large", INPUT, 9 * MIB);
     assertEvents();
@@ -110,8 +110,8 @@ final class AccountsTest {
   }
 
   @Test
-  void anOperatorPaysLast() {
-    new Client("operator", REPLIES, 12 * MIB).share.payLast(true);
+  void anOperatorIsDisconnectedLast() {
+    new Client("operator", REPLIES, 12 * MIB).share.evictLast(true);
     new Client("other", INPUT, 5 * MIB);
 
     assertEvents("other pays for input");
@@ -128,7 +128,7 @@ final class AccountsTest {
   }
 
   @Test
-  void nobodyPaysForWhatClosingCannotFree() {
+  void nobodyIsDisconnectedForWhatClosingCannotFree() {
     new Client("writer", COMMANDS, 17 * MIB);
     new Client("small", REQUESTS, MIB);
 
@@ -148,26 +148,26 @@ final class AccountsTest {
   }
 
   @Test
-  void stalledClientsPayOnlyWhileAnotherWaitsAndOnlyAsManyAsNeeded() {
+  void stalledClientsAreDisconnectedOnlyWhileAnotherWaitsAndOnlyAsManyAsNeeded() {
     new Client("moving", REPLIES, 6 * MIB);
     new Client("small", REPLIES, 3 * MIB).isStalled = true;
     new Client("large", REPLIES, 5 * MIB).isStalled = true;
     accounts.sweep();
     assertEvents();
 
-    assertFalse(new Client("next", REPLIES, 0).share.takeTurn(REPLIES, MIB));
+    assertFalse(new Client("next", REPLIES, 0).share.admitOrQueue(REPLIES, MIB));
     accounts.sweep();
 
     assertEvents("large pays for replies", "next goes on");
   }
 
   @Test
-  void oneSweepMakesRoomForAllThatWait() {
+  void oneSweepFreesMemoryForAllThatWait() {
     List<String> names = List.of("a", "b", "c");
     new Client("moving", REPLIES, 5 * MIB);
     names.forEach(name -> new Client(name, REPLIES, 3 * MIB).isStalled = true);
     names.forEach(
-        name -> assertFalse(new Client(name, REPLIES, 0).share.takeTurn(REPLIES, 2 * MIB)));
+        name -> assertFalse(new Client(name, REPLIES, 0).share.admitOrQueue(REPLIES, 2 * MIB)));
 
     accounts.sweep();
 
@@ -176,8 +176,8 @@ final class AccountsTest {
 
   @Test
   void equalStringsCountOnceUntilTheLastClientHasItsReply() {
-    Share first = new Client("first", REPLIES, MIB).share;
-    Share second = new Client("second", REPLIES, 0).share;
+    ClientMemory first = new Client("first", REPLIES, MIB).share;
+    ClientMemory second = new Client("second", REPLIES, 0).share;
     Bytes copy = first.send(Bytes.of(new byte[(int) MIB]));
 
     assertSame(copy, second.send(Bytes.of(new byte[(int) MIB])));
@@ -190,20 +190,20 @@ final class AccountsTest {
   }
 
   @Test
-  void clientsGetTheirTurnsInOrder() {
+  void clientsAreResumedInOrder() {
     Client running = new Client("running", COMMANDS, 3 * MIB);
     Client first = new Client("first", COMMANDS, 0);
     Client second = new Client("second", COMMANDS, 0);
     first.onResume =
         () -> {
-          assertTrue(first.share.takeTurn(COMMANDS, 3 * MIB));
+          assertTrue(first.share.admitOrQueue(COMMANDS, 3 * MIB));
           first.share.add(COMMANDS, 3 * MIB);
         };
-    assertFalse(first.share.takeTurn(COMMANDS, 3 * MIB));
-    assertFalse(second.share.takeTurn(COMMANDS, 1));
+    assertFalse(first.share.admitOrQueue(COMMANDS, 3 * MIB));
+    assertFalse(second.share.admitOrQueue(COMMANDS, 1));
 
     running.share.set(COMMANDS, 0);
-    assertFalse(running.share.takeTurn(COMMANDS, 1));
+    assertFalse(running.share.admitOrQueue(COMMANDS, 1));
     assertEvents("first goes on");
 
     first.share.close();
@@ -214,7 +214,7 @@ final class AccountsTest {
   void aMessageCountsOnceUntilItsLastHolderLeavesIt() {
     SharedBytes content = new SharedBytes(MIB);
     List<SharedBytes> envelopes = List.of(content.within(100), content.within(100));
-    List<Share> shares = new ArrayList<>();
+    List<ClientMemory> shares = new ArrayList<>();
     for (int i = 0; i < 1000; i++) {
       shares.add(new Client("" + i, MESSAGES, 0).share);
       shares.get(i).join(envelopes.get(i % 2));
@@ -231,7 +231,7 @@ final class AccountsTest {
   }
 
   @Test
-  void oldRecordsCountOnceAndTheOldestReadPays() {
+  void oldRecordsCountOnceAndTheOldestReadIsEnded() {
     Client oldest = new Client("oldest", FROZEN, 0);
     oldest.frozen = 12 * MIB;
     new Client("newer", FROZEN, 0).frozen = 10 * MIB;

@@ -24,7 +24,7 @@ final class DiskGuard {
   static final long LOG_RESERVE = 64L << 20;
 
   /**
-   * With less, even deletes are refused until a snapshot has made room. A log without space would
+   * With less, even deletes are refused until a snapshot has freed space. A log without space would
    * end the process.
    */
   private static final long LAST_RESERVE = LOG_RESERVE / 2;
@@ -53,7 +53,7 @@ final class DiskGuard {
 
   /**
    * Measures the free space on the disk's thread, unless the last check still waits there. If there
-   * is too little, the disk has to make room: commands that are still allowed need some, too.
+   * is too little, the disk has to free some: commands that are still allowed need some, too.
    */
   void check() {
     if (!checking) {
@@ -93,7 +93,7 @@ final class DiskGuard {
     return neededSpace(lastReclaimable);
   }
 
-  /** Room for the log and the next snapshot, and later for the one after it. */
+  /** Space for the log and the next snapshot, and later for the one after it. */
   private long neededSpace(long reclaimable) {
     long state = stateBytes.getAsLong();
     return LOG_RESERVE + state + Math.max(0, state - reclaimable);

@@ -66,7 +66,7 @@ final class RoleEnvironment implements Environment, MemberView {
   Gateway gateway() {
     Gateway gateway = factory().gateway(session(), this, parts.capacities());
     parts.storage().machine().observeWith(gateway.observer());
-    return gateway.waitingWhile(parts.accounts()::lacksRoomForAnswers);
+    return gateway.waitingWhile(parts.accounts()::isShortOfMemoryForAnswers);
   }
 
   /** Connects a new one to the state machine. */

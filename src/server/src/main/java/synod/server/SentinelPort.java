@@ -27,7 +27,7 @@ import synod.server.net.PipelineLimits;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
 import synod.server.tracking.Tracking;
-import synod.transport.Turns;
+import synod.transport.TimeSlices;
 
 /**
  * The port that is only a sentinel. Its clients need no password.
@@ -71,7 +71,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             stats,
             () -> limits,
             Runnable::run,
-            Turns.of(events.loop()),
+            TimeSlices.of(events.loop()),
             new PipelineLimits(replica),
             accounts);
     this.followers =

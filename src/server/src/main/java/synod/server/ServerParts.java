@@ -73,7 +73,7 @@ import synod.server.tracking.Tracking;
 import synod.server.tracking.TrackingCommands;
 import synod.store.StoreReader;
 import synod.transport.EventLoop;
-import synod.transport.Turns;
+import synod.transport.TimeSlices;
 
 /**
  * Makes the parts of a server that all connections share, and gives each the others that it needs.
@@ -161,7 +161,7 @@ final class ServerParts implements AutoCloseable {
             stats,
             store::requestLimits,
             loop.worker("slow-reads"),
-            Turns.of(loop),
+            TimeSlices.of(loop),
             new PipelineLimits(replica),
             memory);
     List.of(users, blocked, pubSub, tracking).forEach(events::add);

@@ -110,7 +110,7 @@ final class OutgoingConnection {
     listener.sent(envelope, connection, messages);
     if (!flushing) {
       flushing = true;
-      // Runs after the roles have sent all messages of this turn of the event loop.
+      // Runs after the roles have sent all messages of this pass of the event loop.
       loop.execute(this::flush);
     }
   }

@@ -25,8 +25,8 @@ import java.net.SocketException;
 public final class Sockets {
   private static final boolean NATIVE = Epoll.isAvailable();
 
-  /** The turns of a busy event loop are long, and after a failover many clients come at once. */
-  private static final int ACCEPTS_PER_TURN = 128;
+  /** The passes of a busy event loop are long, and after a failover many clients come at once. */
+  private static final int ACCEPTS_PER_PASS = 128;
 
   private Sockets() {}
 
@@ -49,13 +49,13 @@ public final class Sockets {
   }
 
   /**
-   * Has a listening socket accept many connections in a turn of the event loop. By itself, the
+   * Has a listening socket accept many connections in a pass of the event loop. By itself, the
    * epoll socket of Netty 4.2 accepts one: it takes the number of the new file for the size of a
    * read, which then seems to have emptied the socket.
    */
   public static RecvByteBufAllocator acceptingMany() {
     ServerChannelRecvByteBufAllocator accepts = new ServerChannelRecvByteBufAllocator();
-    accepts.maxMessagesPerRead(ACCEPTS_PER_TURN);
+    accepts.maxMessagesPerRead(ACCEPTS_PER_PASS);
     return accepts.respectMaybeMoreData(false);
   }
 

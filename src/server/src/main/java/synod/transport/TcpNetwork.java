@@ -295,7 +295,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     envelopes.forEach(sent -> peers.to(sent.to()).ifPresent(OutgoingConnection::flush));
   }
 
-  /** Writes the messages for these replicas now, and not at the end of the event loop's turn. */
+  /** Writes the messages for these replicas now, and not at the end of the event loop's pass. */
   public void flush(List<ReplicaId> replicas) {
     if (loop.inEventLoop()) {
       replicas.forEach(replica -> peers.to(replica).ifPresent(OutgoingConnection::flush));
@@ -422,7 +422,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
           sideLinks.close();
           List.copyOf(incoming).forEach(IncomingConnection::close);
           frames.forget();
-          // A selector holds a closed socket until the next turn of the event loop.
+          // A selector holds a closed socket until the next pass of the event loop.
           loop.schedule(() -> closed.setSuccess(null), 1, TimeUnit.MILLISECONDS);
         });
     closed.awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);

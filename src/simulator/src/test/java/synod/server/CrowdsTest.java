@@ -144,7 +144,7 @@ final class CrowdsTest extends SimulatedFixture {
       client.send("PING\r\nGETEX k\r\nGETEX k\r\n").reply();
     }
 
-    assertFalse(replica.accounts().lacksRoomForAnswers(), "the gateway pauses");
+    assertFalse(replica.accounts().isShortOfMemoryForAnswers(), "the gateway pauses");
     assertEquals(":1", small.call("RPUSH", "jobs", "a").reply());
     assertEquals("a", small.call("LPOP", "jobs").reply());
     slow.forEach(TestClient::readInBackground);
@@ -158,7 +158,7 @@ final class CrowdsTest extends SimulatedFixture {
     tap.hold();
     crowd.forEach(each -> each.call("SET", "k", "x".repeat(MIB)));
     assertFalse(
-        replica.accounts().hasRoom(Account.REQUESTS, MIB), "the requests fill their account");
+        replica.accounts().hasCapacity(Account.REQUESTS, MIB), "the requests fill their account");
 
     tap.releaseAll();
 

@@ -254,7 +254,7 @@ class ExtremeCommandsIT {
     assertEquals(List.of(), send(leader, data));
     assertFalse(send(leader, growing(120)).isEmpty());
 
-    // Results leave within a turn of the event loop, so INFO seldom sees them.
+    // Results leave within a pass of the event loop, so INFO seldom sees them.
     Set<Account> unseen = EnumSet.complementOf(EnumSet.of(Account.RESULTS));
     try (Jedis jedis = cluster.connect(leader);
         Hoarders hoarders = new Hoarders(cluster.clientPort(leader))) {

@@ -14,7 +14,7 @@ final class CommandQueue {
   }
 
   /**
-   * Returns whether there was room. An empty queue always has room for one element. An element
+   * Returns whether the commands fit. An empty queue takes one element of any size. An element
    * without commands is not queued, since the bound would not limit it.
    */
   boolean offer(Bytes commands) {

@@ -4,7 +4,7 @@ import java.util.List;
 import synod.base.Bytes;
 import synod.heap.Account;
 import synod.heap.Accounts;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.paxos.CommandResult;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.AnswerCodec;
@@ -22,12 +22,12 @@ public final class AnswerBacklog {
       AnswerCodec.encode(new SessionAnswer.Refusal(SessionAnswer.Reason.ANSWER_NOT_SAVED));
 
   private final SessionId first;
-  private final Share memory;
+  private final ClientMemory memory;
 
   /** {@code first} is the first session of the gateway. */
   public AnswerBacklog(SessionId first, Accounts accounts) {
     this.first = first;
-    this.memory = accounts.share();
+    this.memory = accounts.newClient();
   }
 
   /** Drops a large answer if it is for another gateway, or if too many wait. */
@@ -39,7 +39,7 @@ public final class AnswerBacklog {
     SessionId session = SessionId.of(result.session());
     boolean isOwn =
         session.replica().equals(first.replica()) && session.incarnation() >= first.incarnation();
-    if (!isOwn || !memory.accounts().hasRoom(Account.RESULTS, size)) {
+    if (!isOwn || !memory.accounts().hasCapacity(Account.RESULTS, size)) {
       return new CommandResult(
           result.session(), result.number(), LOST, result.cost(), result.clearings());
     }

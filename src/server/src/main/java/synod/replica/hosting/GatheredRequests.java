@@ -8,7 +8,7 @@ import synod.replica.hosting.ControlMessage.ClientRequest;
 
 /**
  * The requests of clients on their way to the gateway. All that arrive before the gateway's next
- * turn travel in one message, in their order: a message costs more than the gateway spends on a
+ * step travel in one message, in their order: a message costs more than the gateway spends on a
  * request. Thread-safe.
  */
 public final class GatheredRequests {

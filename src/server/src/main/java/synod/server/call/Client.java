@@ -12,7 +12,7 @@ import synod.acl.User;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.CommandError;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 
 /** The state of a client's connection that commands read and set, such as its name and protocol. */
 public final class Client {
@@ -31,7 +31,7 @@ public final class Client {
   private final String localAddress;
   private final String host;
   private final boolean isLocal;
-  private final Share memory;
+  private final ClientMemory memory;
   private final Transaction transaction;
   private final ModeProbe modeProbe = new ModeProbe();
   private final long connectedAt;
@@ -55,7 +55,11 @@ public final class Client {
   private Optional<Feed> invalidations = Optional.empty();
 
   public Client(
-      long id, SocketAddress address, SocketAddress localAddress, Share memory, long connectedAt) {
+      long id,
+      SocketAddress address,
+      SocketAddress localAddress,
+      ClientMemory memory,
+      long connectedAt) {
     this.connectedAt = connectedAt;
     this.memory = memory;
     this.transaction = new Transaction(memory);
@@ -121,7 +125,7 @@ public final class Client {
     return "id=" + id + " addr=" + address + " user=" + shownUser() + named;
   }
 
-  public Share memory() {
+  public ClientMemory memory() {
     return memory;
   }
 
@@ -310,7 +314,7 @@ public final class Client {
     database = 0;
     session = 0;
     name = "";
-    memory.payLast(false);
+    memory.evictLast(false);
     touchesKeys = true;
     transaction.end();
   }
@@ -380,7 +384,7 @@ public final class Client {
             + (traffic.channels() + traffic.patterns() + traffic.shards() > 0 ? "P" : "")
             + (transaction.isOpen() ? "x" : "")
             + tracker.map(ClientTracker::flags).orElse("")
-            + (memory.paysLast() ? "e" : "")
+            + (memory.isEvictedLast() ? "e" : "")
             + (touchesKeys ? "" : "T");
     return flags.isEmpty() ? "N" : flags;
   }

@@ -90,7 +90,7 @@ public final class Connections {
 
   public void remove(Connection connection) {
     open.remove(connection.client().id());
-    if (refusalLogged && hasRoom()) {
+    if (refusalLogged && isBelowLimit()) {
       refusalLogged = false;
       LOG.info(
           "accepts new clients again: {} were refused since the start", stats.rejectedConnections);
@@ -98,7 +98,7 @@ public final class Connections {
   }
 
   /** A tenth must be free: at the limit itself, each client that reconnects would log two lines. */
-  private boolean hasRoom() {
+  private boolean isBelowLimit() {
     return open.size() <= max - (max + 9) / 10;
   }
 

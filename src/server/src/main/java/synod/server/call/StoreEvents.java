@@ -32,7 +32,7 @@ import synod.transport.EventLoop;
  *   <li>A connection calls {@link #deliver} before it starts a request or writes a reply. So no
  *       reply overtakes the events of the slots that it has seen.
  *   <li>A listener that throws does not keep the events from the others.
- *   <li>The queue is bounded, also while the learner applies many slots in one turn.
+ *   <li>The queue is bounded, also while the learner applies many slots in one step.
  * </ol>
  */
 public final class StoreEvents implements KvStateMachine.Follower {
@@ -161,7 +161,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
     }
     if (queuedBytes <= MAX_VALUE_BYTES) {
       post(events.memory(), listener -> listener.applied(events));
-    } else if (accounts.hasRoom(Account.RESULTS, 0)) {
+    } else if (accounts.hasCapacity(Account.RESULTS, 0)) {
       SlotEvents bare = events.withoutValues();
       post(bare.memory(), listener -> listener.appliedWithoutValues(bare));
     } else if (!hasOverflowed) {

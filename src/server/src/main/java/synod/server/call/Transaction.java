@@ -10,7 +10,7 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.usage.Trait;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 
@@ -27,7 +27,7 @@ public final class Transaction {
   /** With many more, a transaction would push its own keys out of the table of the state. */
   private static final int MOST_MISSING = 1024;
 
-  private final Share memory;
+  private final ClientMemory memory;
   private final Map<DatabaseKey, Long> watched = new LinkedHashMap<>();
   private List<List<Bytes>> calls = new ArrayList<>();
   private List<OfServer> ofServer = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class Transaction {
   /** A command that the server answers itself. {@code place} is that of its reply. */
   public record OfServer(int place, Request request, Optional<CommandSpec> spec) {}
 
-  Transaction(Share memory) {
+  Transaction(ClientMemory memory) {
     this.memory = memory;
   }
 

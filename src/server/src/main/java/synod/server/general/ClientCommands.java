@@ -163,7 +163,7 @@ public final class ClientCommands {
 
   private void noEvict(Call call) {
     onOrOff(call);
-    call.client().memory().payLast(call.is(2, "ON"));
+    call.client().memory().evictLast(call.is(2, "ON"));
   }
 
   // ---------------------------------------------------------------- all connections

@@ -82,7 +82,9 @@ public final class Costs implements KvStateMachine.Meter {
     this.lastLongAt = samplesUntil;
   }
 
-  /** What is paid for. {@code name}: a {@link Client}, the name of a command, or a key. */
+  /**
+   * What costs are counted for. {@code name}: a {@link Client}, the name of a command, or a key.
+   */
   record Subject(String kind, Object name) {}
 
   private static final class Period {

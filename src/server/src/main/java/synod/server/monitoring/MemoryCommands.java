@@ -45,7 +45,7 @@ public final class MemoryCommands {
             .in(Category.SLOW));
   }
 
-  /** It waits for its turn among the replies, so that it follows a delete in the same pipeline. */
+  /** It keeps its place among the replies, so that it follows a delete in the same pipeline. */
   private void purge(Call call) {
     call.afterAnswer(
         () -> {

@@ -23,7 +23,7 @@ import synod.commands.Topic;
 import synod.gateway.Pipeline;
 import synod.heap.Account;
 import synod.heap.Accounts;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.CommandTable;
@@ -40,7 +40,7 @@ import synod.server.pubsub.PubSub;
 import synod.server.pubsub.Subscriptions;
 import synod.server.tracking.Tracking;
 import synod.transport.EventLoop;
-import synod.transport.Turns;
+import synod.transport.TimeSlices;
 
 /**
  * Reacts to the events of one client's channel: passes its bytes to the {@link ConnectionReader},
@@ -52,7 +52,7 @@ import synod.transport.Turns;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 public final class ConnectionHandler extends ChannelInboundHandlerAdapter
-    implements Connection, Share.Owner {
+    implements Connection, ClientMemory.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
 
   private final Channel channel;
@@ -60,11 +60,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private final Client client;
   private final ConnectionReader input;
   private final RequestQueue requests;
-  private final Share memory;
+  private final ClientMemory memory;
   private final ConnectionWriter writer;
   private final ConnectionTimeouts timeouts;
   private final KeepAlive keepAlive;
-  private final Runnable turn = this::resume;
+  private final Runnable slice = this::resume;
   private boolean wakeupPending;
   private @Nullable Subscriptions subscriptions;
   private @Nullable Feed feed;
@@ -89,7 +89,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       ServerStats stats,
       Supplier<RequestLimits> requestLimits,
       Executor slowReads,
-      Turns turns,
+      TimeSlices slices,
       PipelineLimits pipelines,
       Accounts accounts) {}
 
@@ -97,7 +97,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     this.channel = channel;
     this.shared = shared;
     this.readAt = shared.events().loop().now();
-    this.memory = shared.accounts().share();
+    this.memory = shared.accounts().newClient();
     this.writer = new ConnectionWriter(channel, memory, shared, this::processLater);
     this.client =
         new Client(
@@ -201,7 +201,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     if (input.hasEnded()) {
       bytes.release();
     } else {
-      input.add(bytes, parses() && !shared.turns().areOver());
+      input.add(bytes, parses() && !shared.slices().areOver());
       startRequests();
       updateAutoRead();
     }
@@ -209,12 +209,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   /** Whether further bytes would be parsed now. */
   private boolean parses() {
-    return requests.hasRoom() && !input.waitsForMemory();
+    return requests.takesAnother() && !input.waitsForMemory();
   }
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    shared.turns().take(turn);
+    shared.slices().take(slice);
   }
 
   /** A client that has closed its side still gets its answers. */
@@ -271,7 +271,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     loop().check();
     if (!inBatch && !wakeupPending) {
       wakeupPending = true;
-      loop().post(() -> shared.turns().take(turn));
+      loop().post(() -> shared.slices().take(slice));
     }
   }
 
@@ -294,7 +294,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       input.advance();
       readAt = loop().now();
     }
-    writer.beginTurn();
+    writer.beginSlice();
     do {
       startRequests();
       writeInvalidations();
@@ -312,7 +312,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
     updateAutoRead();
     boolean hasMoreInput = input.hasBacklog() && parses();
-    if (hasMoreInput || (writer.hasHadTurn() && requests.isReady())) {
+    if (hasMoreInput || (writer.mustYield() && requests.isReady())) {
       processLater();
     }
   }
@@ -324,7 +324,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       Runnable task =
           () -> {
             isScheduled = false;
-            shared.turns().take(turn);
+            shared.slices().take(slice);
           };
       loop().after(Duration.ZERO, task);
     }
@@ -355,10 +355,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** It leaves room for the requests that start when the client reads again. */
+  /** It leaves memory for the requests that start when the client reads again. */
   private boolean readsAhead() {
     return (writer.isBlocked() || client.isWaiting())
-        && memory.takeTurn(Account.INPUT, shared.settings().limits().maxPipelinedBytes());
+        && memory.admitOrQueue(Account.INPUT, shared.settings().limits().maxPipelinedBytes());
   }
 
   // ---------------------------------------------------------------- memory

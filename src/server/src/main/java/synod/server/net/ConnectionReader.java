@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.commands.Reply;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.Request;
 import synod.server.net.RequestDecoder.ProtocolError;
@@ -26,11 +26,11 @@ import synod.server.net.RequestDecoder.ProtocolError;
 final class ConnectionReader {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionReader.class);
 
-  /** One turn of a connection parses about so many bytes of the backlog. */
+  /** One time slice of a connection parses about so many bytes of the backlog. */
   private static final int CHUNK_BYTES = 32 * 1024;
 
   private final ByteBufAllocator allocator;
-  private final Share memory;
+  private final ClientMemory memory;
   private final ConnectionHandler connection;
   private final ConnectionHandler.Shared shared;
   private final RequestReader reader;

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import synod.commands.Reply;
 import synod.heap.Account;
 import synod.heap.Accounts;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.Feed;
@@ -22,7 +22,8 @@ import synod.server.call.Feed;
  * <ol>
  *   <li>Nothing else is written between the start of a slow read and the end of its reply, or
  *       between the pieces of a reply or message.
- *   <li>A large reply of a read is kept only if it has room. Otherwise it is read again later.
+ *   <li>A large reply of a read is kept only if there is memory for it. Otherwise it is read again
+ *       later.
  *   <li>A client that does not read gets further replies as long as they are smaller than their
  *       requests. So its writes take effect, and the smaller of the two waits in memory.
  * </ol>
@@ -38,17 +39,17 @@ final class ConnectionWriter {
   /** The memory of a buffer besides its bytes. */
   private static final int OVERHEAD = 256;
 
-  /** A buffer has room for so many bytes more than the last one took. */
+  /** A buffer holds so many bytes more than the last one took. */
   private static final int SPARE_BYTES = 128;
 
-  /** After a read that took longer, other clients have their turn. */
+  /** After a read that took longer, the connection yields to the others. */
   private static final long LONG_READ_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionWriter.class);
   private static final Reply FAULT = Reply.error("a fault of Synod, see its log file");
 
   private final Channel channel;
-  private final Share memory;
+  private final ClientMemory memory;
   private final ConnectionHandler.Shared shared;
   private final Runnable goOn;
   private final Receipts receipts;
@@ -62,7 +63,7 @@ final class ConnectionWriter {
   private int expectedBytes = SPARE_BYTES;
 
   /** The last reply took long to make. */
-  private boolean hasHadTurn;
+  private boolean mustYield;
 
   /** The next short buffer waits until the last one is sent. */
   private boolean waitsForNetwork;
@@ -85,8 +86,9 @@ final class ConnectionWriter {
   /** The last reply has been written. */
   private boolean hasEnded;
 
-  /** {@code goOn} gives the connection another turn. */
-  ConnectionWriter(Channel channel, Share memory, ConnectionHandler.Shared shared, Runnable goOn) {
+  /** {@code goOn} gives the connection another time slice. */
+  ConnectionWriter(
+      Channel channel, ClientMemory memory, ConnectionHandler.Shared shared, Runnable goOn) {
     this.channel = channel;
     this.memory = memory;
     this.shared = shared;
@@ -106,12 +108,12 @@ final class ConnectionWriter {
 
   /** Whether nothing more is written until the client reads. */
   boolean isBlocked() {
-    return unsentBytes > 0 && room() == 0;
+    return unsentBytes > 0 && nextBufferSize() == 0;
   }
 
   /** Whether other clients come first now. */
-  boolean hasHadTurn() {
-    return hasHadTurn;
+  boolean mustYield() {
+    return mustYield;
   }
 
   boolean isInPieces() {
@@ -123,17 +125,17 @@ final class ConnectionWriter {
     return frozenBytes == null ? 0 : frozenBytes.getAsLong();
   }
 
-  void beginTurn() {
-    hasHadTurn = false;
+  void beginSlice() {
+    mustYield = false;
     continueMessage();
   }
 
   /** The size of the next buffer; 0 if none may be written now. */
-  private int room() {
+  private int nextBufferSize() {
     if (hasEnded || !channel.isActive()) {
       return 0;
     }
-    if (memory.accounts().hasRoom(Account.OUTPUT, BUFFER_BYTES)) {
+    if (memory.accounts().hasCapacity(Account.OUTPUT, BUFFER_BYTES)) {
       return channel.isWritable() || credit >= 0 ? BUFFER_BYTES : 0;
     }
     waitsForNetwork = unsentBytes > 0;
@@ -144,29 +146,29 @@ final class ConnectionWriter {
 
   /** Writes the replies that are ready. Returns whether there were any. */
   boolean writeReplies(RequestQueue requests) {
-    int room = requests.isReady() && source == null && !hasHadTurn ? room() : 0;
-    if (room == 0) {
+    int bufferSize = requests.isReady() && source == null && !mustYield ? nextBufferSize() : 0;
+    if (bufferSize == 0) {
       return false;
     }
     ByteBuf out = channel.alloc().ioBuffer(expectedBytes);
     credit = channel.isWritable() ? 0 : credit;
     boolean any = false;
     Client client = requests.next().client();
-    while (out.readableBytes() < room
+    while (out.readableBytes() < bufferSize
         && !(any && client.hasInvalidationsDue())
         && !hasEnded
-        && !hasHadTurn
+        && !mustYield
         && requests.isReady()
-        && writeReply(out, requests, room)) {
+        && writeReply(out, requests, bufferSize)) {
       any = true;
     }
-    expectedBytes = Math.min(out.readableBytes() + SPARE_BYTES, Share.SMALL);
+    expectedBytes = Math.min(out.readableBytes() + SPARE_BYTES, ClientMemory.SMALL);
     write(out);
     return any;
   }
 
   /** Returns false if the next reply has to wait. */
-  private boolean writeReply(ByteBuf out, RequestQueue requests, int room) {
+  private boolean writeReply(ByteBuf out, RequestQueue requests, int bufferSize) {
     Call call = requests.next();
     if (pieces == null && !call.isSilent()) {
       boolean isReading = frozenBytes != null && slowReply == null;
@@ -177,11 +179,11 @@ final class ConnectionWriter {
         return true;
       }
     }
-    if (pieces != null && !pieces.write(out, 2 * room)) {
-      hasHadTurn = true;
+    if (pieces != null && !pieces.write(out, 2 * bufferSize)) {
+      mustYield = true;
       return true;
     }
-    hasHadTurn = pieces == null && call.readNanos() > LONG_READ_NANOS;
+    mustYield = pieces == null && call.readNanos() > LONG_READ_NANOS;
     pieces = null;
     frozenBytes = null;
     memory.endReply();
@@ -234,11 +236,11 @@ final class ConnectionWriter {
    * instead, where the flow control of the gateway sees that its client has not taken it.
    */
   private boolean mayEncodeWhole(Call call, long bytes) {
-    if (bytes <= Share.SMALL) {
+    if (bytes <= ClientMemory.SMALL) {
       return true;
     }
     Accounts accounts = memory.accounts();
-    return accounts.hasRoom(Account.OUTPUT, bytes)
+    return accounts.hasCapacity(Account.OUTPUT, bytes)
         && (call.answerBytes() == 0
             || accounts.used(Account.OUTPUT) + bytes <= accounts.own(Account.OUTPUT));
   }
@@ -248,12 +250,16 @@ final class ConnectionWriter {
     return reply instanceof Reply.Bulk string && memory.accounts().isSending(string.bytes());
   }
 
-  /** A reply that has had to wait keeps its room, although it may differ when it is read again. */
+  /**
+   * A reply that has had to wait keeps its reservation, although it may differ when it is read
+   * again.
+   */
   private boolean reserve(long bytes) {
-    boolean hasRoom = memory.held(Account.REPLIES) > 0 || memory.takeTurn(Account.REPLIES, bytes);
-    memory.set(Account.REPLIES, hasRoom ? bytes : 0);
-    wantedBytes = hasRoom ? 0 : bytes;
-    return hasRoom;
+    boolean isReserved =
+        memory.held(Account.REPLIES) > 0 || memory.admitOrQueue(Account.REPLIES, bytes);
+    memory.set(Account.REPLIES, isReserved ? bytes : 0);
+    wantedBytes = isReserved ? 0 : bytes;
+    return isReserved;
   }
 
   private void readSlowly(Call call, Reply.Slow slow) {
@@ -270,12 +276,12 @@ final class ConnectionWriter {
   // ---------------------------------------------------------------- messages
 
   void writeEvents(Feed events, int protocol) {
-    while (pieces == null && frozenBytes == null && room() > 0 && events.hasNext()) {
-      int room = room();
+    while (pieces == null && frozenBytes == null && nextBufferSize() > 0 && events.hasNext()) {
+      int bufferSize = nextBufferSize();
       ByteBuf out = channel.alloc().ioBuffer();
-      while (pieces == null && out.readableBytes() < room && events.hasNext()) {
+      while (pieces == null && out.readableBytes() < bufferSize && events.hasNext()) {
         Reply message = events.next();
-        if (Reply.memoryOf(message) <= room) {
+        if (Reply.memoryOf(message) <= bufferSize) {
           ReplyEncoder.write(out, message, protocol);
           events.written();
         } else { // a copy for each of its subscribers could be larger than the heap
@@ -289,10 +295,10 @@ final class ConnectionWriter {
   }
 
   private void continueMessage() {
-    while (source != null && pieces != null && room() > 0) {
-      int room = room();
-      ByteBuf out = channel.alloc().ioBuffer(room);
-      if (pieces.write(out, room)) {
+    while (source != null && pieces != null && nextBufferSize() > 0) {
+      int bufferSize = nextBufferSize();
+      ByteBuf out = channel.alloc().ioBuffer(bufferSize);
+      if (pieces.write(out, bufferSize)) {
         source.written();
         source = null;
         pieces = null;

@@ -13,7 +13,8 @@ import synod.store.keys.Query;
 /**
  * Bounds the writes of one client that may take long, such as scripts and transactions, by their
  * expected cost in steps of a script. All that are in progress can be in one slot, and everybody
- * else waits for that. A large answer counts too, since the gateway waits until it has room.
+ * else waits for that. A large answer counts too, since the gateway waits until there is memory for
+ * it.
  *
  * <p>A command is expected to cost as much as the last one of its kind at this replica, or as the
  * last ones of this client if that is more. A long one runs alone, so the commands of other clients
@@ -69,7 +70,10 @@ final class LongCommands {
     return bytes > SMALL_ANSWER ? bytes : 0;
   }
 
-  /** Nothing is known of the kind. The first argument may name a long string. */
+  /**
+   * Estimates the reply of a kind of command that has not run yet. The first argument may name a
+   * long string.
+   */
   private long guess(Call call) {
     if (hasAnswers) {
       return 0;
@@ -81,7 +85,7 @@ final class LongCommands {
     return Math.max(hasWaited ? 0 : USUAL * ANSWER_BYTES_PER_STEP, string);
   }
 
-  boolean hasRoom(long expected) {
+  boolean admits(long expected) {
     return inProgress + expected <= MOST;
   }
 

@@ -11,7 +11,7 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.gateway.Pipeline;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.Hold;
 import synod.server.call.ServerSettings;
@@ -42,7 +42,7 @@ final class RequestQueue {
 
   private final Dispatcher executor;
   private final Hold holds;
-  private final Share memory;
+  private final ClientMemory memory;
   private final ServerSettings.Limits limits;
   private final PipelineLimits shared;
   private final Pipeline pipeline;
@@ -54,22 +54,21 @@ final class RequestQueue {
   /** The next request is parsed only when this one has started. */
   private @Nullable Call waiting;
 
-  /**
-   * That of the waiting request. A transaction is not examined again while it waits for its turn.
-   */
+  /** The cached demand of {@link #waiting}: that of a transaction is costly to compute. */
   private @Nullable Demand demand;
 
   /** The number of started requests for each {@link Order}. */
   private final int[] counts = new int[Order.values().length];
 
-  private @Nullable Long inLineSince;
+  private @Nullable Long queuedSince;
   private long bytes;
   private long arguments;
 
   /** {@code expected}: the cost for {@link LongCommands}, or 0. */
   private record Started(Call call, Demand demand, long expected) {}
 
-  RequestQueue(ConnectionHandler.Shared shared, Share memory, Supplier<@Nullable Call> source) {
+  RequestQueue(
+      ConnectionHandler.Shared shared, ClientMemory memory, Supplier<@Nullable Call> source) {
     this.source = source;
     this.clock = shared.events().loop();
     this.executor = shared.executor();
@@ -98,8 +97,8 @@ final class RequestQueue {
       if (!fits(call, next) || !holds.admits(call)) {
         break;
       }
-      if (answer > 0 && !memory.takeTurn(Account.ANSWERS, answer)) {
-        inLineSince = inLineSince == null ? clock.now() : inLineSince;
+      if (answer > 0 && !memory.admitOrQueue(Account.ANSWERS, answer)) {
+        queuedSince = queuedSince == null ? clock.now() : queuedSince;
         break;
       }
       if (answer > 0 && !call.answered()) {
@@ -112,9 +111,9 @@ final class RequestQueue {
     }
   }
 
-  /** Without a quorum, the line for answers would move up only once in each command timeout. */
+  /** Without a quorum, the queue for answers would move up only once in each command timeout. */
   private boolean isOverdue() {
-    return inLineSince != null && clock.now() - inLineSince > 3 * RequestReader.PATIENCE_NANOS;
+    return queuedSince != null && clock.now() - queuedSince > 3 * RequestReader.PATIENCE_NANOS;
   }
 
   private void start(Call call, Demand demand) {
@@ -153,7 +152,7 @@ final class RequestQueue {
   }
 
   /** Whether a further request could be parsed. */
-  boolean hasRoom() {
+  boolean takesAnother() {
     return waiting == null;
   }
 
@@ -197,7 +196,7 @@ final class RequestQueue {
   void dropWaiting() {
     waiting = null;
     demand = null;
-    inLineSince = null;
+    queuedSince = null;
   }
 
   void clear() {
@@ -214,13 +213,13 @@ final class RequestQueue {
     if (started.isEmpty()) {
       return demand.bytes() <= SMALL_REQUEST
           || !demand.isForReplica()
-          || memory.takeTurn(Account.COMMANDS, demand.bytes());
+          || memory.admitOrQueue(Account.COMMANDS, demand.bytes());
     }
     return bytes + demand.bytes() + memory.held(Account.ANSWERS) <= limits.maxPipelinedBytes()
-        && memory.hasTurn(Account.COMMANDS, 0)
-        && memory.accounts().hasRoom(Account.REQUESTS, 0)
+        && memory.isAdmitted(Account.COMMANDS, 0)
+        && memory.accounts().hasCapacity(Account.REQUESTS, 0)
         && arguments + demand.arguments() <= MAX_ARGUMENTS
-        && longCommands.hasRoom(longCommands.expected(demand))
+        && longCommands.admits(longCommands.expected(demand))
         && mayOverlap(call, demand.order());
   }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.server.call.Request;
 import synod.server.call.RequestLimits;
 import synod.server.net.RequestDecoder.ProtocolError;
@@ -40,7 +40,7 @@ final class RequestReader {
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final byte[] NOTHING = {};
 
-  private final Share memory;
+  private final ClientMemory memory;
   private final Clock clock;
   private RequestLimits limits;
   private List<Bytes> arguments = new ArrayList<>();
@@ -58,7 +58,7 @@ final class RequestReader {
   private boolean isWaiting;
   private long waitsSince;
 
-  RequestReader(RequestLimits limits, Share memory, Clock clock) {
+  RequestReader(RequestLimits limits, ClientMemory memory, Clock clock) {
     this.clock = clock;
     this.limits = limits;
     this.memory = memory;
@@ -102,13 +102,16 @@ final class RequestReader {
   }
 
   /**
-   * Makes room for so many more bytes of the open argument, waits for it, or refuses the request.
+   * Gets memory for so many more bytes of the open argument, waits for it, or refuses the request.
    * An argument grows only while all of it would fit, so the one that has grown last can end.
    */
   private void grow(int more) {
     long whole = (long) bytes + announced;
-    boolean isAlone = bytes <= Share.SMALL && memory.accounts().used(Account.REQUESTS) == charged;
-    if (whole <= Share.SMALL || isAlone || memory.mayTake(Account.REQUESTS, whole - charged)) {
+    boolean isAlone =
+        bytes <= ClientMemory.SMALL && memory.accounts().used(Account.REQUESTS) == charged;
+    if (whole <= ClientMemory.SMALL
+        || isAlone
+        || memory.mayTake(Account.REQUESTS, whole - charged)) {
       int capacity = announced;
       while (capacity / GROWTH > filled + more) {
         capacity /= GROWTH;
@@ -119,8 +122,8 @@ final class RequestReader {
       return;
     }
     waitsSince = isWaiting ? waitsSince : clock.now();
-    isWaiting = bytes <= Share.SMALL && clock.now() - waitsSince < PATIENCE_NANOS;
-    memory.takeTurn(Account.REQUESTS, isWaiting ? whole - charged : 0);
+    isWaiting = bytes <= ClientMemory.SMALL && clock.now() - waitsSince < PATIENCE_NANOS;
+    memory.admitOrQueue(Account.REQUESTS, isWaiting ? whole - charged : 0);
     if (!isWaiting) {
       refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.accounts().size())));
       argument = NOTHING;

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import synod.commands.Reply;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.heap.SharedBytes;
 
 /** The messages for one client. Each counts until it is written, and once for all clients. */
@@ -15,7 +15,7 @@ final class MessageQueue {
   /** A queue keeps its size when it is emptied, so one that has been longer is replaced. */
   private static final int SHORT = 256;
 
-  private final Share memory;
+  private final ClientMemory memory;
   private final Deque<Message> taken = new ArrayDeque<>(1);
   private Deque<Message> waiting = new ArrayDeque<>(1);
   private boolean hasGrown;
@@ -24,7 +24,7 @@ final class MessageQueue {
   /** {@code version}: of the change that the message reports, or 0. */
   record Message(Reply reply, SharedBytes bytes, long version) {}
 
-  MessageQueue(Share memory) {
+  MessageQueue(ClientMemory memory) {
     this.memory = memory;
   }
 
@@ -32,9 +32,9 @@ final class MessageQueue {
     return bytes;
   }
 
-  /** While the heap has room, a message counts as on the wire, with an eighth of its overhead. */
+  /** While memory is plentiful, a message counts as on the wire, with an eighth of its overhead. */
   boolean isFull() {
-    long discounted = memory.accounts().hasRoom(Account.MESSAGES, 0) ? waiting.size() : 0;
+    long discounted = memory.accounts().hasCapacity(Account.MESSAGES, 0) ? waiting.size() : 0;
     return bytes - discounted * (OVERHEAD - OVERHEAD / 8) > memory.accounts().ceiling();
   }
 

@@ -11,7 +11,7 @@ import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.Topic;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.ClientSubscriptions;
 import synod.server.call.Connection;
@@ -27,7 +27,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
   private final PubSub pubSub;
-  private final Share memory;
+  private final ClientMemory memory;
   private final Connection connection;
   private final Set<Topic> topics = new LinkedHashSet<>();
   private final WatchStream watches;

@@ -9,7 +9,7 @@ import synod.base.DatabaseKey;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.heap.SharedBytes;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
@@ -35,7 +35,7 @@ final class WatchStream implements Feed {
   private static final int MAX_READY_BYTES = 256 << 10;
 
   private final ChangeHistory history;
-  private final Share memory;
+  private final ClientMemory memory;
   private final Connection connection;
 
   /** Watched keys and prefixes, each with the first version that concerns the client. */
@@ -145,7 +145,7 @@ final class WatchStream implements Feed {
       return;
     }
     if (ready.bytes() < MAX_READY_BYTES
-        && memory.accounts().hasRoom(Account.MESSAGES, message.bytes().size())) {
+        && memory.accounts().hasCapacity(Account.MESSAGES, message.bytes().size())) {
       ready.add(message);
     } else {
       behind = Optional.of(Place.of(change.version()));
@@ -194,7 +194,7 @@ final class WatchStream implements Feed {
   public boolean hasNext() {
     while (ready.isEmpty()
         && behind.isPresent()
-        && memory.takeTurn(Account.MESSAGES, MAX_READY_BYTES)) {
+        && memory.admitOrQueue(Account.MESSAGES, MAX_READY_BYTES)) {
       readHistory(behind.get());
     }
     return !ready.isEmpty();

@@ -6,7 +6,7 @@ import java.util.Set;
 import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.heap.Account;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
 
@@ -23,7 +23,7 @@ final class Invalidations implements Feed {
   private static final Reply CHANNEL = Reply.text("__redis__:invalidate");
 
   private final Connection connection;
-  private final Share memory;
+  private final ClientMemory memory;
   private long bytes;
   private Set<Bytes> keys = new LinkedHashSet<>();
   private boolean isOfAllKeys;
@@ -47,7 +47,7 @@ final class Invalidations implements Feed {
       connection.wake();
     }
     if (bytes > memory.accounts().ceiling() / 4
-        || (bytes > Share.SMALL && !memory.accounts().hasRoom(Account.MESSAGES, 0))) {
+        || (bytes > ClientMemory.SMALL && !memory.accounts().hasCapacity(Account.MESSAGES, 0))) {
       dropKeys();
       addAllKeys();
     }

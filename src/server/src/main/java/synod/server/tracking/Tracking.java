@@ -16,7 +16,7 @@ import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.heap.Account;
 import synod.heap.Accounts;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Client;
 import synod.server.call.Connection;
@@ -41,7 +41,7 @@ public final class Tracking implements StoreEvents.Listener {
   private final MajorityCheck majority;
   private final Clock clock;
   private final Accounts accounts;
-  private final Share memory;
+  private final ClientMemory memory;
   private final Map<Long, Tracker> trackers = new LinkedHashMap<>();
   private final Map<Long, Invalidations> receivers = new LinkedHashMap<>();
   private final Set<Long> redirectedTo = new LinkedHashSet<>();
@@ -72,7 +72,7 @@ public final class Tracking implements StoreEvents.Listener {
     this.clock = clock;
     this.majority = new MajorityCheck(replica);
     this.accounts = accounts;
-    this.memory = accounts.share();
+    this.memory = accounts.newClient();
   }
 
   // ---------------------------------------------------------------- clients

@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import synod.heap.Share;
+import synod.heap.ClientMemory;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
 import synod.server.call.Client;
@@ -54,7 +54,7 @@ final class CostsTest extends ServerFixture {
     long[] now = {0};
     Costs costs = new Costs(replica.self(), () -> now[0]);
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-    Share memory = replica.accounts().share();
+    ClientMemory memory = replica.accounts().newClient();
     List<Costs.Subject> busy =
         List.of(new Costs.Subject("client", new Client(1, address, address, memory, 0)));
     List<Costs.Subject> slow =

@@ -98,7 +98,7 @@ final class OrderSearch<S> {
    * new.
    */
   private Event tryNext(Event call) {
-    if (!call.hasTurn()) {
+    if (!call.isAdmitted()) {
       return call.next;
     }
     Optional<S> after = model.step(state, call.operation);
@@ -182,7 +182,7 @@ final class OrderSearch<S> {
       return itsReturn != null;
     }
 
-    private boolean hasTurn() {
+    private boolean isAdmitted() {
       return predecessor == null || predecessor.isInOrder;
     }
 

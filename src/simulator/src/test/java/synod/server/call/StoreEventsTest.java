@@ -76,7 +76,7 @@ final class StoreEventsTest extends SimulatedFixture {
     assertEquals(List.of("applied", "a", "b", "read"), seen);
   }
 
-  /** A learner that catches up applies many slots in one turn of the event loop. */
+  /** A learner that catches up applies many slots in one pass of the event loop. */
   @Test
   void manyLargeValuesInOneTurnReachWatchersAndDisturbNoSubscriber() {
     TestClient watcher = connect();

@@ -33,7 +33,7 @@ final class WaitingForStreamsTest extends SimulatedFixture {
     assertEquals(before + 2, loggedCommands());
   }
 
-  /** The reply is too large for one turn of the event loop, so it comes from a frozen state. */
+  /** The reply is too large for one pass of the event loop, so it comes from a frozen state. */
   @Test
   void aReaderGetsVeryManyNewEntriesAtOnce() {
     TestClient reader = waiting("XREAD", "BLOCK", "0", "STREAMS", "s", "$");

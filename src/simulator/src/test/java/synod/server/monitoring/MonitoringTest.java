@@ -222,7 +222,7 @@ final class MonitoringTest extends SimulatedFixture {
     assertTrue(client.call("INFO").reply().contains("monitor_dropped:5"));
   }
 
-  /** The read is too long for one turn of the event loop, so it begins twice. */
+  /** The read is too long for one pass of the event loop, so it begins twice. */
   @Test
   void infoCountsEachCommandOfAScriptOnce() {
     TestClient client = connect();

@@ -11,33 +11,33 @@ import java.util.Queue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class TurnsTest {
+final class TimeSlicesTest {
   private final Queue<Runnable> passes = new ArrayDeque<>();
   private final List<Integer> served = new ArrayList<>();
   private final List<Integer> crowd = IntStream.range(0, 1000).boxed().toList();
 
   @Test
-  void quickTurnsNeverWait() {
-    Turns turns = new Turns(passes::add, served::size);
+  void quickSlicesNeverWait() {
+    TimeSlices slices = new TimeSlices(passes::add, served::size);
 
-    crowd.forEach(each -> turns.take(() -> served.add(each)));
+    crowd.forEach(each -> slices.take(() -> served.add(each)));
 
     assertEquals(crowd, served);
   }
 
   @Test
   void turnsOfAMillisecondAreSpreadOverPassesInTheirOrder() {
-    Turns turns = new Turns(passes::add, () -> served.size() * 1_000_000L);
+    TimeSlices slices = new TimeSlices(passes::add, () -> served.size() * 1_000_000L);
 
-    crowd.forEach(each -> turns.take(() -> served.add(each)));
+    crowd.forEach(each -> slices.take(() -> served.add(each)));
 
-    assertTrue(served.size() < Turns.UNMEASURED + 30);
+    assertTrue(served.size() < TimeSlices.UNMEASURED + 30);
     while (!passes.isEmpty()) {
       int before = served.size();
       passes.remove().run();
       assertTrue(served.size() - before < 30);
     }
     assertEquals(crowd, served);
-    assertFalse(turns.areOver());
+    assertFalse(slices.areOver());
   }
 }

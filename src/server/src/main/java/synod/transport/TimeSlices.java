@@ -10,45 +10,45 @@ import java.util.function.LongSupplier;
 /**
  * Keeps a crowd of connections from holding up the timers and links of their event loop. Netty
  * serves all ready sockets and tasks in one pass, and ten thousand of them take long enough for an
- * election. Once a pass has lasted too long, further turns wait for later passes, in their order.
+ * election. Once a pass has lasted too long, further slices wait for later passes, in their order.
  */
-public final class Turns {
+public final class TimeSlices {
   private static final long PASS_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
-  /** Only after so many turns is the rest of a pass measured, so most turns read no clock. */
+  /** Only after so many slices is the rest of a pass measured, so most slices read no clock. */
   static final int UNMEASURED = 256;
 
   private final Executor nextPass;
   private final LongSupplier clock;
   private final Set<Runnable> waiting = new LinkedHashSet<>();
-  private int turns;
+  private int slices;
   private long measuredFrom;
 
   /** {@code nextPass} runs a task after the timers and sockets. {@code clock}: in ns. */
-  Turns(Executor nextPass, LongSupplier clock) {
+  TimeSlices(Executor nextPass, LongSupplier clock) {
     this.nextPass = nextPass;
     this.clock = clock;
   }
 
-  public static Turns of(EventLoop loop) {
-    return new Turns(task -> loop.after(Duration.ZERO, task), loop::now);
+  public static TimeSlices of(EventLoop loop) {
+    return new TimeSlices(task -> loop.after(Duration.ZERO, task), loop::now);
   }
 
-  /** Whether a turn would have to wait. */
+  /** Whether a slice would have to wait. */
   public boolean areOver() {
-    return turns >= UNMEASURED && clock.getAsLong() - measuredFrom > PASS_NANOS;
+    return slices >= UNMEASURED && clock.getAsLong() - measuredFrom > PASS_NANOS;
   }
 
-  /** Runs the turn now or in a later pass. It must not throw. Equal turns wait only once. */
-  public void take(Runnable turn) {
+  /** Runs the slice now or in a later pass. It must not throw. Equal slices wait only once. */
+  public void take(Runnable slice) {
     if (areOver()) {
-      waiting.add(turn);
+      waiting.add(slice);
       return;
     }
-    if (++turns == UNMEASURED) {
+    if (++slices == UNMEASURED) {
       measure();
     }
-    turn.run();
+    slice.run();
   }
 
   private void measure() {
@@ -64,7 +64,7 @@ public final class Turns {
       first.run();
     }
     if (waiting.isEmpty()) {
-      turns = 0;
+      slices = 0;
     } else {
       measure();
     }

@@ -8,7 +8,7 @@ import synod.base.Bytes;
 
 /** What one client holds in the {@link Accounts}. */
 @SuppressWarnings("EnumOrdinal") // the order is not stored
-public final class Share {
+public final class ClientMemory {
   /** A client may hold so many bytes under any load. */
   public static final int SMALL = 16 << 10;
 
@@ -29,12 +29,12 @@ public final class Share {
 
   private SharedStrings.@Nullable Copy sent;
   private @Nullable Owner owner;
-  private boolean paysLast;
+  private boolean isEvictedLast;
   private boolean isClosed;
 
-  /** The connection of the client. It is never called from within a method of its share. */
+  /** The connection of the client. It is never called from within a method of this class. */
   public interface Owner {
-    /** It has its turn: see {@link #takeTurn}. */
+    /** The account that it waited for has capacity: see {@link #admitOrQueue}. */
     void resume();
 
     /**
@@ -49,7 +49,7 @@ public final class Share {
     void evict();
   }
 
-  Share(Accounts accounts) {
+  ClientMemory(Accounts accounts) {
     this.accounts = accounts;
   }
 
@@ -57,24 +57,24 @@ public final class Share {
     return accounts;
   }
 
-  /** From now on the client can wait for its turn, and may have to pay. */
+  /** From now on the client can wait for an account, and can be disconnected for its memory. */
   public void belongTo(Owner connection) {
     owner = connection;
     accounts.enter(this);
   }
 
   /** An operator can ask for that, in order to stay connected while memory is short. */
-  public void payLast(boolean on) {
-    paysLast = on;
+  public void evictLast(boolean on) {
+    isEvictedLast = on;
   }
 
-  public boolean paysLast() {
-    return paysLast;
+  public boolean isEvictedLast() {
+    return isEvictedLast;
   }
 
   Owner owner() {
     if (owner == null) {
-      throw new IllegalStateException("the share has no owner");
+      throw new IllegalStateException("the memory has no owner");
     }
     return owner;
   }
@@ -106,12 +106,15 @@ public final class Share {
     return Collections.max(List.of(Account.values()), Comparator.comparingLong(this::held));
   }
 
-  /** What it can be made to give up. The gateway keeps a command also after its client has left. */
+  /**
+   * The bytes that closing its connection frees. The gateway keeps a command also after its client
+   * has left.
+   */
   long claim() {
     return held() - held(Account.COMMANDS);
   }
 
-  /** Counts memory that is in use, also beyond the room. Negative bytes are released. */
+  /** Counts memory that is in use, also beyond the capacity. Negative bytes are released. */
   public void add(Account account, long bytes) {
     if (!isClosed && bytes != 0) {
       held[account.ordinal()] += bytes;
@@ -152,7 +155,7 @@ public final class Share {
   }
 
   /**
-   * Holds the long string of a reply until {@link #endReply}, in place of the room for that reply.
+   * Holds the long string of a reply until {@link #endReply}, in place of its reservation.
    *
    * @return the copy to send, which other clients may hold too
    */
@@ -182,28 +185,29 @@ public final class Share {
     frozen = owner().frozenBytes();
   }
 
-  // ---------------------------------------------------------------- room
+  // ---------------------------------------------------------------- admission
 
   /**
    * For memory that cannot wait: whether the client may have it, or has to be refused. A client
-   * that holds far less than another one may, and the other one pays if that becomes necessary.
+   * that holds far less than another one may, and the other one is disconnected if that becomes
+   * necessary.
    */
   public boolean mayTake(Account account, long bytes) {
-    return accounts.hasRoom(account, bytes) || accounts.grantsAtExpense(claim() + bytes, bytes);
+    return accounts.hasCapacity(account, bytes) || accounts.grantsAtExpense(claim() + bytes, bytes);
   }
 
-  /** Whether the account has room, and no other client has waited for it. */
-  public boolean hasTurn(Account account, long bytes) {
+  /** Whether the account has capacity, and no other client has waited for it. */
+  public boolean isAdmitted(Account account, long bytes) {
     return accounts.isNext(this, account) && accounts.admits(account, bytes);
   }
 
-  /** The same. If not, the client joins the line, and is resumed when it has its turn. */
-  public boolean takeTurn(Account account, long bytes) {
-    boolean hasTurn = hasTurn(account, bytes);
-    if (!hasTurn && !isClosed) {
+  /** The same. If not, the client joins the account's queue, and is resumed at its head. */
+  public boolean admitOrQueue(Account account, long bytes) {
+    boolean isAdmitted = isAdmitted(account, bytes);
+    if (!isAdmitted && !isClosed) {
       accounts.queue(this, account, bytes);
     }
-    return hasTurn;
+    return isAdmitted;
   }
 
   /** Releases all but the shared messages. Later additions have no effect. */
