@@ -227,7 +227,16 @@ class ArchitectureTest {
 
   @Test
   void thePackagesOfTheReplicaHaveAnOrder() {
-    inOrder("synod.replica", ITSELF, "actors", "hosting", "remote", "api");
+    inOrder(
+        "synod.replica",
+        ITSELF,
+        "actors",
+        "hosting",
+        "remote",
+        "peers",
+        "resources",
+        "platform",
+        "api");
   }
 
   /** Commands take the store, the diagnostics or the administration of a replica. */
@@ -495,8 +504,8 @@ class ArchitectureTest {
   /** The classes that only a real process runs: a simulation has other ones in their place. */
   private static final List<String> OF_A_REAL_PROCESS =
       List.of(
-          "synod.replica.DiskThread",
-          "synod.replica.MissedChange",
+          "synod.replica.platform.DiskThread",
+          "synod.replica.peers.MissedChange",
           "synod.replica.RunningReplica",
           "synod.replica.actors.AcceptorThreads",
           "synod.replica.actors.EventLoopExecutor",

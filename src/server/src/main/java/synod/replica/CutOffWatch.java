@@ -10,6 +10,7 @@ import synod.diagnostics.StatusBoard;
 import synod.diagnostics.Subscription;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
+import synod.replica.peers.Isolation;
 
 /** Tells the log and the server when this replica is {@linkplain Isolation cut off}. */
 final class CutOffWatch {

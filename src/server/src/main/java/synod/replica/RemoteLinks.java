@@ -16,6 +16,8 @@ import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
+import synod.replica.peers.Membership;
+import synod.replica.platform.Links;
 import synod.replica.remote.AkkaCluster;
 import synod.replica.remote.WireCodec;
 import synod.tls.PemFiles;

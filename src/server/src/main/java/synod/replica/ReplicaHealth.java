@@ -13,6 +13,12 @@ import synod.diagnostics.LeaderlessWarning;
 import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
+import synod.replica.platform.Disk;
+import synod.replica.resources.BackupLog;
+import synod.replica.resources.DiskGuard;
+import synod.replica.resources.LargeWriteQuota;
+import synod.replica.resources.RefusalLog;
+import synod.replica.resources.StateMemory;
 import synod.storage.Backups;
 import synod.transport.EventLoop;
 

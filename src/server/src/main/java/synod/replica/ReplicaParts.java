@@ -6,6 +6,11 @@ import synod.heap.Accounts;
 import synod.heap.HeapPlan;
 import synod.paxos.ReplicaId;
 import synod.paxos.lease.ReadLease;
+import synod.replica.peers.Membership;
+import synod.replica.peers.PeerChecks;
+import synod.replica.platform.Platform;
+import synod.replica.platform.ReplicaStorage;
+import synod.replica.resources.OwnCapacity;
 import synod.store.KvStateMachine;
 import synod.transport.EventLoop;
 

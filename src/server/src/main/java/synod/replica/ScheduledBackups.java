@@ -8,6 +8,7 @@ import synod.backup.writer.SourceReplica;
 import synod.config.Settings;
 import synod.paxos.JournalView;
 import synod.paxos.time.LogClock;
+import synod.replica.resources.DiskGuard;
 import synod.storage.Backups;
 import synod.store.KvStateMachine;
 

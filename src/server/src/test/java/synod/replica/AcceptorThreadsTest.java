@@ -22,6 +22,7 @@ import synod.paxos.Role;
 import synod.replica.actors.AcceptorThreads;
 import synod.replica.hosting.ControlMessage;
 import synod.replica.hosting.TraceRecorder;
+import synod.replica.platform.Hooks;
 import synod.transport.Clock;
 import synod.transport.EventLoopThread;
 

@@ -11,6 +11,7 @@ import synod.paxos.Network;
 import synod.paxos.Outbox;
 import synod.paxos.Role;
 import synod.replica.hosting.CrashedOnPurpose;
+import synod.replica.platform.Hooks;
 
 /** Injects faults into running replicas: roles that crash at a message, and lost envelopes. */
 final class Faults implements TestCluster.HooksOf {

@@ -13,6 +13,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.Role;
+import synod.replica.platform.Hooks;
 
 /** A replica whose disk hangs must not lead. */
 @Tag("full")

@@ -18,6 +18,7 @@ import synod.diagnostics.RoleName;
 import synod.diagnostics.TakeoverOutcome;
 import synod.paxos.Ballot;
 import synod.paxos.Message;
+import synod.replica.platform.Hooks;
 import synod.store.log.Outcome;
 
 /** Three replicas with leases, with their actors, links and real clocks. */

@@ -25,6 +25,10 @@ import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
 import synod.replica.hosting.Roles;
 import synod.replica.hosting.TraceRecorder;
+import synod.replica.platform.Hooks;
+import synod.replica.platform.Links;
+import synod.replica.platform.Platform;
+import synod.replica.platform.ReplicaStorage;
 import synod.store.KvStateMachine;
 import synod.transport.EventLoopThread;
 

@@ -9,8 +9,8 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.replica.Links;
 import synod.replica.hosting.Mailbox;
+import synod.replica.platform.Links;
 import synod.transport.EventLoop;
 import synod.transport.TcpNetwork;
 

@@ -10,8 +10,8 @@ import synod.paxos.Network;
 import synod.paxos.Outbox;
 import synod.paxos.Role;
 import synod.paxos.learner.StateMachine;
-import synod.replica.Hooks;
 import synod.replica.hosting.CrashedOnPurpose;
+import synod.replica.platform.Hooks;
 import synod.store.KvStateMachine;
 import synod.tools.sim.script.Knob;
 

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
-import synod.replica.Disk;
+import synod.replica.platform.Disk;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.world.Storage.Identity;
 

@@ -9,7 +9,7 @@ import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
-import synod.replica.Links;
+import synod.replica.platform.Links;
 import synod.tools.sim.script.WorldSettings;
 
 /** The ends of one process in the {@link SimulatedNetwork}. */

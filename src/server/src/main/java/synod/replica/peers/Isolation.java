@@ -1,0 +1,121 @@
+package synod.replica.peers;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import synod.diagnostics.Contact;
+import synod.paxos.Members;
+import synod.paxos.Quorums;
+import synod.paxos.ReplicaId;
+
+/**
+ * Finds out that a replica is cut off while the others may serve. Only the event loop uses it, and
+ * safety never depends on it. A replica is not cut off
+ *
+ * <ol>
+ *   <li>while it reaches the leader, or leads and reaches a quorum;
+ *   <li>during an election, however long, in which it reaches a quorum;
+ *   <li>if the processes of so many others have ended that they cannot serve either;
+ *   <li>because of time in which it did not run itself.
+ * </ol>
+ */
+public final class Isolation {
+  /** In suspect timeouts. A silent leader is suspected after two at most. */
+  private static final int PATIENCE_WITH_LEADER = 3;
+
+  /** A longer gap between two checks is a pause of this process, and counts as this part. */
+  private static final int LEAST_CHECKS = 4;
+
+  private final ReplicaId self;
+  private final View view;
+  private final long suspectMs;
+
+  /** The other voters that have answered, and whose processes have not ended since. */
+  private final Set<ReplicaId> running = new TreeSet<>();
+
+  private OptionalLong checkedAt = OptionalLong.empty();
+  private long inDoubtMs;
+  private long withLeaderOutOfReachMs;
+
+  /** What the replica knows of the others at this moment. */
+  public interface View {
+    Members voters();
+
+    Optional<ReplicaId> leader();
+
+    /** Whether it has answered lately, or has a known reason not to. True of the own replica. */
+    boolean reaches(ReplicaId replica);
+
+    /** Whether its machine has said that its process has ended. */
+    boolean hasEnded(ReplicaId replica);
+  }
+
+  public Isolation(ReplicaId self, View view, Duration suspect) {
+    this.self = self;
+    this.view = view;
+    this.suspectMs = suspect.toMillis();
+  }
+
+  /** Runs with each tick. {@code now}: in ms; never falls. */
+  public void check(long now) {
+    long passed = Math.min(now - checkedAt.orElse(now), suspectMs / LEAST_CHECKS);
+    checkedAt = OptionalLong.of(now);
+    List<ReplicaId> voters = view.voters().replicas();
+    for (ReplicaId voter : voters) {
+      if (view.reaches(voter)) {
+        running.add(voter);
+      }
+    }
+    running.removeIf(peer -> peer.equals(self) || !voters.contains(peer) || view.hasEnded(peer));
+    inDoubtMs = isInDoubt() ? inDoubtMs + passed : 0;
+    if (isServed() || !othersMayServe()) {
+      withLeaderOutOfReachMs = 0;
+    } else if (view.leader().isPresent()) {
+      withLeaderOutOfReachMs += passed;
+    }
+  }
+
+  /** An operator has healed a link. The others get the whole time again to answer. */
+  public void restart() {
+    inDoubtMs = 0;
+    withLeaderOutOfReachMs = 0;
+  }
+
+  /** A leader in reach ends a cut at once, also between two checks. */
+  public Contact contact() {
+    if (isServed()) {
+      return Contact.IN_TOUCH;
+    }
+    boolean isInDoubt = isInDoubt();
+    boolean hasLasted =
+        (isInDoubt && inDoubtMs >= suspectMs)
+            || withLeaderOutOfReachMs >= PATIENCE_WITH_LEADER * suspectMs;
+    return hasLasted ? Contact.CUT_OFF : isInDoubt ? Contact.IN_DOUBT : Contact.IN_TOUCH;
+  }
+
+  private boolean isServed() {
+    return view.leader().equals(Optional.of(self))
+        ? reached() >= view.voters().quorums().phase2()
+        : view.leader().filter(view::reaches).isPresent();
+  }
+
+  private boolean isInDoubt() {
+    Quorums quorums = view.voters().quorums();
+    return reached() < Math.max(quorums.phase1(), quorums.phase2()) && othersMayServe();
+  }
+
+  private int reached() {
+    int reached = 0;
+    for (ReplicaId voter : view.voters().replicas()) {
+      reached += view.reaches(voter) ? 1 : 0;
+    }
+    return reached;
+  }
+
+  private boolean othersMayServe() {
+    return running.size() >= view.voters().quorums().phase2();
+  }
+}

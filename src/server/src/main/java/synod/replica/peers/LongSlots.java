@@ -1,0 +1,104 @@
+package synod.replica.peers;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import synod.paxos.Message;
+import synod.paxos.ReplicaId;
+import synod.paxos.proposer.BusyReplicas;
+
+/**
+ * Knows which replicas apply a long slot. Each sends a {@link #NOTICE} from within that slot, again
+ * and again, and is busy until another message arrives. Safe for use by several threads.
+ */
+public final class LongSlots implements BusyReplicas {
+  /** No elector sends a ping with this time. Only replicas at level 8 know it. */
+  public static final Message.Ping NOTICE = new Message.Ping(Long.MIN_VALUE + 8);
+
+  /** A peer that is silent for longer after its notice may have lost its machine. */
+  static final long PATIENCE_MS = 20_000;
+
+  /** After its own slot, a replica needs this time to hear the others again. */
+  static final long RECOVERY_MS = 500;
+
+  /**
+   * A longer pause between two questions counts as so long. Otherwise the garbage collection after
+   * a long slot could use up the recovery before the elector has asked.
+   */
+  static final long LONGEST_PAUSE_MS = 100;
+
+  private final LongSupplier clock;
+  private final Map<ReplicaId, Long> busyUntil = new ConcurrentHashMap<>();
+  private volatile boolean hasBegun;
+  private volatile long transfersUntil = Long.MIN_VALUE;
+  private long recoveryLeftMs;
+  private long askedAt;
+
+  /** {@code clock} tells the elapsed time in ms. */
+  public LongSlots(LongSupplier clock) {
+    this.clock = clock;
+  }
+
+  /** This replica is in a long slot. It has ended when a role asks the next time. */
+  public void begin() {
+    hasBegun = true;
+  }
+
+  /** A large message is on its way. No other slot is chosen meanwhile, so nobody is heard. */
+  public void transfers(long patienceMs) {
+    transfersUntil = Math.max(transfersUntil, clock.getAsLong() + patienceMs);
+  }
+
+  /** Returns whether the message is a notice, which no role gets. */
+  public boolean heard(ReplicaId peer, Message message) {
+    if (message instanceof Message.Accept || message instanceof Message.Promise) {
+      LargeMessages.patienceMs(message).ifPresent(this::transfers);
+    }
+    boolean isNotice = NOTICE.equals(message);
+    if (isNotice) {
+      busyUntil.put(peer, clock.getAsLong() + PATIENCE_MS);
+    } else {
+      forget(peer);
+    }
+    return isNotice;
+  }
+
+  public void forget(ReplicaId peer) {
+    if (!busyUntil.isEmpty()) {
+      busyUntil.remove(peer);
+    }
+  }
+
+  @Override
+  public boolean excuse(ReplicaId peer) {
+    return recovers() || clock.getAsLong() < busyUntil.getOrDefault(peer, Long.MIN_VALUE);
+  }
+
+  @Override
+  public boolean excuseAny() {
+    return recovers() || busyUntil.keySet().stream().anyMatch(this::excuse);
+  }
+
+  @Override
+  public boolean holdUpSlots() {
+    return hasJustBeenBusy()
+        || (!busyUntil.isEmpty()
+            && busyUntil.values().stream().anyMatch(until -> clock.getAsLong() < until));
+  }
+
+  private boolean recovers() {
+    return hasJustBeenBusy() || clock.getAsLong() < transfersUntil;
+  }
+
+  private synchronized boolean hasJustBeenBusy() {
+    long now = clock.getAsLong();
+    if (hasBegun) {
+      hasBegun = false;
+      recoveryLeftMs = RECOVERY_MS;
+    } else if (recoveryLeftMs > 0) {
+      recoveryLeftMs -= Math.min(now - askedAt, LONGEST_PAUSE_MS);
+    }
+    askedAt = now;
+    return recoveryLeftMs > 0;
+  }
+}

@@ -1,0 +1,66 @@
+package synod.replica.peers;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.paxos.Message;
+import synod.paxos.ReplicaId;
+
+/**
+ * Finds out whether the ring's token would reach each peer. It travels by Akka remoting, so a link
+ * that works says nothing about it, and a blocked path would stay hidden until the next election.
+ *
+ * <p>A probe is a ping by Akka remoting. Its pong comes back over the link. Only peers that answer
+ * over the link are probed. The probes also keep the connection ready: the first message between
+ * two ActorSystems is slow, and it must not be a token.
+ *
+ * <p>The event loop calls all methods but {@link #isBlocked}.
+ */
+public final class TokenPaths {
+  /** No clock shows this time. A pong repeats it. */
+  public static final Message.Ping PROBE = new Message.Ping(Long.MIN_VALUE);
+
+  /** Each message of Akka wakes a dozen threads, so an idle cluster sends few. */
+  private static final long INTERVAL_MS = 5_000;
+
+  private static final long RETRY_MS = 1_000;
+
+  /** Akka needs some seconds to reach a process that has just started. */
+  private static final int MAX_UNANSWERED = 5;
+
+  private static final Logger LOG = LoggerFactory.getLogger(TokenPaths.class);
+
+  private final Map<ReplicaId, Path> paths = new ConcurrentHashMap<>();
+
+  private record Path(long nextProbeAt, int unanswered) {}
+
+  /** The peer has answered over its link. Returns whether to send it a probe now. */
+  public boolean takeProbe(ReplicaId peer, long nowMs) {
+    Path path = paths.getOrDefault(peer, new Path(nowMs, 0));
+    if (nowMs - path.nextProbeAt() < 0) {
+      return false;
+    }
+    if (path.unanswered() == MAX_UNANSWERED) {
+      LOG.warn(
+          "replica {} answers on its link-port, but not on its artery-port: elections may fail."
+              + " Check that port, the firewall and the certificates",
+          peer);
+    }
+    paths.put(peer, new Path(nowMs + RETRY_MS, path.unanswered() + 1));
+    return true;
+  }
+
+  /** The peer has answered a probe. */
+  public void answered(ReplicaId peer, long nowMs) {
+    if (isBlocked(peer)) {
+      LOG.info("replica {} answers on its artery-port again", peer);
+    }
+    paths.computeIfPresent(peer, (id, path) -> new Path(nowMs + INTERVAL_MS, 0));
+  }
+
+  public boolean isBlocked(ReplicaId peer) {
+    Path path = paths.get(peer);
+    return path != null && path.unanswered() > MAX_UNANSWERED;
+  }
+}

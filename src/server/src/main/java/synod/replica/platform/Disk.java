@@ -1,0 +1,83 @@
+package synod.replica.platform;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import synod.paxos.acceptor.admission.StateComparison.Divergence;
+import synod.replica.peers.MissedChange;
+import synod.storage.Backups;
+import synod.storage.OtherMembersException;
+
+/** Runs tasks that may wait for the disk. The default methods suit storage in memory. */
+public interface Disk {
+  void run(Runnable task);
+
+  /** The id of the cluster that the storage belongs to; 0 if it has none yet. */
+  default long clusterId() {
+    return 0;
+  }
+
+  /** Makes the id durable, in the background. */
+  default void storeClusterId(long id) {}
+
+  /** The same for a replica that becomes a newcomer. {@code stored} runs afterwards. */
+  default void storeJoined(long id, Runnable stored) {
+    stored.run();
+  }
+
+  /** What an earlier process has stored by {@link #storeDivergence}. */
+  default Optional<Divergence> divergence() {
+    return Optional.empty();
+  }
+
+  default void storeDivergence(Divergence divergence) {}
+
+  /** Has the next process set the whole store aside. {@code stored} runs when that is durable. */
+  default void askForRepair(Runnable stored) {
+    stored.run();
+  }
+
+  /** The free space for this replica, in bytes. */
+  default long free() {
+    return Long.MAX_VALUE;
+  }
+
+  /** The space that becomes free after the next snapshot, in bytes. */
+  default long reclaimable() {
+    return 0;
+  }
+
+  /** Where the replica stores its data, and which large files of others lie there. */
+  default String place() {
+    return "";
+  }
+
+  /** Releases space if possible. Called again and again while space is short. */
+  default void makeRoom() {}
+
+  /** Starts to sync the slots that the replica has only learned. */
+  default void syncLearned() {}
+
+  /** How long such a sync has been running; zero if there is none. */
+  default Duration waitsForDisk() {
+    return Duration.ZERO;
+  }
+
+  /** One line for each long task that is under way, such as a snapshot that is being loaded. */
+  default List<String> progress() {
+    return List.of();
+  }
+
+  /** Present if the configuration lists other members than the storage: {@link MissedChange}. */
+  default Optional<OtherMembersException> otherMembers() {
+    return Optional.empty();
+  }
+
+  /** Makes snapshots and backups; empty if nothing is on a disk. */
+  default Optional<Backups> backups() {
+    return Optional.empty();
+  }
+
+  /** Closes the storage. Called last, when the replica does not use it any more. */
+  default void close() {}
+}

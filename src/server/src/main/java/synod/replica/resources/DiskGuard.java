@@ -1,0 +1,143 @@
+package synod.replica.resources;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import synod.commands.Arguments;
+import synod.commands.table.RedisCommands;
+import synod.commands.usage.Usage;
+import synod.replica.platform.Disk;
+import synod.store.log.Command;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
+
+/**
+ * Refuses commands that make the state grow while disk space is short, so that the disks of all
+ * replicas do not fill up in the same second. Deletes still work.
+ *
+ * <p>Each replica checks its own disk, and refuses only the commands of its own clients. For a
+ * numbered command, the log has the last word: see {@link SessionRequest.Refuse}.
+ */
+public final class DiskGuard {
+  /** Space for the log. The next snapshot needs as much again as the state. */
+  static final long LOG_RESERVE = 64L << 20;
+
+  /**
+   * With less, even deletes are refused until a snapshot has freed space. A log without space would
+   * end the process.
+   */
+  private static final long LAST_RESERVE = LOG_RESERVE / 2;
+
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** While space is short, the files of others are listed anew once in so many checks. */
+  private static final int CHECKS_PER_SEARCH = 100;
+
+  private final LongSupplier stateBytes;
+  private final Disk disk;
+  private volatile long lastFree = Long.MAX_VALUE;
+  private volatile long lastReclaimable;
+  private volatile boolean checking;
+
+  /** Where the disk is full. A search of the directory takes time, so this is an old result. */
+  private volatile String place = "";
+
+  /** The number of checks since that search. Only the disk's thread uses it. */
+  private int searchedFor;
+
+  public DiskGuard(LongSupplier stateBytes, Disk disk) {
+    this.stateBytes = stateBytes;
+    this.disk = disk;
+  }
+
+  /**
+   * Measures the free space on the disk's thread, unless the last check still waits there. If there
+   * is too little, the disk has to free some: commands that are still allowed need some, too.
+   */
+  public void check() {
+    if (!checking) {
+      checking = true;
+      disk.run(
+          () -> {
+            long free = disk.free();
+            long reclaimable = disk.reclaimable();
+            boolean isFull = free < neededSpace(reclaimable);
+            // Before others see that it is short: they name the place.
+            findPlace(isFull);
+            lastFree = free;
+            lastReclaimable = reclaimable;
+            if (isFull) {
+              disk.makeRoom();
+            }
+            checking = false;
+          });
+    }
+  }
+
+  private void findPlace(boolean isFull) {
+    if (isFull && searchedFor % CHECKS_PER_SEARCH == 0) {
+      place = disk.place();
+    }
+    searchedFor = isFull ? searchedFor + 1 : 0;
+  }
+
+  /** The free space at the last check, in bytes; empty if there was none, or no disk. */
+  public OptionalLong free() {
+    long free = lastFree;
+    return free == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(free);
+  }
+
+  /** With less free space, commands that add data are refused. */
+  public long reserve() {
+    return neededSpace(lastReclaimable);
+  }
+
+  /** Space for the log and the next snapshot, and later for the one after it. */
+  private long neededSpace(long reclaimable) {
+    long state = stateBytes.getAsLong();
+    return LOG_RESERVE + state + Math.max(0, state - reclaimable);
+  }
+
+  /** Whether the state must not grow any more. */
+  public boolean isShort() {
+    return lastFree < reserve();
+  }
+
+  private NotDone shortage() {
+    return NotDone.of(Cause.DISK_SHORT, lastFree / MEBIBYTE, reserve() / MEBIBYTE);
+  }
+
+  /** How little space is left, and where; empty if there is enough. It is for operators only. */
+  public Optional<String> describeShortage() {
+    if (!isShort()) {
+      return Optional.empty();
+    }
+    String why = String.format(Locale.ROOT, Cause.SPACE_LEFT, shortage().amounts().toArray());
+    return Optional.of(place.isEmpty() ? why : why + "; " + place);
+  }
+
+  /** What the disk leaves to the calls of a script or a transaction. */
+  public Command.Room room() {
+    return isShort() ? Command.Room.FULL : Command.Room.FREE;
+  }
+
+  /** Why the command is refused; empty if it is not. */
+  public Optional<NotDone> refusal(Command command) {
+    if (lastFree < LAST_RESERVE && !(command instanceof Command.OfPops.Report)) {
+      return Optional.of(NotDone.of(Cause.DISK_FULL));
+    }
+    return isShort() && addsData(command) ? Optional.of(shortage()) : Optional.empty();
+  }
+
+  static boolean addsData(Command command) {
+    if (command instanceof SessionRequest.Execute execute) {
+      return addsData(execute.numbered().command());
+    }
+    return command instanceof Command.Call call
+        && RedisCommands.find(new Arguments(call.arguments()))
+            .filter(known -> known.usage().kind() == Usage.Kind.ADD)
+            .isPresent();
+  }
+}

@@ -1,0 +1,56 @@
+package synod.replica.resources;
+
+import synod.commands.CommandLimits;
+import synod.config.LiveSettings;
+import synod.config.Settings;
+import synod.heap.HeapPlan;
+import synod.store.log.Command.Capacity;
+
+/**
+ * What this process can hold. A change reaches the state only through the log: the gateway
+ * announces each capacity that differs from the stored one. Thread-safe.
+ */
+public final class OwnCapacity {
+  private final long heap;
+  private final long oldMaxCommand;
+  private final long maxCommand;
+  private final Settings.Commands kept;
+  private volatile Capacity capacity;
+
+  public OwnCapacity(Settings settings, long heap) {
+    this.heap = heap;
+    long message = settings.links().maxMessage();
+    this.oldMaxCommand = Math.min(message, Math.max(8 << 20, settings.server().maxInFlight()));
+    this.maxCommand = Math.min(message, Math.max(oldMaxCommand, HeapPlan.largestRequest(heap)));
+    this.kept = settings.commands();
+    this.capacity = with(settings.live());
+  }
+
+  private Capacity with(LiveSettings live) {
+    LiveSettings.Commands most = live.commands();
+    var commands =
+        new CommandLimits(
+            most.maxSteps(), most.maxReply(), most.maxMemory(), kept.maxCode(), kept.maxAnswer());
+    return new Capacity(bytes(live.maxMemory()), heap, maxCommand, commands.within(heap));
+  }
+
+  private long bytes(LiveSettings.Memory limit) {
+    return Math.min(limit.bytes(heap), LiveSettings.Memory.MOST.bytes(heap));
+  }
+
+  public Capacity get() {
+    return capacity;
+  }
+
+  /** Version 0.1 receives 8 MiB, unless its settings need more. */
+  public long oldMaxCommand() {
+    return oldMaxCommand;
+  }
+
+  /** Returns whether that is a change. */
+  public synchronized boolean apply(LiveSettings live) {
+    Capacity before = capacity;
+    capacity = with(live);
+    return !capacity.equals(before);
+  }
+}
