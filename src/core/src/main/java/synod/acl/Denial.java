@@ -8,6 +8,9 @@ import java.util.Locale;
  * @param object the command, the key, the channel or the database
  */
 public record Denial(Reason reason, String user, String object) {
+  /** The error for a request that has begun, and whose user is gone or off. */
+  public static final String NO_USER = "NOPERM the user of this connection was deleted or disabled";
+
   /** As {@code ACL LOG} names it, in the order of the checks. */
   public enum Reason {
     DATABASE,
@@ -28,6 +31,11 @@ public record Denial(Reason reason, String user, String object) {
       case KEY -> "No permissions to access a key";
       case CHANNEL -> "No permissions to access a channel";
     };
+  }
+
+  /** The error for a single command. */
+  public String error() {
+    return "NOPERM " + text();
   }
 
   /** The text for a command that was allowed when it was queued. */

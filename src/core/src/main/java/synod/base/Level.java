@@ -27,7 +27,7 @@ package synod.base;
  *       expiry keeps its time of day. A refusal is a code with fields. There are caches.</td></tr>
  *   <tr><td>10</td><td>The rules of version 0.4. The elements of a blocking pop stay in the
  *       state until they are delivered. A script earns steps and memory by its data. A cache has
- *       a policy.</td></tr>
+ *       a policy. Each command of a user needs its rights where it is applied.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -140,6 +140,9 @@ public final class Level {
 
   /** A script that ends with {@code OOM} changes nothing. */
   public static final int REFUSED_SCRIPTS = 10;
+
+  /** Each command of a user is checked against its rights where it is applied. */
+  public static final int REVOKED_RIGHTS = 10;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;

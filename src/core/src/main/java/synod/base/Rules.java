@@ -178,6 +178,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.REFUSED_SCRIPTS;
   }
 
+  /** A command runs only if its user exists, is on, and has the right to it. */
+  public boolean checksUsers() {
+    return level >= Level.REVOKED_RIGHTS;
+  }
+
   /** There are caches, and the record of a lock says that it is one. */
   public boolean evicts() {
     return level >= Level.CACHES;

@@ -10,6 +10,7 @@ import synod.paxos.CommandResult;
 import synod.store.KvStateMachine.Storage;
 import synod.store.caches.Caches;
 import synod.store.keys.Keyspace;
+import synod.store.keys.ParsedUsers;
 import synod.store.keys.SlotEvents;
 import synod.store.keys.StagedSlot;
 import synod.store.log.Command;
@@ -34,6 +35,7 @@ final class SlotRunner {
   private final Hooks hooks;
   private final TableReader reads;
   private final CompiledScripts compiled = new CompiledScripts();
+  private final ParsedUsers users = new ParsedUsers();
   private ExactlyOnce exactlyOnce;
   private Keyspace.Helpers ofSlots;
   private volatile ExpiryIndex expiry;
@@ -177,6 +179,6 @@ final class SlotRunner {
   }
 
   Keyspace.Helpers helpers(Cursors ofScans) {
-    return new Keyspace.Helpers(expiry, compiled, ofScans, hooks.ofReads);
+    return new Keyspace.Helpers(expiry, compiled, users, ofScans, hooks.ofReads);
   }
 }

@@ -140,7 +140,7 @@ final class ServerParts implements AutoCloseable {
     this.access = new AccessControl(users, commands, settings.access().isProtected(), loop);
     this.logins = new Logins(replica, events, access, passwords, connections);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
-    var reads = new StoreRead.Starter(replica, stats, new CacheReads(replica, loop));
+    var reads = new StoreRead.Starter(replica, access, stats, new CacheReads(replica, loop));
     this.blocked = new BlockedClients(replica, events, settings.orphans());
     this.store = new StoreAccess(replica, access, settings.limits(), reads, databases, blocked);
     this.subscribers = new SubscriberCounts(replica, replica, events);

@@ -232,6 +232,14 @@ public final class WaitingCommands {
             () -> CommandError.of("'" + Arguments.quoted(command.get(0)) + "' does not wait"));
   }
 
+  /** The command within a take. Any other request is returned as it is. */
+  public static Arguments sentByClient(Arguments request) {
+    boolean isTake =
+        TAKE.usage().accepts(request.size())
+            && RedisCommands.find(request).filter(TAKE::equals).isPresent();
+    return isTake ? new Arguments(request.from(4)) : request;
+  }
+
   /** A replica that finds nothing lets the others know, so that they leave it the next one. */
   private static Reply takeInTime(Arguments arguments, Database database) {
     Wait wait = waitOf(arguments, database.databases().selected());

@@ -11,13 +11,18 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.legacy.ByLevel;
+import synod.commands.table.WaitingCommands;
 import synod.commands.usage.Category;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Usage;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Room;
 
-/** What the present command of a slot may do: its limits, and the rights of its user. */
+/**
+ * What the present command of a slot may do: its limits, and the rights of its user. The user has
+ * the rights that it has at this place in the log. The replica that has admitted the command may
+ * have known older ones.
+ */
 final class CallRights {
   private static final CallLimits NO_CALLS = new CallLimits(0, 0, false);
 
@@ -81,6 +86,25 @@ final class CallRights {
     return limits;
   }
 
+  /** Refuses a whole request if its user is gone or off. */
+  void checkUser() {
+    if (limits.user().size() > 0 && keys.rules().checksUsers()) {
+      user = user();
+    }
+  }
+
+  /** Refuses a single command as the server does. A take needs the right to the command in it. */
+  void checkRequest(Arguments request) {
+    if (!keys.rules().checksUsers() || isUnlimited()) {
+      return;
+    }
+    Arguments sent = WaitingCommands.sentByClient(request);
+    Optional<Denial> denial = denialIfValid(sent, keys.rules());
+    if (denial.isPresent()) {
+      throw new CommandError(denial.get().error());
+    }
+  }
+
   /** Refuses a call that the user may not make. */
   void check(Usage usage, Arguments arguments) {
     if (limits.user().size() > 0) {
@@ -94,14 +118,18 @@ final class CallRights {
 
   /** The error for a command of a transaction whose user has lost the right meanwhile. */
   Optional<Reply> refusalOfQueued(List<Bytes> call, Rules rules) {
-    if (limits.user().size() == 0 || !rules.sharesEdgeCases()) {
+    if (!rules.sharesEdgeCases() || limits.user().size() == 0) {
       return Optional.empty();
     }
-    Arguments arguments = new Arguments(call);
-    return usage(arguments, rules)
-        .filter(usage -> usage.accepts(call.size()))
-        .flatMap(usage -> denial(usage, arguments))
+    return denialIfValid(new Arguments(call), rules)
         .map(denial -> new Reply.Failure("NOPERM " + denial.textInTransaction()));
+  }
+
+  /** An unknown command, or one with a wrong number of arguments, fails for that reason. */
+  private Optional<Denial> denialIfValid(Arguments arguments, Rules rules) {
+    return usage(arguments, rules)
+        .filter(usage -> usage.accepts(arguments.size()))
+        .flatMap(usage -> denial(usage, arguments));
   }
 
   /** Empty if there is no such command at this level of the log. */
@@ -120,7 +148,7 @@ final class CallRights {
   }
 
   boolean mayRead(Bytes key) {
-    return limits.user().size() == 0 || user().rights().allowRead(database(), key);
+    return isUnlimited() || user().rights().allowRead(database(), key);
   }
 
   boolean mayReadAll() {
@@ -129,6 +157,9 @@ final class CallRights {
   }
 
   private Optional<Denial> denial(Usage usage, Arguments arguments) {
+    if (isUnlimited()) {
+      return Optional.empty();
+    }
     String name = usage.name().replace(' ', '|');
     return user().check(new User.Request(name, usage, arguments, database()));
   }
@@ -137,10 +168,24 @@ final class CallRights {
     return keys.databases().selected();
   }
 
+  private boolean isUnlimited() {
+    return limits.user().size() == 0 || user().rights().areUnlimited();
+  }
+
   private User user() {
     if (user == null) {
-      user = StoredUsers.find(limits.user(), keys.side().users());
+      user = findUser();
     }
     return user;
+  }
+
+  /** A read is not in the log, so it follows the newest rule at every level. */
+  private User findUser() {
+    if (!keys.rules().checksUsers() && !keys.isReadOnly()) {
+      return StoredUsers.find(limits.user(), keys.side().users());
+    }
+    return keys.users()
+        .findEnabled(limits.user(), keys.tables())
+        .orElseThrow(() -> new CommandError(Denial.NO_USER));
   }
 }

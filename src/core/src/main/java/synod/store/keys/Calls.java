@@ -92,7 +92,13 @@ public final class Calls {
 
   private static Bytes call(Command.Call call, Keyspace keys) {
     keys.begin(call.limits());
-    return attempt(() -> unlessRefused(run(new Arguments(call.arguments()), keys), keys), keys);
+    return attempt(() -> unlessRefused(runRequest(call, keys), keys), keys);
+  }
+
+  private static Reply runRequest(Command.Call call, Keyspace keys) {
+    Arguments arguments = new Arguments(call.arguments());
+    keys.rights().checkRequest(arguments);
+    return run(arguments, keys);
   }
 
   /**
@@ -262,6 +268,7 @@ public final class Calls {
   }
 
   private static Reply runAll(List<List<Bytes>> calls, Keyspace keys) {
+    keys.rights().checkUser();
     List<Reply> replies = new ArrayList<>(calls.size());
     long bytes = 0;
     long mostWork = keys.work() + keys.limits().maxSteps();

@@ -59,9 +59,13 @@ public final class Keyspace extends SlotContext {
 
   /** What outlives the slot. It saves work and decides nothing. */
   public record Helpers(
-      ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors, ReadingScripts ofReads) {
+      ExpiryIndex expiry,
+      CompiledScripts compiled,
+      ParsedUsers users,
+      Cursors cursors,
+      ReadingScripts ofReads) {
     public Helpers(ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors) {
-      this(expiry, compiled, cursors, new ReadingScripts() {});
+      this(expiry, compiled, new ParsedUsers(), cursors, new ReadingScripts() {});
     }
   }
 
@@ -370,6 +374,10 @@ public final class Keyspace extends SlotContext {
   /** What the present command may do. */
   CallRights rights() {
     return rights;
+  }
+
+  ParsedUsers users() {
+    return helpers.users();
   }
 
   /** The commands that scripts have called since the last time, or null. */

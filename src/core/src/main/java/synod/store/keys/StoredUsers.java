@@ -13,7 +13,7 @@ import synod.store.tables.Tables;
 
 /**
  * The users in {@link Table#USERS}, their rules by name. The server decides about the rules. The
- * state machine reads them only when a script or a transaction runs for a user with limited rights.
+ * state machine reads them when a command names its user: see {@link CallRights}.
  */
 public final class StoredUsers {
   private StoredUsers() {}

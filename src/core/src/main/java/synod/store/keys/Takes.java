@@ -82,6 +82,7 @@ final class Takes {
 
   /** A pop serves the first key that exists. Its last element takes the expiry with it. */
   private Reply pop(Arguments take) {
+    keys.rights().checkRequest(take);
     Wait wait = WaitingCommands.waitOf(take, keys.databases().selected());
     for (Bytes name : wait.keys()) {
       if (keys.key(name).exists()) {

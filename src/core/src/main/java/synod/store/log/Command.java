@@ -42,8 +42,8 @@ public sealed interface Command {
    * @param maxKeyBytes longer keys are refused
    * @param maxValueBytes longer values are refused
    * @param room at the client's replica
-   * @param user the name of the user whose rights apply to all that the command calls; empty if it
-   *     may do everything
+   * @param user the name of the user whose rights apply to the command and all that it calls; empty
+   *     if nothing is checked
    * @param database in which the command begins
    * @param databases the command may name the databases below this number
    */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import synod.acl.Denial;
 import synod.base.Bytes;
 import synod.paxos.ReplicaId;
 import synod.store.SnapshotReader;
@@ -94,9 +95,41 @@ final class StoredUsersTest {
         new Command.Call(
             StateMachineFixture.argumentsOf("EVAL return(redis.call('set','a','1')) 0"), limits);
 
-    assertTrue(store.applyOne(script).toString().contains("NOPERM the user bob is gone"));
-    store.apply(change("bob", "", "on ~a +set"));
+    assertTrue(store.applyOne(script).toString().contains(Denial.NO_USER));
+    store.apply(change("bob", "", "on ~a +set +eval"));
     assertTrue(store.applyOne(script).toString().contains("OK"));
+  }
+
+  @Test
+  void aCommandMeetsTheRulesAtItsPlaceInTheSlot() {
+    Command set = ofUser("bob", "SET a 1");
+
+    List<Answer> answers =
+        store.apply(
+            change("bob", "", "on ~* +set"),
+            set,
+            change("bob", "on ~* +set", "on ~b +set"),
+            set,
+            change("bob", "on ~b +set", "on ~* +set unknown-rule"),
+            set);
+
+    assertTrue(answers.get(1).toString().contains("OK"));
+    assertTrue(answers.get(3).toString().contains("NOPERM No permissions to access a key"));
+    assertTrue(answers.get(5).toString().contains(Denial.NO_USER));
+  }
+
+  @Test
+  void theUserDefaultMayDoEverythingUntilItHasARecord() {
+    Command set = ofUser("default", "SET a 1");
+
+    assertTrue(store.applyOne(set).toString().contains("OK"));
+    store.apply(change("default", "", "off ~* +@all"));
+    assertTrue(store.applyOne(set).toString().contains(Denial.NO_USER));
+  }
+
+  private static Command ofUser(String name, String request) {
+    return new Command.Call(
+        StateMachineFixture.argumentsOf(request), new CallLimits(1000, 1000, true, bytes(name)));
   }
 
   /** Logs and requests that were written before there were users. */

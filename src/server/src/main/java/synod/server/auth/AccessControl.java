@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import synod.acl.Denial;
 import synod.acl.User;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Trait;
@@ -20,7 +21,22 @@ import synod.transport.Clock;
 /**
  * Decides which commands a client may run.
  *
- * <p>Invariant: a client has the rights that its user has at this replica now.
+ * <p>Invariant: a client has the rights that its user has at this replica now. The replica may lag,
+ * so a request for data is checked twice. A read is checked again once it is confirmed ({@link
+ * #refusalOfBegun}), and a write where it is applied ({@link #userOfWrite}). Both then meet every
+ * change that was acknowledged before they began. {@code ACL SETUSER} and {@code ACL DELUSER} are
+ * checked as reads are.
+ *
+ * <p>These are checked only against what the replica has applied:
+ *
+ * <ul>
+ *   <li>Writes, until the replica has applied {@link Level#REVOKED_RIGHTS} and the first user of
+ *       the store. A store without users thus has no names in its log.
+ *   <li>The other commands of the server, such as {@code CONFIG}, {@code SUBSCRIBE} and {@code
+ *       SYNOD STALE}.
+ *   <li>The right to {@code SYNOD DO} and to the {@code EXEC} of a write, as opposed to the
+ *       commands in them, and the right to the saved answer of a command that is repeated.
+ * </ul>
  */
 public final class AccessControl {
   /** The error for a client from another machine, as long as nobody needs a password. */
@@ -99,6 +115,39 @@ public final class AccessControl {
     return denial.map(denied -> new Reply.Failure("NOPERM " + text.apply(denied)));
   }
 
+  /**
+   * The error for a request that was admitted, if its user has lost the right since.
+   *
+   * @param admitted the user at that time. The client may have logged in as another one by now
+   */
+  public Optional<Reply> refusalOfBegun(Call call, User admitted) {
+    Optional<User> now = findEnabled(admitted.name(), call.client());
+    if (now.isEmpty()) {
+      return Optional.of(new Reply.Failure(Denial.NO_USER));
+    }
+    Optional<Denial> denial =
+        check(now.get(), call.spec().orElseThrow(), call.arguments(), call.database());
+    denial.ifPresent(denied -> log(denied, call));
+    return denial.map(denied -> new Reply.Failure(denied.error()));
+  }
+
+  private Optional<User> findEnabled(String name, Client client) {
+    return users.find(name, client.isLocal()).filter(user -> user.login().isOn());
+  }
+
+  /** The name under which the store reads for a client; empty if the state cannot limit it. */
+  public Bytes userOfRead(Client client) {
+    Bytes name = client.userName();
+    boolean isRescue = users.isRescue(client.user().orElseThrow().name(), client.isLocal());
+    return isRescue ? Bytes.EMPTY : name;
+  }
+
+  /** The name that a log of this level keeps with a command; empty if it checks nothing. */
+  public Bytes userOfWrite(Client client, int level) {
+    boolean isChecked = users.areStored() && level >= Level.REVOKED_RIGHTS;
+    return isChecked || !client.mayDoEverything() ? userOfRead(client) : Bytes.EMPTY;
+  }
+
   /** A queued command follows the {@code SELECT} before it. The store checks it once more. */
   private static int databaseOf(Call call) {
     return call.client().transaction().selected().orElse(call.database());
@@ -175,8 +224,7 @@ public final class AccessControl {
     Client client = connection.client();
     Optional<User> before = client.user();
     if (before.isPresent()) {
-      Optional<User> now =
-          users.find(before.get().name(), client.isLocal()).filter(user -> user.login().isOn());
+      Optional<User> now = findEnabled(before.get().name(), client);
       boolean isOutdated =
           !catchUp.isDone() && !now.map(User::login).equals(before.map(User::login));
       if (isOutdated) {

@@ -19,6 +19,7 @@ import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
+import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Outcomes;
@@ -181,9 +182,12 @@ public final class AclCommands {
     }
   }
 
-  /** Runs work once this replica knows all earlier changes. */
+  /** Runs work once this replica knows all earlier changes, unless they forbid it. */
   private void withNewestUsers(Call call, Runnable work) {
-    replica.read(events.after(Outcomes.ifDone(call, done -> work.run())));
+    User admitted = call.client().user().orElseThrow(Client::notLoggedIn);
+    Runnable checked =
+        () -> access.refusalOfBegun(call, admitted).ifPresentOrElse(call::answer, work);
+    replica.read(events.after(Outcomes.ifDone(call, done -> checked.run())));
   }
 
   private void change(Call call, Command.ChangeUser change, Consumer<Boolean> then) {

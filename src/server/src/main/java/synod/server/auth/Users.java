@@ -37,6 +37,7 @@ public final class Users implements StoreEvents.Listener {
   private final Runnable changed;
   private Map<String, Bytes> stored = Map.of();
   private Map<String, User> users = Map.of();
+  private long version;
 
   /**
    * Call {@link #skipped} once this object follows the store.
@@ -81,6 +82,7 @@ public final class Users implements StoreEvents.Listener {
     next.put(User.DEFAULT, withConfiguredPassword(ofDefault(next.get(User.DEFAULT))));
     stored = rules;
     users = next;
+    version++;
     List<String> hashes = new ArrayList<>(configured.stream().toList());
     rescue.ifPresent(user -> hashes.addAll(user.login().passwords()));
     next.values().forEach(user -> hashes.addAll(user.login().passwords()));
@@ -119,9 +121,22 @@ public final class Users implements StoreEvents.Listener {
    * @param isLocal whether the client is on this machine
    */
   public Optional<User> find(String name, boolean isLocal) {
-    return name.equals(RESCUE) && rescue.isPresent() && isLocal
-        ? rescue
-        : Optional.ofNullable(users.get(name));
+    return isRescue(name, isLocal) ? rescue : Optional.ofNullable(users.get(name));
+  }
+
+  /** Whether the name stands for {@link #RESCUE}, and not for a stored user. */
+  boolean isRescue(String name, boolean isLocal) {
+    return rescue.isPresent() && isLocal && name.equals(RESCUE);
+  }
+
+  /** Whether the state has the record of any user. */
+  boolean areStored() {
+    return !stored.isEmpty();
+  }
+
+  /** Grows with each change of a user. */
+  public long version() {
+    return version;
   }
 
   /** The user that a change begins with: the stored one, or a new one. */

@@ -46,6 +46,7 @@ public final class Client {
   private boolean touchesKeys = true;
   private boolean mayOnlyAskReadiness;
   private Optional<User> user = Optional.empty();
+  private Bytes userName = Bytes.EMPTY;
   private boolean isUnlimited;
   private Replies replies = Replies.ALL;
   private String name = "";
@@ -262,6 +263,7 @@ public final class Client {
 
   public void setUser(Optional<User> next) {
     user = next;
+    userName = next.map(one -> Bytes.utf8(one.name())).orElse(Bytes.EMPTY);
     isUnlimited = next.filter(one -> one.rights().areUnlimited()).isPresent();
   }
 
@@ -277,11 +279,12 @@ public final class Client {
     return new CommandError("NOAUTH Authentication required.");
   }
 
-  /** The name of the user if its rights are limited, else nothing. */
-  public Bytes limitedUser() {
-    return isUnlimited
-        ? Bytes.EMPTY
-        : Bytes.utf8(user.map(User::name).orElseThrow(Client::notLoggedIn));
+  /** Throws a {@link CommandError} if the client has to log in. */
+  public Bytes userName() {
+    if (user.isEmpty()) {
+      throw notLoggedIn();
+    }
+    return userName;
   }
 
   /** Which requests get a reply. */

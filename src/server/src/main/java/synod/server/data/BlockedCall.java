@@ -2,6 +2,7 @@ package synod.server.data;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import synod.acl.Denial;
 import synod.commands.Reply;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
@@ -11,8 +12,7 @@ import synod.waiting.WaitingClient;
 
 /** The call of a blocking command, while it waits. */
 final class BlockedCall implements WaitingClient {
-  private static final Denied NO_USER =
-      new Denied(new Reply.Failure("NOPERM the user of this connection was deleted or disabled"));
+  private static final Denied NO_USER = new Denied(new Reply.Failure(Denial.NO_USER));
 
   private final Call call;
   private final AccessControl access;

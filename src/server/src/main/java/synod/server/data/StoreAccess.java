@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Databases;
@@ -118,11 +119,12 @@ public final class StoreAccess {
     requireLevel(command);
     databases.requireLevel(call.database());
     usage.check(new Arguments(call.arguments()), limits.maxKeyBytes());
-    CallLimits limits = databases.limitsOf(usage, limits(call));
+    boolean isRead = usage.kind() == Usage.Kind.READ;
+    CallLimits limits = databases.limitsOf(usage, isRead ? limitsOfRead(call) : limits(call));
     if (call.kind() == Usage.Kind.EXCLUSIVE) {
       Wait wait = Wait.of(usage, call.arguments(), call.database()).orElseThrow();
       blocked.begin(call, new BlockedCall(call, access, () -> limits(call)), wait);
-    } else if (usage.kind() == Usage.Kind.READ) {
+    } else if (isRead) {
       reads.begin(call, Query.of(call.arguments()), limits);
     } else {
       write(call, new Command.Call(call.arguments(), limits), reply -> reply);
@@ -141,11 +143,20 @@ public final class StoreAccess {
 
   /** The limits that the log remembers with a command. */
   public CallLimits limits(Call call) {
+    return limits(call, access.userOfWrite(call.client(), replica.level()));
+  }
+
+  /** The user may be limited by the time the read runs, and then must not see all keys. */
+  CallLimits limitsOfRead(Call call) {
+    return limits(call, access.userOfRead(call.client()));
+  }
+
+  private CallLimits limits(Call call, Bytes user) {
     return new CallLimits(
         limits.maxKeyBytes(),
         requestLimits().maxValue(),
         replica.room(),
-        call.client().limitedUser(),
+        user,
         call.database(),
         Databases.DEFAULT_COUNT);
   }

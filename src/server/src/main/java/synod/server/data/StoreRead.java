@@ -2,11 +2,13 @@ package synod.server.data;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import synod.acl.User;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.usage.Keys;
 import synod.gateway.Pipeline;
 import synod.replica.api.ReplicatedStore;
+import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.ClientTracker;
 import synod.server.call.Outcomes;
@@ -22,6 +24,9 @@ import synod.store.log.Outcome;
  * {@link Pipeline}. Either way it is counted and tracked here. A read that meets a due key stays at
  * the head of its connection, and runs again after a slot. So does a script for which caches leave
  * too little heap: only the log can make them give way.
+ *
+ * <p>The replica knows every acknowledged change of a user only once the read is confirmed. If
+ * there has been one since the read began, its right is checked again.
  */
 public final class StoreRead {
   private final Call call;
@@ -30,9 +35,13 @@ public final class StoreRead {
   private final Optional<ClientTracker> tracker;
   private final Pipeline.Read read;
   private final CallLimits limits;
+  private final User admitted;
+  private final long versionOfUsers;
   private boolean hasAskedForHeap;
 
   private StoreRead(Call call, Query query, CallLimits limits, Starter starter) {
+    this.admitted = call.client().user().orElseThrow();
+    this.versionOfUsers = starter.access.users().version();
     this.call = call;
     this.query = query;
     this.limits = limits;
@@ -43,7 +52,8 @@ public final class StoreRead {
   }
 
   /** Begins the reads of all connections. */
-  public record Starter(ReplicatedStore replica, ServerStats stats, CacheReads cacheReads) {
+  public record Starter(
+      ReplicatedStore replica, AccessControl access, ServerStats stats, CacheReads cacheReads) {
     void begin(Call call, Query query, CallLimits limits) {
       Pipeline.Read read = new StoreRead(call, query, limits, this).read;
       call.afterAnswer(read::end);
@@ -52,6 +62,12 @@ public final class StoreRead {
   }
 
   private Reply reply() {
+    if (shared.access.users().version() != versionOfUsers) {
+      Optional<Reply> refusal = shared.access.refusalOfBegun(call, admitted);
+      if (refusal.isPresent()) {
+        return counted(refusal.get(), 0);
+      }
+    }
     if (tracker.isPresent()) {
       tracker.get().track(query.keys());
     }

@@ -154,8 +154,8 @@ public final class TransactionCommands {
     boolean hasFailed = transaction.hasFailed();
     boolean onlyReads = transaction.onlyReads();
     List<List<Bytes>> calls = transaction.calls();
-    Command.Transaction command =
-        transaction.command(store.databases().limitsOf(calls, store.limits(call)));
+    Command.CallLimits limits = onlyReads ? store.limitsOfRead(call) : store.limits(call);
+    Command.Transaction command = transaction.command(store.databases().limitsOf(calls, limits));
     List<Transaction.OfServer> ofServer = transaction.ofServer();
     call.afterAnswer(transaction.takeMemory());
     transaction.end();

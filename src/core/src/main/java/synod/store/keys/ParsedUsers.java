@@ -1,0 +1,58 @@
+package synod.store.keys;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import synod.acl.User;
+import synod.base.Bytes;
+import synod.commands.CommandError;
+import synod.store.tables.Table;
+import synod.store.tables.Tables;
+
+/**
+ * Finds the user of a command without parsing its rules each time. Safe for use by several threads.
+ *
+ * <p>Invariant: a result depends on the given tables alone. Each search reads the stored rules, and
+ * charges nothing. An entry serves only the rules from which it was parsed.
+ */
+public final class ParsedUsers {
+  private static final Bytes DEFAULT_NAME = Bytes.utf8(User.DEFAULT);
+  private static final Optional<User> DEFAULT =
+      Optional.of(User.unlimited(User.DEFAULT, Optional.empty()));
+
+  /** Has at most one entry more than the state had users when the last one was added. */
+  private final Map<Bytes, Parsed> byName = new TreeMap<>();
+
+  private record Parsed(Bytes rules, Optional<User> user) {}
+
+  /** Empty if the user is deleted or off. Without a record, {@code default} may do everything. */
+  Optional<User> findEnabled(Bytes name, Tables tables) {
+    long stored = tables.size(Table.USERS);
+    Optional<Bytes> rules = stored == 0 ? Optional.empty() : tables.get(Table.USERS, name);
+    if (rules.isEmpty()) {
+      return name.equals(DEFAULT_NAME) ? DEFAULT : Optional.empty();
+    }
+    return parsed(name, rules.get(), stored);
+  }
+
+  private synchronized Optional<User> parsed(Bytes name, Bytes rules, long stored) {
+    Parsed known = byName.get(name);
+    if (known == null || !known.rules().equals(rules)) {
+      if (byName.size() > stored) {
+        byName.clear();
+      }
+      known = new Parsed(rules, parse(name, rules));
+      byName.put(name, known);
+    }
+    return known.user();
+  }
+
+  /** A user whose rules this version does not understand is off, as it is at the server. */
+  private static Optional<User> parse(Bytes name, Bytes rules) {
+    try {
+      return Optional.of(User.parse(name.utf8(), rules.utf8())).filter(user -> user.login().isOn());
+    } catch (CommandError unknown) {
+      return Optional.empty();
+    }
+  }
+}
