@@ -3,6 +3,8 @@ package synod.tools.sim.habits;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import synod.base.Invariant;
+import synod.base.Level;
 import synod.commands.Reply;
 import synod.paxos.Epoch;
 import synod.tools.sim.net.Replies;
@@ -155,6 +157,7 @@ final class Operators {
   static void users(Program program) {
     String user = program.name("reader");
     String allowed = program.key("allowed");
+    String written = program.key("written");
     BlockingClient operator = program.connectElsewhere();
     operator.ok(
         "ACL",
@@ -163,6 +166,8 @@ final class Operators {
         "on",
         "nopass",
         "%R~" + allowed,
+        "%W~" + written,
+        "+set",
         "&news",
         "+@read",
         "+@connection",
@@ -180,7 +185,32 @@ final class Operators {
     client.expectError("NOPERM");
     client.send("EXEC");
     client.expectError("EXECABORT");
+    BlockingClient writer = program.connectAsStranger(program.home());
+    writer.ok("AUTH", user, "any");
+    writer.ok("SET", written, "before");
+    boolean checksWrites =
+        program
+            .home()
+            .process()
+            .filter(at -> at.service().level() >= Level.REVOKED_RIGHTS)
+            .isPresent();
     operator.call("ACL", "DELUSER", user);
+    client.send("GET", allowed);
+    if (checksWrites) {
+      writer.send("SET", written, "after");
+    }
+    expectLockedOut(client);
+    expectLockedOut(writer);
+  }
+
+  /** The connection of a deleted user closes, perhaps after a refusal. */
+  private static void expectLockedOut(BlockingClient client) {
+    Reply reply = client.anyReply();
+    Invariant.check(
+        Replies.isError(reply), "I37: %s of a deleted user gets %s", client, Replies.show(reply));
+    if (!Replies.isError(reply, "NOPERM", "NOAUTH", "CLOSED")) {
+      throw new Program.Interrupted(client + " gets " + Replies.show(reply));
+    }
     client.expectClose();
   }
 
