@@ -78,6 +78,11 @@ public final class Tap {
     loop.execute(() -> outcome = Optional.of(next));
   }
 
+  /** Undoes {@link #endWith}. */
+  public void resume() {
+    loop.execute(() -> outcome = Optional.empty());
+  }
+
   /** The outcome of the next write is unknown, whether it reaches the log or not. */
   public void loseNextAnswer(boolean isApplied) {
     Outcome unknown = new Outcome.Unknown(1, 1, "no answer in time");
