@@ -1,6 +1,5 @@
 package synod.tools.sim.bugs;
 
-import com.tngtech.archunit.core.importer.Location;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
