@@ -9,6 +9,7 @@ public enum Habit {
   SMALL_COMMANDS_IN_PIPELINES(Pipelines::smallCommands),
   READS_OF_A_COLLECTION_BETWEEN_WRITES(Pipelines::collections),
   LARGE_TRANSACTION(Pipelines::transaction),
+  TRANSACTION_WITH_COMMANDS_OF_THE_SERVER(Pipelines::mixedTransaction),
   SCRIPTS_IN_A_PIPELINE(Pipelines::scripts),
   PIPELINE_AND_HALF_CLOSE(Pipelines::halfClose),
   FAN_OUT(Crowds::fanOut),
@@ -28,6 +29,7 @@ public enum Habit {
   MISTAKES_OF_A_CLIENT(Operators::mistakes),
   USERS_AND_RIGHTS(Operators::users),
   QUESTIONS_OF_AN_OPERATOR(Operators::questions),
+  PLANS_OF_AN_OPERATOR(Operators::plans),
   FEEDS_OF_AN_OPERATOR(Operators::feeds),
   DISCOVERY(Operators::discovery);
 

@@ -76,6 +76,30 @@ final class Operators {
           "SYNOD UPGRADE",
           "SYNOD HELD");
 
+  /** They change nothing, and whether they are refused depends on the members of the moment. */
+  private static final List<String> PLANS =
+      List.of(
+          "SYNOD MEMBER ADD 9 10.0.0.9 2551 2561 7001 DRYRUN",
+          "SYNOD MEMBER ADD 9 10.0.0.9 2551 2561 7001 ANNOUNCE db9 6009 SENTINEL 26009 DRYRUN",
+          "SYNOD MEMBER REMOVE 1 DRYRUN",
+          "SYNOD MEMBER REMOVE 3 DRYRUN",
+          "SYNOD MEMBER REPLACE 2 DRYRUN",
+          "SYNOD MEMBER MOVE 2 10.0.1.2 2551 2561 7001 DRYRUN",
+          "SYNOD MEMBER MOVE 1 ANNOUNCE db1 6001 DRYRUN",
+          "SYNOD MEMBER SET 1 2 PRIORITY 5 3 NON-VOTING DRYRUN",
+          "SYNOD MEMBER SET 1 2 3 VOTER QUORUMS 3 1 DRYRUN",
+          "SYNOD QUORUMS 3 3 DRYRUN",
+          "SYNOD SNAPSHOT",
+          "SYNOD BACKUP",
+          "SAVE",
+          "BGREWRITEAOF",
+          "WAITAOF 1 1 100",
+          "SYNOD COSTS 5",
+          "CLUSTER COUNTKEYSINSLOT 3300",
+          "CLUSTER GETKEYSINSLOT 3300 2",
+          "CONFIG REWRITE",
+          "SYNOD RELOAD");
+
   private static final List<String> OF_DISCOVERY =
       List.of(
           "SENTINEL MASTERS",
@@ -106,6 +130,22 @@ final class Operators {
     for (int i = 0; i < QUESTIONS.size() / 2; i++) {
       ask(operator, QUESTIONS.get((first + i) % QUESTIONS.size()), program);
     }
+  }
+
+  /** Dry runs and requests for copies, each of which gets a reply in its place. */
+  static void plans(Program program) {
+    BlockingClient operator = program.connect();
+    int epoch = program.world().epoch().number();
+    boolean mayChange = !program.world().isCalm() || program.world().mayStillChange();
+    for (String plan : PLANS) {
+      operator.send(plan.split(" ", -1));
+      operator.send("ECHO", plan);
+      Reply reply = operator.anyReply();
+      program.world().log(() -> plan + ": " + Replies.show(reply));
+      operator.expect(plan);
+    }
+    Invariant.check(
+        mayChange || program.world().epoch().number() == epoch, "I37: a dry run changes members");
   }
 
   private static void ask(BlockingClient client, String question, Program program) {

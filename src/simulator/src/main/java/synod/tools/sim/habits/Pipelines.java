@@ -98,6 +98,20 @@ final class Pipelines {
     client.expect(new Reply.Array(replies));
   }
 
+  /** The commands of the server run at their places between those of the store. */
+  static void mixedTransaction(Program program) {
+    String key = program.key("counter");
+    BlockingClient client = program.connect();
+    List<String> requests =
+        List.of("INCR " + key, "CLIENT SETNAME mixed", "INCR " + key, "CLIENT GETNAME");
+    client.ok("WATCH", key);
+    client.ok("MULTI");
+    requests.forEach(request -> client.send(request.split(" ", -1)));
+    client.send("EXEC");
+    requests.forEach(request -> client.expect(QUEUED));
+    client.expectItems("1", "OK", "2", "mixed");
+  }
+
   static void scripts(Program program) {
     int count = program.between(5, 40);
     int size = program.volume() / count;
