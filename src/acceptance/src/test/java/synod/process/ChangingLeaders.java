@@ -48,7 +48,7 @@ abstract class ChangingLeaders {
 
       processes.killAllAtOnce();
       processes.ids().forEach(processes::start);
-      processes.ids().forEach(processes::awaitVoting);
+      processes.awaitSettled(processes.ids());
 
       Stores.holdAll(processes, writers.acknowledged());
       Stores.areEqual(processes);
@@ -63,7 +63,7 @@ abstract class ChangingLeaders {
     long gap = writers.longestGapMsSince(killed);
 
     processes.start(leader);
-    processes.awaitVoting(leader);
+    processes.awaitSettled(processes.ids());
     return gap;
   }
 

@@ -76,7 +76,7 @@ class FiveProcessesIT extends ChangingLeaders {
   @Test
   @Tag("full")
   void theConsoleLoadsTheStoreAndDrawsIt() throws Exception {
-    processes.awaitLeader(Processes.ALL);
+    processes.awaitSettled(Processes.ALL);
 
     ConsoleRun load = ConsoleRun.of(processes, "load mix 32 2 1KiB");
 
@@ -100,7 +100,7 @@ class FiveProcessesIT extends ChangingLeaders {
 
     assertEquals(SIGTERM_EXIT, exit, processes::lastLines);
     processes.start(id);
-    processes.awaitServing(id);
+    processes.awaitSettled(Processes.ALL);
     assertEquals(Optional.of("over a stop"), processes.get(id, "kept"));
     assertTrue(processes.status(id).incarnation() > 1);
     Stores.areEqual(processes);
@@ -134,7 +134,7 @@ class FiveProcessesIT extends ChangingLeaders {
       processes.process(other).resume();
     }
 
-    processes.awaitLeader(Processes.ALL);
+    processes.awaitSettled(Processes.ALL);
     ConsoleRun whole = ConsoleRun.script(processes, "status");
     assertEquals(0, whole.exitCode(), whole::output);
     assertEquals(Optional.of("four serve"), processes.get(other, "meanwhile"));
@@ -154,6 +154,6 @@ class FiveProcessesIT extends ChangingLeaders {
       assertTrue(none.output().contains("replica 5 does not run"), none::output);
     }
     processes.start(5);
-    processes.awaitServing(5);
+    processes.awaitSettled(Processes.ALL);
   }
 }

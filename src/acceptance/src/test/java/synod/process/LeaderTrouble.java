@@ -18,9 +18,8 @@ public final class LeaderTrouble {
     processes.process(killed).kill();
     pause(3000);
     processes.start(killed);
-    processes.awaitVoting(killed);
 
-    int paused = processes.awaitLeader(processes.ids());
+    int paused = processes.awaitSettled(processes.ids());
     processes.process(paused).pause();
     pause(3 * lease.toMillis());
     processes.process(paused).resume();

@@ -22,6 +22,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.fixtures.FreePorts;
+import synod.fixtures.RealCluster;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.server.admin.StatusParser;
@@ -32,7 +33,7 @@ import synod.storage.DataDirectory;
  * Replica 4, or replica 2 after {@link #startThree}, runs as in Iran, where numbers have other
  * digits, and its only charset is ASCII: all replicas must hold the same state nevertheless.
  */
-public final class Processes implements AutoCloseable {
+public final class Processes implements RealCluster, AutoCloseable {
   public static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
   public static final List<Integer> THREE = List.of(1, 2, 3);
   private static final List<String> ENVIRONMENT_ABROAD =
@@ -67,7 +68,7 @@ public final class Processes implements AutoCloseable {
     password = Optional.of(required);
   }
 
-  /** Starts all five on free ports, and waits until each of them knows a leader. */
+  /** Starts all five on free ports, and waits until they have settled. */
   public void startIn(Path home) {
     startIn(home, "");
   }
@@ -84,9 +85,10 @@ public final class Processes implements AutoCloseable {
     first = some;
     Runtime.getRuntime().addShutdownHook(lastResort);
     startAllAnew();
+    awaitSettled(first);
   }
 
-  /** Starts a cluster that never has more than three replicas, and waits until all of them vote. */
+  /** Starts a cluster that never has more than three replicas, and waits until it has settled. */
   public void startThree(Path home) {
     startThree(home, "");
   }
@@ -96,7 +98,6 @@ public final class Processes implements AutoCloseable {
     ids = THREE;
     abroad = 2;
     startOnly(home, ids, more);
-    ids.forEach(this::awaitVoting);
   }
 
   /** The replicas that this cluster has or may get. */
@@ -366,21 +367,19 @@ public final class Processes implements AutoCloseable {
     }
   }
 
-  /** Has it take over, and returns its answer. A replica serves for a while before it may lead. */
+  /** Lets the cluster settle, has the replica take over, and returns its answer. */
   public String lead(int id) {
-    awaitVoting(id);
+    awaitSettled(ids);
     return text(synod(id, "LEAD"));
   }
 
-  public void awaitVoting(int id) {
-    Await.until("replica " + id + " votes", () -> votes(id), this::lastLines);
-  }
-
-  private boolean votes(int id) {
+  @Override
+  public Optional<Status> statusAfterARead(int id) {
     try {
-      return text(synod(id, "READY", "VOTER")).equals("OK");
+      synod(id, "READY");
+      return Optional.of(status(id));
     } catch (JedisException notYet) {
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -399,6 +398,7 @@ public final class Processes implements AutoCloseable {
     return leader[0];
   }
 
+  @Override
   public String lastLines() {
     return running.values().stream()
         .map(ReplicaProcess::lastLines)

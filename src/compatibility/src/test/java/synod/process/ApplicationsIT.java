@@ -71,9 +71,8 @@ final class ApplicationsIT {
   void killTheLeader() {
     if (killed != 0) {
       processes.start(killed);
-      processes.awaitVoting(killed);
     }
-    killed = processes.awaitLeader(processes.ids());
+    killed = processes.awaitSettled(processes.ids());
     if (killed == REPLICA) {
       processes.lead(REPLICA + 1);
       killed = processes.awaitLeader(List.of(REPLICA + 1));

@@ -151,8 +151,7 @@ final class FollowTheLeaderIT {
     assertShort(
         what, awaitWrites(programs, () -> processes.told(FIRST, "is cut off").size() > cuts));
     processes.synod(FIRST, "HEAL");
-    processes.awaitLeader(Processes.ALL);
-    processes.awaitVoting(FIRST);
+    processes.awaitSettled(Processes.ALL);
   }
 
   private static void assertShort(String what, Map<String, Long> stalls) {

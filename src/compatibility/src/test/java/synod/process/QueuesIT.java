@@ -82,7 +82,6 @@ final class QueuesIT {
   }
 
   private void lead(int leader) {
-    processes.ids().forEach(new Away(processes)::untilBack);
     Await.until(
         "all follow replica " + leader,
         () -> {

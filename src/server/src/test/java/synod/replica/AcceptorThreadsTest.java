@@ -61,7 +61,7 @@ class AcceptorThreadsTest {
   @Test
   void onlyConfirmsAndPassesOnAtTheEventLoop() {
     try (TestCluster cluster = TestCluster.of(3, replica -> hooks())) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       awaitUntil(
           "a batch is passed on, and a ballot confirmed",
           () -> {

@@ -59,7 +59,7 @@ class CrashInAnElectionTest {
 
   /** A leader that no earlier election is about to replace. */
   private int settledLeader() {
-    int leader = cluster.awaitLeader();
+    int leader = cluster.awaitSettled();
     boolean changed = holdsWithin(SETTLED, () -> cluster.awaitLeader() != leader);
     return changed ? settledLeader() : leader;
   }
@@ -68,7 +68,7 @@ class CrashInAnElectionTest {
   void heal() {
     faults.disarm();
     cluster.heal();
-    cluster.awaitLeader();
+    cluster.awaitSettled();
     cluster.awaitEqualStores();
   }
 

@@ -58,7 +58,7 @@ class CrashWhileCatchingUpTest {
 
   @BeforeEach
   void chooseReplica() {
-    int leader = cluster.awaitLeader();
+    int leader = cluster.awaitSettled();
     away = leader % 5 + 1;
     others = ALL.stream().filter(id -> id != away).toList();
     others.forEach(

@@ -103,7 +103,7 @@ class EndOfAReplicaTest {
 
   /** Starts clients of the other replicas, and sends puts through the leader. */
   private CountingClients load() {
-    leader = cluster.awaitLeader();
+    leader = cluster.awaitSettled();
     others = cluster.alive().stream().filter(id -> id != leader).toList();
     puts = new ArrayList<>();
     CountingClients clients =
@@ -135,6 +135,7 @@ class EndOfAReplicaTest {
     faults.disarm();
     puts.forEach(put -> check(put, cluster.get(next, put.key()).isPresent()));
     cluster.start(leader);
+    cluster.awaitSettled();
     cluster.awaitEqualStores();
   }
 

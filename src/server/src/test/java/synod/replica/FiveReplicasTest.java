@@ -46,8 +46,6 @@ class FiveReplicasTest {
 
     @Test
     void electOneLeaderAndServeThroughAnyReplica() {
-      cluster.awaitLeader();
-
       ALL.forEach(id -> cluster.put(id, "key" + id, "value" + id));
 
       for (int id : ALL) {
@@ -59,7 +57,6 @@ class FiveReplicasTest {
 
     @Test
     void agreeOnCountersAndExpiry() {
-      cluster.awaitLeader();
       long others = cluster.replica(1).status().keys();
       List<CompletableFuture<Outcome>> adds =
           ALL.stream()
@@ -78,13 +75,12 @@ class FiveReplicasTest {
 
     @Test
     void fiveTokensAtOnceElectOneLeader() {
-      cluster.awaitLeader();
       cluster.put(1, "a", "1");
 
       ALL.forEach(id -> cluster.replica(id).elect());
 
       cluster.put(2, "b", "2");
-      cluster.awaitLeader();
+      cluster.awaitSettled();
       assertEquals(Optional.of("1"), cluster.get(3, "a"));
       assertEquals(Optional.of("2"), cluster.get(4, "b"));
       cluster.awaitEqualStores();
@@ -95,7 +91,7 @@ class FiveReplicasTest {
   @Test
   void anIdleClusterHasSlotsForDueKeysAndDeletedItemsAndForNothingElse() {
     try (TestCluster cluster = TestCluster.withSteadyLeader(5, "liveness.heartbeat = 60 s")) {
-      int id = cluster.awaitLeader();
+      int id = cluster.awaitSettled();
       cluster.awaitAnnouncements();
       cluster.put(id, "stays", "1");
       TestCluster.await(write(cluster, id, Command.Call.of("pexpire", "stays", "600000")));
@@ -127,7 +123,7 @@ class FiveReplicasTest {
   @Test
   void serveWithTwoReplicasDownAndWaitWithThreeDown() {
     try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
-      int first = cluster.awaitLeader();
+      int first = cluster.awaitSettled();
       cluster.put(first, "a", "1");
 
       cluster.kill(first);
@@ -153,7 +149,7 @@ class FiveReplicasTest {
   @Test
   void aLeaderInTheMinorityStepsDownAndTheMajorityServes() {
     try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       List<Integer> minority = List.of(leader, leader % 5 + 1);
       List<Integer> majority = ALL.stream().filter(id -> !minority.contains(id)).toList();
       cluster.put(leader, "before", "split");
@@ -176,7 +172,7 @@ class FiveReplicasTest {
   @Test
   void allReplicasServeThoughOneDoesNotHearTheLeader() {
     try (TestCluster cluster = TestCluster.ofFive()) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       int deaf = leader % 5 + 1;
 
       cluster.cutOneWay(leader, deaf);
@@ -192,7 +188,7 @@ class FiveReplicasTest {
   @Test
   void aRestartedReplicaCatchesUpWithoutAnElection() {
     try (TestCluster cluster = TestCluster.withSteadyLeader(5, "")) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       int away = leader == 5 ? 4 : 5;
       cluster.kill(away);
       IntStream.range(0, 100).forEach(i -> cluster.put(leader, "key" + i, "value" + i));
@@ -200,6 +196,7 @@ class FiveReplicasTest {
 
       cluster.start(away);
 
+      cluster.awaitSettled();
       cluster.awaitEqualStores();
       assertEquals(Optional.of("value99"), cluster.get(away, "key99"));
       assertEquals(ballot, cluster.replica(leader).status().ballot());
@@ -209,7 +206,7 @@ class FiveReplicasTest {
   @Test
   void aCrashedProposerLeadsAgainWithoutAnElection() {
     try (TestCluster cluster = TestCluster.withSteadyLeader(5, "")) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       cluster.put(leader, "a", "1");
       var before = cluster.replica(leader).status().ballot();
       List<Fact.Happened> events = new CopyOnWriteArrayList<>();
@@ -230,14 +227,14 @@ class FiveReplicasTest {
   @Test
   void aRestartedLeaderDoesNotReuseItsBallot() {
     try (TestCluster cluster = TestCluster.ofFive()) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       var before = cluster.replica(leader).status().ballot();
 
       cluster.kill(leader);
       cluster.start(leader);
 
       cluster.put(leader, "a", "1");
-      cluster.awaitLeader();
+      cluster.awaitSettled();
       assertNotEquals(before, cluster.replica(leader).status().ballot());
     }
   }
@@ -245,7 +242,7 @@ class FiveReplicasTest {
   @Test
   void aLeaderThatIsCutOffStepsDownAndFollowsOnceItIsHealed() {
     try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       List<Integer> others =
           IntStream.rangeClosed(1, 5).filter(id -> id != leader).boxed().toList();
       cluster.put(leader, "a", "1");
@@ -266,7 +263,7 @@ class FiveReplicasTest {
           new Reply.Bulk(Bytes.utf8("1")), TestCluster.stale(cluster.replica(leader), "a"));
 
       cluster.replica(leader).healAll();
-      cluster.awaitLeader();
+      cluster.awaitSettled();
       cluster.awaitEqualStores();
       assertEquals(List.of(), cluster.replica(leader).status().cut());
       cluster.put(leader, "b", "after all that its gateway had");

@@ -24,7 +24,7 @@ class HungDiskTest {
   @Test
   void aLeaderWhoseDiskHangsStepsDown() {
     try (TestCluster cluster = TestCluster.of(5, this::hooks)) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       cluster.put(leader, "a", "1");
       List<Integer> others = cluster.alive().stream().filter(id -> id != leader).toList();
 

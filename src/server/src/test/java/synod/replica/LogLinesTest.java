@@ -72,7 +72,7 @@ final class LogLinesTest {
     try (TestCluster cluster =
         TestCluster.ofFive(
             "liveness { tick = 25 ms, heartbeat = 50 ms, keep-alive = 25 ms, suspect = 2 s }")) {
-      int old = cluster.awaitLeader();
+      int old = cluster.awaitSettled();
       cluster.put(old, "a", "1");
       cluster.awaitEqualStores();
 

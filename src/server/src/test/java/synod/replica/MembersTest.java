@@ -34,15 +34,10 @@ class MembersTest {
         Quorums.majority(voters.size()));
   }
 
-  /** A change is done when a quorum has it. The other replicas learn it a moment later. */
-  private static void awaitEpoch(TestCluster cluster, int id, int number) {
-    awaitUntil(id + " has epoch " + number, () -> cluster.replica(id).members().number() >= number);
-  }
-
   @Test
   void fewerMembersGoOnWithoutTheOthers() {
     try (TestCluster cluster = TestCluster.ofFive()) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       int asked = leader % 5 + 1;
       cluster.put(asked, "key", "value");
       List<Integer> rest =
@@ -53,6 +48,7 @@ class MembersTest {
 
       assertEquals(1, cluster.replica(asked).members().number());
       ALL.stream().filter(id -> !rest.contains(id)).forEach(cluster::kill);
+      cluster.awaitSettled();
       rest.forEach(id -> cluster.put(id, "key" + id, "value" + id));
       assertEquals(Optional.of("value"), cluster.get(asked, "key"));
       cluster.awaitEqualStores();
@@ -62,7 +58,6 @@ class MembersTest {
   @Test
   void aWipedDiskIsReplacedAtOnce() {
     try (TestCluster cluster = TestCluster.of(3, "")) {
-      cluster.awaitLeader();
       cluster.put(1, "key", "value");
       cluster.kill(3);
       cluster.wipe(3);
@@ -71,6 +66,7 @@ class MembersTest {
 
       assertInstanceOf(ChangeOutcome.Done.class, change(cluster, 1, next(cluster, 1, THREE)));
       cluster.kill(1);
+      cluster.awaitSettled();
 
       cluster.put(3, "key", "with the new disk");
       cluster.awaitEqualStores();
@@ -81,7 +77,6 @@ class MembersTest {
   @Test
   void aMemberThatJoinsWithANewDiskIsReplaced() {
     try (TestCluster cluster = TestCluster.of(3, "")) {
-      cluster.awaitLeader();
       cluster.put(1, "key", "value");
       cluster.kill(3);
       cluster.wipe(3);
@@ -98,7 +93,7 @@ class MembersTest {
       cluster.replica(1).change(next(cluster, 1, THREE), third, done::complete);
       assertInstanceOf(ChangeOutcome.Done.class, TestCluster.await(done));
       cluster.kill(1);
-      awaitEpoch(cluster, 3, 1);
+      cluster.awaitSettled();
 
       cluster.put(3, "key", "with the new disk");
       cluster.awaitEqualStores();
@@ -108,14 +103,13 @@ class MembersTest {
   @Test
   void clientsHardlyNoticeAChange() {
     try (TestCluster cluster = TestCluster.ofFive()) {
-      cluster.awaitLeader();
       CountingClients clients = CountingClients.start(cluster, ALL, "change");
       clients.awaitProgress(10);
 
       for (int i = 0; i < 5; i++) {
-        awaitEpoch(cluster, 1 + i, i);
         assertInstanceOf(
             ChangeOutcome.Done.class, change(cluster, 1 + i, next(cluster, 1 + i, ALL)));
+        cluster.awaitSettled();
       }
 
       clients.awaitProgress(10);

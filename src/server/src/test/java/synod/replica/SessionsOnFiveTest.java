@@ -28,7 +28,7 @@ class SessionsOnFiveTest {
   @Test
   void aCommandThatIsRepeatedThroughAnotherReplicaIsDoneOnce() {
     try (TestCluster cluster = TestCluster.ofFive()) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       long session = open(cluster, leader);
       assertEquals(new Outcome.Done(ONE), TestCluster.await(once(cluster, leader, session, 1)));
 
@@ -45,6 +45,7 @@ class SessionsOnFiveTest {
           TestCluster.await(once(cluster, other, session, 2)));
 
       cluster.start(leader);
+      cluster.awaitSettled();
       assertEquals(new Outcome.Done(ONE), TestCluster.await(once(cluster, leader, session, 1)));
       assertEquals(Optional.of("2"), cluster.get(leader, "n"));
       cluster.awaitEqualStores();
@@ -55,7 +56,7 @@ class SessionsOnFiveTest {
   @Test
   void aCommandReportedAsNotDoneIsNotDoneWhenItArrivesLate() {
     try (TestCluster cluster = TestCluster.ofFive()) {
-      int leader = cluster.awaitLeader();
+      int leader = cluster.awaitSettled();
       int lonely = leader % 5 + 1;
       List<Integer> others = cluster.alive().stream().filter(id -> id != lonely).toList();
       long session = open(cluster, lonely);
@@ -77,7 +78,7 @@ class SessionsOnFiveTest {
   @Test
   void everyReplicaGivesTheSameAnswerAboutAnUnknownCommand() {
     try (TestCluster cluster = TestCluster.ofFive("gateway.command-timeout = 2 s")) {
-      int lonely = cluster.awaitLeader();
+      int lonely = cluster.awaitSettled();
       List<Integer> others = cluster.alive().stream().filter(id -> id != lonely).toList();
       cluster.put(lonely, "k", "v");
 

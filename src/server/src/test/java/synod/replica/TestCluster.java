@@ -21,6 +21,7 @@ import synod.commands.Reply;
 import synod.config.Settings;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
+import synod.fixtures.RealCluster;
 import synod.fixtures.Waits;
 import synod.gateway.ChangeOutcome;
 import synod.memory.MemoryJournal;
@@ -48,9 +49,9 @@ import synod.transport.EventLoopThread;
 
 /**
  * Replicas as ActorSystems of one JVM, with real links on the loopback interface that a test cuts
- * and heals, and with disks in memory that survive a kill.
+ * and heals, and with disks in memory that survive a kill. A new cluster has settled.
  */
-final class TestCluster implements AutoCloseable {
+final class TestCluster implements RealCluster, AutoCloseable {
   private final Settings settings;
   private final HooksOf hooks;
   private final Map<Integer, Disk> disks = new TreeMap<>();
@@ -97,10 +98,13 @@ final class TestCluster implements AutoCloseable {
 
   static TestCluster withSteadyLeader(int size, String configuration, HooksOf hooks) {
     String timeouts = "liveness { suspect = 15 s, leader-timeout = 30 s }, ring.hop-timeout = 5 s";
-    TestCluster cluster = started(new TestCluster(size, timeouts + "\n" + configuration, hooks));
-    awaitUntil("all reach all", () -> cluster.alive().stream().allMatch(cluster::reachesAll));
-    cluster.replica(1).elect();
-    return cluster;
+    TestCluster cluster = new TestCluster(size, timeouts + "\n" + configuration, hooks);
+    return cluster.startAll(cluster::electAtOnce);
+  }
+
+  private void electAtOnce() {
+    awaitUntil("all reach all", () -> alive().stream().allMatch(this::reachesAll));
+    replica(1).elect();
   }
 
   private boolean reachesAll(int id) {
@@ -121,10 +125,20 @@ final class TestCluster implements AutoCloseable {
   }
 
   private static TestCluster started(TestCluster cluster) {
-    for (int id : List.copyOf(cluster.disks.keySet())) {
-      cluster.start(id);
+    return cluster.startAll(() -> {});
+  }
+
+  /** No test gets a cluster that fails to start, so no test could close it. */
+  private TestCluster startAll(Runnable election) {
+    try {
+      disks.keySet().forEach(this::start);
+      election.run();
+      awaitSettled();
+      return this;
+    } catch (RuntimeException | AssertionError failure) {
+      close();
+      throw failure;
     }
-    return cluster;
   }
 
   private Disk disk(int id) {
@@ -328,7 +342,24 @@ final class TestCluster implements AutoCloseable {
 
   // ---------------------------------------------------------------- waiting
 
-  /** Waits until these replicas agree on a leader among them. */
+  /** Waits until all running replicas have settled, and returns their leader. */
+  int awaitSettled() {
+    return awaitSettled(alive());
+  }
+
+  @Override
+  public Optional<Status> statusAfterARead(int id) {
+    boolean serves =
+        replica(id).leader().isPresent() && await(getAsync(id, "any")) instanceof Outcome.Done;
+    return serves ? Optional.of(replica(id).status()) : Optional.empty();
+  }
+
+  @Override
+  public String lastLines() {
+    return alive().stream().map(id -> replica(id).status()).toList() + ", ended: " + fatal;
+  }
+
+  /** Waits until these replicas agree on a leader among them, also while faults go on. */
   int awaitLeader(Collection<Integer> among) {
     // A second look could fall into the next election.
     AtomicInteger leader = new AtomicInteger();

@@ -53,10 +53,10 @@ final class ClientOfOtherMembersIT {
           add.addAll(processes.address(newcomer));
         }
         awaitChange(1, add);
-        // A newcomer can be added before it takes clients.
-        NEWCOMERS.forEach(processes::awaitVoting);
+        processes.awaitSettled(Processes.ALL);
         awaitChange(4, List.of("REMOVE", "1", "2", "3"));
         GIVEN.forEach(id -> processes.process(id).kill());
+        processes.awaitSettled(NEWCOMERS);
         awaitWrites();
 
         isEnding.set(true);

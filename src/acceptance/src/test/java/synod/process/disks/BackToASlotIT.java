@@ -86,7 +86,7 @@ class BackToASlotIT {
     String expected = "restored slot " + then[0] + ", " + then[2] + " keys, digest " + then[3];
     assertTrue(restored.contains(expected), restored + " lacks " + expected);
     THREE.forEach(processes::start);
-    THREE.forEach(processes::awaitServing);
+    processes.awaitSettled(THREE);
     assertEquals(orders, orders(leader));
     try (Jedis jedis = processes.connect(leader)) {
       assertEquals(Long.parseLong(then[2]), jedis.dbSize());

@@ -73,7 +73,7 @@ class BackupIT {
     }
     assertEquals(CANNOT_RESTORE, restored(1, backup));
     processes.ids().forEach(processes::start);
-    processes.ids().forEach(processes::awaitServing);
+    processes.awaitSettled(processes.ids());
 
     Stores.holdAll(processes, before);
     Stores.areEqual(processes);

@@ -62,12 +62,12 @@ class IdentityIT {
       add.addAll(processes.address(id));
     }
     await("2 and 3 are added", () -> processes.changes(1, add.toArray(String[]::new)));
-    THREE.forEach(processes::awaitVoting);
+    processes.awaitSettled(THREE);
 
     away.wipe(1);
     List.of(2, 3).forEach(id -> processes.process(id).pause());
     processes.start(1);
-    processes.awaitVoting(1);
+    processes.awaitSettled(List.of(1));
     List.of(2, 3).forEach(id -> processes.process(id).resume());
 
     await("2 refuses 1", () -> refusal(2, 1).contains("is of the cluster"));
@@ -100,7 +100,7 @@ class IdentityIT {
     away.wipe(1);
     processes.start(1);
 
-    THREE.forEach(processes::awaitVoting);
+    processes.awaitSettled(THREE);
     assertEquals(Optional.empty(), processes.get(2, "trial"));
 
     restoreWithAnOlderBackupAtThree();
@@ -127,7 +127,7 @@ class IdentityIT {
     assertEquals(1, processes.process(id).exitCode());
     processes.start(id);
     assertEquals(0, console.join().exitCode(), () -> console.join().output());
-    processes.awaitVoting(id);
+    processes.awaitSettled(THREE);
   }
 
   /** All three get the same cluster id, as the manual says. */
@@ -142,7 +142,7 @@ class IdentityIT {
       (id == 3 ? older : newer).write(processes.data(id), owner, cluster);
     }
     THREE.forEach(processes::start);
-    List.of(1, 2).forEach(processes::awaitVoting);
+    processes.awaitSettled(List.of(1, 2));
   }
 
   private BackupRestore backUp(String balance) {

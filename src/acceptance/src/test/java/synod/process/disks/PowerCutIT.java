@@ -63,7 +63,7 @@ class PowerCutIT {
     processes.killAllAtOnce();
     disk.again();
     Processes.THREE.forEach(processes::start);
-    Processes.THREE.forEach(processes::awaitServing);
+    processes.awaitSettled(Processes.THREE);
   }
 
   private void assertWhole(Bursts bursts) {

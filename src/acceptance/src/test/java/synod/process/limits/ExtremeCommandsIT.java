@@ -158,7 +158,7 @@ class ExtremeCommandsIT {
 
     cluster.killAllAtOnce();
     THREE.forEach(cluster::start);
-    THREE.forEach(cluster::awaitServing);
+    cluster.awaitSettled(THREE);
     Await.until("equal states after a kill", this::areEqual, cluster::lastLines);
     leader = cluster.awaitLeader(THREE);
     ballot = cluster.status(leader).ballot();

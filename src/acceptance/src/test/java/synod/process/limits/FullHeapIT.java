@@ -51,7 +51,6 @@ class FullHeapIT {
   void start(@TempDir Path directory) {
     cluster.launchAsAServer("-XX:MaxRAM=" + (MACHINE.isEmpty() ? "512m" : MACHINE));
     cluster.startOnly(directory, replicas, MACHINE.isEmpty() ? UNHURRIED : "");
-    replicas.forEach(cluster::awaitVoting);
   }
 
   @AfterAll

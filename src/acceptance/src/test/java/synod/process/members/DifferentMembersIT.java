@@ -56,7 +56,7 @@ class DifferentMembersIT {
     Path five = processes.configure("five", Processes.ALL, "");
     assertRefused(1, five, "replicas 1 2 3, and the configuration has the replicas 1 2 3 4 5:");
     processes.start(1);
-    processes.awaitServing(1);
+    processes.awaitSettled(THREE);
 
     processes.start(4, five);
     awaitRefusal(4, 1, "it has the replicas 1 2 3, this one the replicas 1 2 3 4 5:");

@@ -112,21 +112,20 @@ class MemberMistakesIT {
         () -> "3".equals(processes.fields(3, "MEMBERS").get("epoch")),
         processes::lastLines);
     change(2, "ADD 3", processes.address(3));
-    processes.awaitVoting(3);
+    processes.awaitSettled(List.of(2, 3));
     assertEquals(Optional.of("value"), processes.get(3, "key"));
   }
 
   @Test
   void fiveReplicasBecomeTwo() throws IOException {
     processes.startIn(directory, "gateway.command-timeout = 3 s");
-    Processes.ALL.forEach(processes::awaitVoting);
     processes.process(3).kill();
 
     firstReplicaGetsANewDisk();
     change(2, "REMOVE 5", List.of());
     processes.process(5).kill();
     processes.start(3, processes.configure("four", List.of(1, 2, 3, 4), ""));
-    processes.awaitVoting(3);
+    processes.awaitSettled(List.of(1, 2, 3, 4));
 
     backupPassesAReplicaThatHasLeft();
     aVoterThatIsNeededMoves();
@@ -141,7 +140,7 @@ class MemberMistakesIT {
 
     typed("member replace 1");
 
-    processes.awaitVoting(1);
+    processes.awaitSettled(List.of(1, 2, 4, 5));
   }
 
   private void backupPassesAReplicaThatHasLeft() {
@@ -174,7 +173,7 @@ class MemberMistakesIT {
     processes.start(4, moved);
     change(2, "SET 2 4", address);
 
-    processes.awaitVoting(4);
+    processes.awaitSettled(List.of(2, 4));
   }
 
   private void backupWarnsWithoutAQuorum() {

@@ -9,7 +9,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import synod.diagnostics.RoleName;
 import synod.process.Await;
 import synod.process.Away;
 import synod.process.Processes;
@@ -47,11 +46,12 @@ class MembersIT {
         writers.awaitMoreThan(ENOUGH);
 
         // A newcomer votes only when it has applied its own addition. Before, no quorum would stay.
-        List.of(4, 5).forEach(processes::awaitVoting);
+        processes.awaitSettled(Processes.ALL);
         processes.process(2).kill();
         processes.process(3).kill();
         writers.awaitMoreThan(ENOUGH);
         assertTrue(processes.changes(1, "REMOVE", "2", "3"));
+        processes.awaitSettled(List.of(1, 4, 5));
         writers.awaitMoreThan(ENOUGH);
 
         writers.end();
@@ -84,10 +84,7 @@ class MembersIT {
               id + " answers another member, which replaces it",
               () -> processes.changes(id % 5 + 1, "REPLACE", "" + id),
               processes::lastLines);
-          Await.until(
-              id + " votes on its new disk",
-              () -> away.state(id, RoleName.ACCEPTOR).equals("voting"),
-              processes::lastLines);
+          processes.awaitSettled(Processes.ALL);
           writers.awaitMoreThan(ENOUGH);
           long gap = writers.longestGapMsSince(began);
           System.out.println("replica " + id + " replaced, longest gap " + gap + " ms");

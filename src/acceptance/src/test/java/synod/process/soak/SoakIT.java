@@ -75,7 +75,7 @@ class SoakIT {
   private void makeTrouble(Processes processes, Trouble trouble, List<Thread> threads) {
     try {
       trouble.run(SECONDS);
-      Processes.ALL.forEach(processes::awaitServing);
+      processes.awaitSettled(Processes.ALL);
     } finally {
       ledger.end();
       Threads.join(threads);

@@ -30,11 +30,10 @@ class VersionsIT {
     return order;
   }
 
-  private static void restart(Processes processes, Away away, int id) {
+  private static void restart(Processes processes, int id) {
     processes.process(id).terminate();
     processes.start(id);
-    away.untilBack(id);
-    processes.awaitVoting(id);
+    processes.awaitSettled(processes.ids());
   }
 
   private static String levels(Processes processes, int id) {
@@ -52,7 +51,7 @@ class VersionsIT {
 
         for (int id : inTurn(processes)) {
           processes.upgrade(id, next);
-          restart(processes, away, id);
+          restart(processes, id);
           writers.awaitMoreThan(ENOUGH);
         }
         assertEquals("{log=" + Level.NEWEST + ", version=" + NEXT + "}", levels(processes, 1));
@@ -61,7 +60,7 @@ class VersionsIT {
         List<Integer> back = order.subList(1, 3);
         for (int id : back) {
           processes.downgrade(id);
-          restart(processes, away, id);
+          restart(processes, id);
           writers.awaitMoreThan(ENOUGH);
         }
         String old =
@@ -72,7 +71,7 @@ class VersionsIT {
         assertTrue(String.valueOf(old).contains("runs an older version"), old);
         for (int id : back) {
           processes.upgrade(id, next);
-          restart(processes, away, id);
+          restart(processes, id);
         }
         processes.synod(1, "UPGRADE", "FINISH");
         assertEquals("{log=" + NEXT + ", version=" + NEXT + "}", levels(processes, 1));
