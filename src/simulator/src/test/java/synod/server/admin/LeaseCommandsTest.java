@@ -54,9 +54,9 @@ final class LeaseCommandsTest extends SimulatedFixture {
 
   @Test
   void onlyAnOperatorMayChoose() {
-    assertEquals("+OK", connect().ask("ACL SETUSER app on >secret ~* +@all -@operator"));
+    assertEquals("+OK", connect().ask("ACL SETUSER app on nopass ~* +@all -@operator"));
     try (TestClient client = connect()) {
-      assertEquals("+OK", client.call("AUTH", "app", "secret").reply());
+      assertEquals("+OK", client.call("AUTH", "app", "any").reply());
 
       assertHas("-NOPERM", client.call("SYNOD", "LEASES", "ON").reply());
     }

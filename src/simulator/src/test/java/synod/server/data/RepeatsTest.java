@@ -30,8 +30,8 @@ final class RepeatsTest extends SimulatedFixture {
     admin = connect();
     app = connect();
     assertEquals(":1", admin.ask("SYNOD SESSION OPEN"));
-    admin.ask("ACL SETUSER app on >pw ~* &* +@all");
-    app.ask("AUTH app pw");
+    admin.ask("ACL SETUSER app on nopass ~* &* +@all");
+    assertEquals("+OK", app.ask("AUTH app any"));
     app.ask("SYNOD SESSION RESUME 1");
   }
 

@@ -214,15 +214,15 @@ final class FindTheLeaderTest extends SimulatedFixture {
   @Test
   void aUserNeedsTheRightsOfRedis() {
     TestClient client = connect();
-    client.call("ACL SETUSER shop on >pw ~* &* +@all -@dangerous".split(" ")).reply();
+    client.call("ACL SETUSER shop on nopass ~* &* +@all -@dangerous".split(" ")).reply();
     client
-        .call("ACL SETUSER finder on >pw &+switch-master +subscribe +sentinel".split(" "))
+        .call("ACL SETUSER finder on nopass &+switch-master +subscribe +sentinel".split(" "))
         .reply();
-    client.call("AUTH", "shop", "pw").reply();
+    client.call("AUTH", "shop", "any").reply();
     assertTrue(client.call("CLUSTER", "SLOTS").reply().startsWith("[[:0"));
     assertEquals("+OK", client.call("READONLY").reply());
     assertTrue(client.call("SENTINEL", "MASTERS").reply().startsWith("-NOPERM"));
-    client.call("AUTH", "finder", "pw").reply();
+    client.call("AUTH", "finder", "any").reply();
     assertTrue(client.call("SENTINEL", "MASTERS").reply().startsWith("[[name"));
   }
 }

@@ -126,8 +126,8 @@ class CacheCommandsTest extends SimulatedFixture {
 
   @Test
   void onlyAnOperatorLetsKeysBeEvicted() {
-    say("ACL SETUSER app on >secret ~* +@all -@operator");
-    say("AUTH app secret");
+    say("ACL SETUSER app on nopass ~* +@all -@operator");
+    say("AUTH app any");
 
     assertSays("-NOPERM", "SYNOD CACHE ADD 0");
     assertSays("-NOPERM", "CONFIG SET maxmemory-policy allkeys-lru");
