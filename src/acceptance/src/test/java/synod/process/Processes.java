@@ -7,8 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,10 +20,8 @@ import redis.clients.jedis.exceptions.JedisException;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.fixtures.FreePorts;
-import synod.fixtures.RealCluster;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
-import synod.server.admin.StatusParser;
 import synod.storage.DataDirectory;
 
 /**
@@ -33,7 +29,7 @@ import synod.storage.DataDirectory;
  * Replica 4, or replica 2 after {@link #startThree}, runs as in Iran, where numbers have other
  * digits, and its only charset is ASCII: all replicas must hold the same state nevertheless.
  */
-public final class Processes implements RealCluster, AutoCloseable {
+public final class Processes implements ClientPorts, AutoCloseable {
   public static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
   public static final List<Integer> THREE = List.of(1, 2, 3);
   private static final List<String> ENVIRONMENT_ABROAD =
@@ -294,6 +290,7 @@ public final class Processes implements RealCluster, AutoCloseable {
     running.values().forEach(ReplicaProcess::exitCode);
   }
 
+  @Override
   public Jedis connect(int id) {
     var config =
         DefaultJedisClientConfig.builder().serverDefaultProtocol().timeoutMillis(PATIENCE_MS);
@@ -325,24 +322,6 @@ public final class Processes implements RealCluster, AutoCloseable {
     }
   }
 
-  public Status status(int id) {
-    return StatusParser.parse(fields(id, "STATUS"));
-  }
-
-  /** An answer of {@code SYNOD} that consists of names and values. */
-  public Map<String, String> fields(int id, String argument) {
-    Map<String, String> fields = new LinkedHashMap<>();
-    Iterator<?> answer = ((List<?>) synod(id, argument)).iterator();
-    while (answer.hasNext()) {
-      fields.put(text(answer.next()), text(answer.next()));
-    }
-    return fields;
-  }
-
-  private static String text(Object bytes) {
-    return new String((byte[]) bytes, UTF_8);
-  }
-
   int restarts(int id, RoleName role) {
     return status(id).roles().stream()
         .filter(each -> each.name() == role)
@@ -370,17 +349,7 @@ public final class Processes implements RealCluster, AutoCloseable {
   /** Lets the cluster settle, has the replica take over, and returns its answer. */
   public String lead(int id) {
     awaitSettled(ids);
-    return text(synod(id, "LEAD"));
-  }
-
-  @Override
-  public Optional<Status> statusAfterARead(int id) {
-    try {
-      synod(id, "READY");
-      return Optional.of(status(id));
-    } catch (JedisException notYet) {
-      return Optional.empty();
-    }
+    return new String((byte[]) synod(id, "LEAD"), UTF_8);
   }
 
   /** The one that all of these take for the leader, and that is among them. */

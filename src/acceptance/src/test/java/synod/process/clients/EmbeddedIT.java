@@ -24,10 +24,13 @@ import synod.Synod;
 import synod.client.SynodClient;
 import synod.config.BadSettings;
 import synod.fixtures.FreePorts;
+import synod.process.ClientPorts;
 import synod.process.Processes;
 
 /** Replicas inside an application, which here is this test. */
 final class EmbeddedIT {
+  private static final int PATIENCE_MS = 60_000;
+
   private static Path configure(Path directory, int replicas) {
     return configure(directory, replicas, "");
   }
@@ -55,11 +58,9 @@ final class EmbeddedIT {
   @Test
   void threeInstancesAreACluster(@TempDir Path directory) throws BadSettings {
     Path file = configure(directory, 3);
-    List<Synod> replicas = new ArrayList<>();
+    List<Synod> replicas = start(file);
     try {
-      for (int id = 1; id <= 3; id++) {
-        replicas.add(Synod.start(file, id));
-      }
+      awaitSettled(id -> new Jedis("127.0.0.1", replicas.get(id - 1).port(), PATIENCE_MS));
       try (SynodClient client = SynodClient.connect("127.0.0.1:" + replicas.get(2).port())) {
         client.put("a", "1").join();
         replicas.remove(0).close();
@@ -75,6 +76,7 @@ final class EmbeddedIT {
     Path file = configure(directory, 3, "clients.requirepass = \"first\"\n");
     List<Synod> replicas = start(file);
     try {
+      awaitSettledAsAdmin(replicas);
       try (Jedis admin = logIn(replicas.get(0), "default", "first")) {
         admin.aclSetUser("app", "on", ">secret", "~app:*", "+@all", "-@dangerous");
       }
@@ -83,6 +85,7 @@ final class EmbeddedIT {
       checkApplication(replicas.get(0));
       replicas.forEach(Synod::close);
       replicas = start(file);
+      awaitSettledAsAdmin(replicas);
       replicas.forEach(EmbeddedIT::checkApplication);
     } finally {
       replicas.forEach(Synod::close);
@@ -97,13 +100,21 @@ final class EmbeddedIT {
     return replicas;
   }
 
+  private static void awaitSettled(ClientPorts cluster) {
+    cluster.awaitSettled(Processes.THREE);
+  }
+
+  private static void awaitSettledAsAdmin(List<Synod> replicas) {
+    awaitSettled(id -> logIn(replicas.get(id - 1), "default", "first"));
+  }
+
   private static Jedis logIn(Synod replica, String user, String password) {
     return new Jedis(
         new HostAndPort("127.0.0.1", replica.port()),
         DefaultJedisClientConfig.builder()
             .user(user)
             .password(password)
-            .socketTimeoutMillis(30_000)
+            .socketTimeoutMillis(PATIENCE_MS)
             .build());
   }
 
