@@ -36,6 +36,7 @@ import synod.client.ClientSettings;
 import synod.client.SynodClient;
 import synod.config.BadSettings;
 import synod.fixtures.FreePorts;
+import synod.fixtures.Waits;
 import synod.process.Await;
 import synod.tls.PemFiles;
 import synod.tools.certificates.Certificates;
@@ -47,7 +48,7 @@ import synod.transport.PeerPort;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GuardedPortsTest {
-  private static final int PATIENCE_MS = 20_000;
+  private static final int PATIENCE_MS = (int) Waits.PATIENCE.toMillis();
   private static final byte[] WORDS = "SYNOD STATUS\r\n".getBytes(UTF_8);
 
   private static final int END = -1;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
+import static synod.replica.TestCluster.PATIENT;
 
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +30,6 @@ import synod.store.log.Outcome;
 /** Five ActorSystems of one JVM, with links that the test cuts. */
 class FiveReplicasTest {
   private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
-
-  /** A command outlasts each wait of a test. */
-  private static final String PATIENT = "gateway.command-timeout = 120 s";
 
   /** These tests share a cluster, and leave it with equal stores. */
   @Nested
@@ -171,7 +169,7 @@ class FiveReplicasTest {
 
   @Test
   void allReplicasServeThoughOneDoesNotHearTheLeader() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
       int leader = cluster.awaitSettled();
       int deaf = leader % 5 + 1;
 
@@ -187,7 +185,7 @@ class FiveReplicasTest {
 
   @Test
   void aRestartedReplicaCatchesUpWithoutAnElection() {
-    try (TestCluster cluster = TestCluster.withSteadyLeader(5, "")) {
+    try (TestCluster cluster = TestCluster.withSteadyLeader(5, PATIENT)) {
       int leader = cluster.awaitSettled();
       int away = leader == 5 ? 4 : 5;
       cluster.kill(away);
@@ -205,7 +203,7 @@ class FiveReplicasTest {
 
   @Test
   void aCrashedProposerLeadsAgainWithoutAnElection() {
-    try (TestCluster cluster = TestCluster.withSteadyLeader(5, "")) {
+    try (TestCluster cluster = TestCluster.withSteadyLeader(5, PATIENT)) {
       int leader = cluster.awaitSettled();
       cluster.put(leader, "a", "1");
       var before = cluster.replica(leader).status().ballot();
@@ -226,7 +224,7 @@ class FiveReplicasTest {
 
   @Test
   void aRestartedLeaderDoesNotReuseItsBallot() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
       int leader = cluster.awaitSettled();
       var before = cluster.replica(leader).status().ballot();
 

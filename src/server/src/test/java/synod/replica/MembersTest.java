@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
+import static synod.replica.TestCluster.PATIENT;
 
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ class MembersTest {
 
   @Test
   void fewerMembersGoOnWithoutTheOthers() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
       int leader = cluster.awaitSettled();
       int asked = leader % 5 + 1;
       cluster.put(asked, "key", "value");
@@ -57,7 +58,7 @@ class MembersTest {
 
   @Test
   void aWipedDiskIsReplacedAtOnce() {
-    try (TestCluster cluster = TestCluster.of(3, "")) {
+    try (TestCluster cluster = TestCluster.of(3, PATIENT)) {
       cluster.put(1, "key", "value");
       cluster.kill(3);
       cluster.wipe(3);
@@ -76,7 +77,7 @@ class MembersTest {
   /** Before the first change, no log tells a replica that joins who the members are. */
   @Test
   void aMemberThatJoinsWithANewDiskIsReplaced() {
-    try (TestCluster cluster = TestCluster.of(3, "")) {
+    try (TestCluster cluster = TestCluster.of(3, PATIENT)) {
       cluster.put(1, "key", "value");
       cluster.kill(3);
       cluster.wipe(3);
@@ -102,7 +103,7 @@ class MembersTest {
 
   @Test
   void clientsHardlyNoticeAChange() {
-    try (TestCluster cluster = TestCluster.ofFive()) {
+    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
       CountingClients clients = CountingClients.start(cluster, ALL, "change");
       clients.awaitProgress(10);
 

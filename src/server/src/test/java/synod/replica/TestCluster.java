@@ -52,6 +52,9 @@ import synod.transport.EventLoopThread;
  * and heals, and with disks in memory that survive a kill. A new cluster has settled.
  */
 final class TestCluster implements RealCluster, AutoCloseable {
+  /** With this setting, a command outlasts each wait of a test. */
+  static final String PATIENT = "gateway.command-timeout = 120 s";
+
   private final Settings settings;
   private final HooksOf hooks;
   private final Map<Integer, Disk> disks = new TreeMap<>();

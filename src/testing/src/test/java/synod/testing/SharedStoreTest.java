@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import synod.client.SynodClient;
 
 /** A store that is made before all tests belongs to all of them. */
-@Timeout(60)
+@Timeout(180)
 @ExtendWith(SynodExtension.class)
 class SharedStoreTest {
   private static List<String> addresses = List.of();

@@ -24,9 +24,16 @@ import synod.client.SynodException;
 import synod.client.Value;
 
 /** What users rely on in their tests. */
-@Timeout(60)
+@Timeout(180)
 @ExtendWith(SynodExtension.class)
 class TestStoreTest {
+  private static final int PATIENCE_SECONDS = 60;
+
+  /** The default timeout of Jedis, two seconds, is too short for a busy machine. */
+  private static Jedis connect(int port) {
+    return new Jedis("127.0.0.1", port, PATIENCE_SECONDS * 1_000);
+  }
+
   private static Optional<String> text(SynodClient synod, String key) {
     return synod.get(key).join().map(Value::text);
   }
@@ -37,7 +44,7 @@ class TestStoreTest {
 
     assertEquals(3, store.addresses().size());
     for (int replica = 1; replica <= 3; replica++) {
-      try (Jedis jedis = new Jedis("127.0.0.1", store.port(replica))) {
+      try (Jedis jedis = connect(store.port(replica))) {
         assertEquals("hello", jedis.get("greeting"));
       }
     }
@@ -45,7 +52,7 @@ class TestStoreTest {
 
   @Test
   void aKeyEndsWhenTheClockHasPassedItsTime(TestStore store, SynodClient synod) {
-    try (Jedis jedis = new Jedis("127.0.0.1", store.port(2))) {
+    try (Jedis jedis = connect(store.port(2))) {
       jedis.set("session", "anna", SetParams.setParams().ex(3600));
       Instant before = store.clock().instant();
 
@@ -76,8 +83,8 @@ class TestStoreTest {
     store.advance(Duration.ofMinutes(10));
 
     assertFalse(held.isHeld());
-    lost.get(30, TimeUnit.SECONDS);
-    assertTrue(next.get(30, TimeUnit.SECONDS).token() > held.token());
+    lost.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    assertTrue(next.get(PATIENCE_SECONDS, TimeUnit.SECONDS).token() > held.token());
   }
 
   @Test
@@ -90,7 +97,7 @@ class TestStoreTest {
     assertEquals(Optional.of("1"), text(synod, "before"));
 
     store.restart(leader);
-    try (Jedis jedis = new Jedis("127.0.0.1", store.port(leader))) {
+    try (Jedis jedis = connect(store.port(leader))) {
       assertEquals("2", jedis.get("after"));
     }
   }

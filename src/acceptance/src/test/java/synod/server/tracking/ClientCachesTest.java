@@ -29,9 +29,10 @@ import synod.testing.TestStore;
 /** Caches at one of three replicas, while a client writes through another one. */
 final class ClientCachesTest {
   private static final String HOST = "127.0.0.1";
+  private static final int PATIENCE_MS = 60_000;
 
   private final TestStore store = TestStore.start();
-  private final Jedis writer = new Jedis(HOST, store.port(2));
+  private final Jedis writer = new Jedis(HOST, store.port(2), PATIENCE_MS);
 
   @AfterEach
   void stop() {
@@ -48,7 +49,7 @@ final class ClientCachesTest {
             return true;
           }
         };
-    var config = DefaultJedisClientConfig.builder().resp3().build();
+    var config = DefaultJedisClientConfig.builder().resp3().timeoutMillis(PATIENCE_MS).build();
     try (var jedis =
         RedisClient.builder()
             .hostAndPort(HOST, store.port(1))

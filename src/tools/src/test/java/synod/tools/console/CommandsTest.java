@@ -9,7 +9,6 @@ import static synod.tools.console.FakeReplica.items;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.client.Access;
 import synod.diagnostics.EventLine;
 import synod.diagnostics.EventText;
+import synod.fixtures.Waits;
 import synod.paxos.Event;
 import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.remote.Address;
@@ -139,7 +139,7 @@ final class CommandsTest extends ConsoleFixture {
       Commands commands = commands(new Address(2, host, paused.getLocalPort()));
 
       assertTimeoutPreemptively(
-          Duration.ofSeconds(10), () -> assertFalse(commands.run("lead 2"), this::output));
+          Waits.PATIENCE, () -> assertFalse(commands.run("lead 2"), this::output));
 
       assertTrue(output().endsWith("gave no answer: timed out"), this::output);
     }

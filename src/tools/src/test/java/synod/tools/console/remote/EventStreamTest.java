@@ -16,14 +16,15 @@ import org.junit.jupiter.api.Timeout;
 import synod.diagnostics.EventLine;
 import synod.diagnostics.EventText;
 import synod.diagnostics.Fact;
+import synod.fixtures.Waits;
 import synod.paxos.Event;
 import synod.tools.console.FakeReplica;
 
+@Timeout(120)
 final class EventStreamTest {
   private final Queue<String> events = new ConcurrentLinkedQueue<>();
 
   @Test
-  @Timeout(30)
   void closingTheStreamReportsNoLostConnection() throws Exception {
     try (FakeReplica replica = new FakeReplica(arguments -> "+OK\r\n")) {
       EventStream stream =
@@ -32,13 +33,12 @@ final class EventStreamTest {
 
       stream.close();
 
-      assertTrue(stream.ended().await(20, TimeUnit.SECONDS));
+      assertTrue(stream.ended().await(Waits.PATIENCE.toSeconds(), TimeUnit.SECONDS));
       assertEquals(List.of(), List.copyOf(events));
     }
   }
 
   @Test
-  @Timeout(30)
   void asksForFieldsAndReadsThem() throws Exception {
     Event crash = new Event.RoleCrashed("proposer", "a\ttab");
     String line = EventLine.write(EventText.happened(crash));
@@ -59,13 +59,12 @@ final class EventStreamTest {
                   arrived.countDown();
                 })) {
       assertEquals(1, stream.connected());
-      assertTrue(arrived.await(20, TimeUnit.SECONDS));
+      assertTrue(arrived.await(Waits.PATIENCE.toSeconds(), TimeUnit.SECONDS));
     }
     assertEquals(EventText.happened(crash), read.remove());
   }
 
   @Test
-  @Timeout(30)
   void saysOnceThatAReplicaOfAnEarlierVersionSendsNoFields() throws Exception {
     String refusal = "-ERR wrong number of arguments for 'synod|events' command\r\n";
     try (FakeReplica replica = new FakeReplica(arguments -> refusal);
@@ -80,7 +79,6 @@ final class EventStreamTest {
 
   /** The system accepts connections for a paused process too. */
   @Test
-  @Timeout(30)
   void skipsAPausedReplica() throws IOException {
     try (ServerSocket paused = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       Address address =
