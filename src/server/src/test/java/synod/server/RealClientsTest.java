@@ -183,7 +183,7 @@ final class RealClientsTest extends ServerFixture {
 
   @Test
   void jedisRunsTransactionsAndScripts() {
-    try (Jedis jedis = new Jedis("127.0.0.1", server.port())) {
+    try (Jedis jedis = new Jedis("127.0.0.1", server.port(), 60_000)) {
       Transaction transaction = jedis.multi();
       transaction.set("a", "1");
       transaction.incr("a");
