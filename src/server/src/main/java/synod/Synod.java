@@ -173,7 +173,7 @@ public final class Synod implements Extension, AutoCloseable {
 
   /** Stops the replica gracefully. Its data stays. */
   @Override
-  public void close() {
+  public synchronized void close() {
     server.close();
     if (!failure.isDone()) {
       replica.awaitLastReports();
