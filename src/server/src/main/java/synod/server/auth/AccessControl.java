@@ -31,7 +31,7 @@ import synod.transport.Clock;
  *
  * <ul>
  *   <li>Writes, until the replica has applied {@link Level#REVOKED_RIGHTS} and the first user of
- *       the store. A store without users thus has no names in its log.
+ *       the store. The writes of a store without users thus name none.
  *   <li>The other commands of the server, such as {@code CONFIG}, {@code SUBSCRIBE} and {@code
  *       SYNOD STALE}.
  *   <li>The right to {@code SYNOD DO} and to the {@code EXEC} of a write, as opposed to the
