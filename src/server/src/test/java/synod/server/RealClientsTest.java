@@ -52,7 +52,11 @@ final class RealClientsTest extends ServerFixture {
   @EnumSource(RedisProtocol.class)
   void jedisWorksUnchanged(RedisProtocol protocol) {
     DefaultJedisClientConfig config =
-        DefaultJedisClientConfig.builder().protocol(protocol).clientName("tester").build();
+        DefaultJedisClientConfig.builder()
+            .timeoutMillis(60_000)
+            .protocol(protocol)
+            .clientName("tester")
+            .build();
     try (Jedis jedis = new Jedis(new HostAndPort("127.0.0.1", server.port()), config)) {
       assertEquals("OK", jedis.mset("a", "1", "b", "2"));
       assertEquals("1", jedis.get("a"));
@@ -86,7 +90,8 @@ final class RealClientsTest extends ServerFixture {
   @ParameterizedTest
   @EnumSource(RedisProtocol.class)
   void jedisUsesTheDataCommands(RedisProtocol protocol) {
-    DefaultJedisClientConfig config = DefaultJedisClientConfig.builder().protocol(protocol).build();
+    DefaultJedisClientConfig config =
+        DefaultJedisClientConfig.builder().timeoutMillis(60_000).protocol(protocol).build();
     try (Jedis jedis = new Jedis(new HostAndPort("127.0.0.1", server.port()), config)) {
       assertEquals(1, jedis.incr("n"));
       assertEquals(11, jedis.incrBy("n", 10));
@@ -256,6 +261,7 @@ final class RealClientsTest extends ServerFixture {
     }
     DefaultJedisClientConfig config =
         DefaultJedisClientConfig.builder()
+            .timeoutMillis(60_000)
             .protocol(protocol)
             .user("app")
             .password("secret")

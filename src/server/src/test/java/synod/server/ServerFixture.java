@@ -20,7 +20,7 @@ public abstract class ServerFixture {
 
   @BeforeEach
   void startServer() {
-    server = Server.open(ExampleSettings.of(limits()), loop, replica);
+    server = Server.open(ExampleSettings.of(limits()), loop, served());
   }
 
   @AfterEach
@@ -28,6 +28,11 @@ public abstract class ServerFixture {
     server.close();
     sole.close();
     loop.close();
+  }
+
+  /** The replica, or a {@link Tap} in front of it. */
+  public Replica served() {
+    return replica;
   }
 
   public ServerSettings.Limits limits() {

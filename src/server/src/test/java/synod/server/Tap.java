@@ -16,11 +16,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import synod.diagnostics.BackupState;
+import synod.diagnostics.Subscription;
 import synod.diagnostics.Upkeep;
 import synod.gateway.Riders;
+import synod.replica.api.Administration.CopyResult;
 import synod.replica.api.Replica;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
+import synod.store.tables.StateSummary;
 
 /**
  * Stands between a server and its replica. A test can hold their requests there and release them in
@@ -34,6 +37,8 @@ public final class Tap {
   private final Map<String, Object> reports = new ConcurrentHashMap<>();
   private Optional<Outcome> outcome = Optional.empty();
   private boolean holds;
+  private boolean skipsSnapshots;
+  private int feeds;
 
   private record Write(Command command, Riders riders) {}
 
@@ -117,6 +122,16 @@ public final class Tap {
     reports.put("backupState", Optional.of(state));
   }
 
+  /** A request for a snapshot succeeds without one. */
+  public void skipSnapshots() {
+    skipsSnapshots = true;
+  }
+
+  /** The subscriptions to events and traces that are open. */
+  public int feeds() {
+    return feeds;
+  }
+
   // ---------------------------------------------------------------- for the server
 
   /** What the server gets in place of its replica. */
@@ -128,6 +143,14 @@ public final class Tap {
   @SuppressWarnings("unchecked")
   private Object invoke(Object front, Method method, Object[] arguments) throws Throwable {
     String name = method.getName();
+    if (name.equals("snapshot") && skipsSnapshots) {
+      StateSummary state = replica.summaries(replica.status().applied(), 1).get(0);
+      ((Consumer<CopyResult>) arguments[0]).accept(new CopyResult.Done(state));
+      return null;
+    }
+    if (name.equals("follow") || name.equals("trace")) {
+      return counted((Subscription) forward(method, arguments));
+    }
     if (!List.of("write", "read", "readAfterSlot").contains(name)) {
       return reports.containsKey(name) ? reports.get(name) : forward(method, arguments);
     } else if (method.isDefault()) {
@@ -140,6 +163,14 @@ public final class Tap {
       default -> pass(() -> replica.readAfterSlot(then), then);
     }
     return null;
+  }
+
+  private Subscription counted(Subscription feed) {
+    feeds++;
+    return () -> {
+      feeds--;
+      feed.close();
+    };
   }
 
   private Object forward(Method method, Object[] arguments) throws Throwable {

@@ -16,6 +16,7 @@ import synod.paxos.ReplicaId;
 import synod.server.admin.StatusFields;
 import synod.server.admin.StatusParser;
 import synod.store.tables.Tables;
+import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
 
 final class CommandsTest extends SimulatedFixture {
@@ -150,10 +151,11 @@ final class CommandsTest extends SimulatedFixture {
 
   @Test
   void explainsALeaderWithItsQuorums() {
+    startAnew(threeReplicas().with(Knob.PHASE1, 3).with(Knob.PHASE2, 1));
     TestClient client = connect();
     String said = client.call("SYNOD", "EXPLAIN", "LEADER").reply();
 
-    assertTrue(said.contains(", quorums, 2 2, "), said);
+    assertTrue(said.contains(", quorums, 3 1, "), said);
     assertTrue(said.contains(", replicas, 1 2 3, reached, 1 2 3, "), said);
   }
 

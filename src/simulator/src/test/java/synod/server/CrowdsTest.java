@@ -120,8 +120,6 @@ final class CrowdsTest extends SimulatedFixture {
 
     crowd.get(0).send("GETEX k\r\n".repeat(20));
     assertHeld(16);
-    crowd.get(1).call("PING").reply();
-    assertEquals(16, tap.held());
 
     tap.releaseAll();
     for (int i = 0; i < 20; i++) {

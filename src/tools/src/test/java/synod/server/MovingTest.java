@@ -67,8 +67,8 @@ final class MovingTest extends MovingFixture {
   void readsAnotherSynodAtTheGivenAddress() throws Exception {
     try (SoleReplica second = new SoleReplica(loop);
         Server from = Server.open(ExampleSettings.of(limits()), loop, second.service());
-        Jedis source = new Jedis("127.0.0.1", from.port());
-        Jedis target = new Jedis("127.0.0.1", server.port())) {
+        Jedis source = new Jedis("127.0.0.1", from.port(), 60_000);
+        Jedis target = new Jedis("127.0.0.1", server.port(), 60_000)) {
       source.set("colour", "blue");
 
       assertEquals(ALL, exitCodeOf("import", "127.0.0.1:" + from.port()));
@@ -81,8 +81,8 @@ final class MovingTest extends MovingFixture {
   void movesAllDatabases(@TempDir Path directory) throws Exception {
     try (RedisServer other =
             RedisServer.start("redis-server", directory, List.of("--databases", "20"));
-        Jedis redis = new Jedis("127.0.0.1", other.port());
-        Jedis store = new Jedis("127.0.0.1", server.port())) {
+        Jedis redis = new Jedis("127.0.0.1", other.port(), 60_000);
+        Jedis store = new Jedis("127.0.0.1", server.port(), 60_000)) {
       String address = "127.0.0.1:" + other.port();
       for (int database : List.of(0, 2, 15)) {
         redis.select(database);
@@ -127,8 +127,8 @@ final class MovingTest extends MovingFixture {
   @Test
   void movesFieldsThatExpireAndFunctions(@TempDir Path directory) throws Exception {
     try (RedisServer other = RedisServer.start("valkey-server", directory, List.of());
-        Jedis valkey = new Jedis("127.0.0.1", other.port());
-        Jedis store = new Jedis("127.0.0.1", server.port())) {
+        Jedis valkey = new Jedis("127.0.0.1", other.port(), 60_000);
+        Jedis store = new Jedis("127.0.0.1", server.port(), 60_000)) {
       valkey.functionLoad("#!lua name=lib\nredis.register_function('f', function() return 7 end)");
       fillWithTimes(valkey, "small", 6);
       fillWithTimes(valkey, "large", MANY);

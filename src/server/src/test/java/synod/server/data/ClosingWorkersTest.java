@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import synod.server.ExampleSettings;
+import synod.replica.api.Replica;
 import synod.server.RawClient;
-import synod.server.Server;
 import synod.server.ServerFixture;
 import synod.server.Tap;
 import synod.store.KvStateMachine;
@@ -22,10 +20,9 @@ final class ClosingWorkersTest extends ServerFixture {
 
   private final Tap tap = new Tap(replica, loop::await);
 
-  @BeforeEach
-  void startBehindTheTap() {
-    server.close();
-    server = Server.open(ExampleSettings.of(limits()), loop, tap.front());
+  @Override
+  public Replica served() {
+    return tap.front();
   }
 
   @Test

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.fixtures.RedisServer;
+import synod.replica.api.Replica;
 import synod.server.ServerFixture;
+import synod.server.Tap;
 import synod.server.differential.Generator.Step;
 import synod.server.differential.Trial.Difference;
 
@@ -50,6 +52,14 @@ abstract class DifferentialFixture extends ServerFixture {
     this.reference = reference;
     boolean isSingle = Long.getLong("differential.seed") != null;
     this.seeds = Long.getLong("differential.seeds", isSingle ? 1 : reference.seeds);
+  }
+
+  /** The replica has no disk, and {@code SAVE} must succeed. */
+  @Override
+  public Replica served() {
+    Tap tap = new Tap(replica, loop::await);
+    tap.skipSnapshots();
+    return tap.front();
   }
 
   @BeforeEach

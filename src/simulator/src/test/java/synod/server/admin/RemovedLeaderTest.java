@@ -36,7 +36,7 @@ final class RemovedLeaderTest extends SimulatedFixture {
 
   @Test
   void itDoesNotWarnOfAMissingLeader() {
-    pass(6_000); // the warning takes ten suspect timeouts;
+    pass(6_000); // the warning takes ten suspect timeouts
 
     assertEquals(List.of(), takeLog().stream().filter(line -> line.contains("no leader")).toList());
   }

@@ -161,7 +161,7 @@ final class CutOffTest extends SimulatedFixture {
   }
 
   @Test
-  void aJobThatSuchAClientWasToldNothingOfComesBack() {
+  void suchAClientGetsAnErrorForAPopOfUnknownOutcomeWhoseJobComesBack() {
     ask("RPUSH", "jobs", "first");
     TestClient worker = connect();
     worker.call("PING").reply();
@@ -187,5 +187,20 @@ final class CutOffTest extends SimulatedFixture {
     reach(Contact.CUT_OFF);
 
     assertTrue(client.isClosedByServer());
+  }
+
+  @Test
+  void suchAClientIsNotToldThatNothingWasDoneWhileItsPopIsOnItsWay() {
+    ask("RPUSH", "jobs", "first");
+    TestClient worker = connect();
+    worker.call("PING").reply();
+    tap.hold();
+    worker.call("BRPOP", "jobs", "0");
+    assertHeld(1);
+
+    reach(Contact.CUT_OFF);
+
+    assertFalse(worker.hasReply());
+    assertTrue(ask("CLIENT", "LIST").contains(" flags=b "), "it waits for the outcome");
   }
 }

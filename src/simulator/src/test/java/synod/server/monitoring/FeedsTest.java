@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.diagnostics.Fact;
 import synod.diagnostics.Lines;
 import synod.diagnostics.RoleName;
 import synod.server.SimulatedFixture;
@@ -68,12 +71,24 @@ final class FeedsTest extends SimulatedFixture {
     TestClient slow = connect(machine, NARROW);
     TestClient writer = connect();
     slow.ask("SYNOD EVENTS FIELDS");
+    List<Fact.Happened> all = new ArrayList<>();
+    replica.follow(all::add);
 
-    while (!writer.ask("INFO").matches("(?s).*\nevents_dropped:[1-9].*")) {
-      IntStream.range(0, 200).forEach(i -> writer.ask("INCR a"));
+    for (int i = 0; i < 100 && writer.ask("INFO").contains("\nevents_dropped:0"); i++) {
+      IntStream.range(0, 200).forEach(each -> writer.ask("INCR a"));
     }
+    slow.readInBackground();
+    pass(1_000);
 
-    assertTrue(next(slow, "dropped ").matches("(?s).*dropped [1-9]\\d* .*"));
+    long read = 0;
+    long dropped = 0;
+    while (slow.hasReply()) {
+      String line = slow.reply();
+      read += line.startsWith("dropped ") ? 0 : 1;
+      dropped += line.startsWith("dropped ") ? Long.parseLong(line.split(" ", -1)[1]) : 0;
+    }
+    assertTrue(dropped > 0);
+    assertEquals(all.size(), read + dropped);
   }
 
   @Test
@@ -109,10 +124,12 @@ final class FeedsTest extends SimulatedFixture {
   void aResetEndsAFeed(String request) {
     TestClient client = connect();
     client.ask(request);
+    assertEquals(1, tap.feeds());
     next(client.call("RESET"), "+RESET");
 
     crashTheProposer();
 
     assertFalse(client.hasReply());
+    assertEquals(0, tap.feeds());
   }
 }
