@@ -231,11 +231,11 @@ class ArchitectureTest {
         "synod.replica",
         ITSELF,
         "actors",
-        "hosting",
-        "remote",
         "peers",
         "resources",
         "platform",
+        "hosting",
+        "remote",
         "api");
   }
 
@@ -504,11 +504,11 @@ class ArchitectureTest {
   /** The classes that only a real process runs: a simulation has other ones in their place. */
   private static final List<String> OF_A_REAL_PROCESS =
       List.of(
-          "synod.replica.platform.DiskThread",
-          "synod.replica.peers.MissedChange",
           "synod.replica.RunningReplica",
           "synod.replica.actors.AcceptorThreads",
           "synod.replica.actors.EventLoopExecutor",
+          "synod.replica.peers.MissedChange",
+          "synod.replica.platform.DiskThread",
           "synod.server.Server",
           "synod.server.monitoring.MetricsFile",
           "synod.server.monitoring.ProcessUsage");

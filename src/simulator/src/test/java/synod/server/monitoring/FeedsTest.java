@@ -84,8 +84,9 @@ final class FeedsTest extends SimulatedFixture {
     long dropped = 0;
     while (slow.hasReply()) {
       String line = slow.reply();
-      read += line.startsWith("dropped ") ? 0 : 1;
-      dropped += line.startsWith("dropped ") ? Long.parseLong(line.split(" ", -1)[1]) : 0;
+      boolean isGap = line.startsWith("kind=Dropped");
+      read += isGap ? 0 : 1;
+      dropped += isGap ? Long.parseLong(line.replaceFirst(".*text=dropped (\\d+) .*", "$1")) : 0;
     }
     assertTrue(dropped > 0);
     assertEquals(all.size(), read + dropped);
