@@ -3,11 +3,13 @@ package synod.memory;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.base.Invariant;
 import synod.paxos.Snapshot;
 import synod.paxos.learner.Snapshots;
+import synod.paxos.learner.Snapshots.Stage;
 
 /**
  * Snapshots in memory. They are made and checked at once, unless a test holds that up. The id of a
@@ -16,6 +18,7 @@ import synod.paxos.learner.Snapshots;
  */
 public final class MemorySnapshots implements Snapshots {
   private final Supplier<Made> maker;
+  private final BooleanSupplier lacksKeys;
   private Optional<Named> newest = Optional.empty();
   private Optional<Named> unfinished = Optional.empty();
   private boolean held;
@@ -41,6 +44,12 @@ public final class MemorySnapshots implements Snapshots {
   }
 
   public MemorySnapshots(Supplier<Made> maker) {
+    this(maker, () -> false);
+  }
+
+  /** While {@code lacksKeys} holds, the state is being replaced, and no snapshot of it is made. */
+  public MemorySnapshots(Supplier<Made> maker, BooleanSupplier lacksKeys) {
+    this.lacksKeys = lacksKeys;
     this.maker = maker;
   }
 
@@ -89,6 +98,9 @@ public final class MemorySnapshots implements Snapshots {
 
   @Override
   public synchronized void make() {
+    if (lacksKeys.getAsBoolean()) {
+      return;
+    }
     begun++;
     if (unfinished.isEmpty()) {
       unfinished = Optional.of(Named.of(maker.get()));

@@ -10,7 +10,8 @@ import synod.store.tables.Tables;
 
 /** A state store whose snapshots are in memory too. */
 public final class MemoryState implements KvStateMachine.Storage {
-  private final MemorySnapshots snapshots = new MemorySnapshots(this::made);
+  private final MemorySnapshots snapshots =
+      new MemorySnapshots(this::made, () -> tables().lacksKeys());
   private volatile Tables tables;
 
   public MemoryState() {
