@@ -67,6 +67,20 @@ public final class Verdict {
     return Set.copyOf(voters.disputed());
   }
 
+  /**
+   * Whether a replica misses another one that answers this console. That one has just had a pause,
+   * or the link between the two is broken.
+   */
+  public boolean missesOneThatAnswers() {
+    return cutLinks().isEmpty()
+        && up().stream()
+            .anyMatch(
+                one ->
+                    one.peers().stream()
+                        .filter(peer -> one.field("refused." + peer).isEmpty())
+                        .anyMatch(peer -> voters.isUp(peer) && !one.reaches(peer)));
+  }
+
   /** The verdict if the others have had the time to miss the {@link #disputed}, and do not. */
   public Verdict believingPeers() {
     return new Verdict(statuses, withoutRoute, true);

@@ -177,6 +177,17 @@ class VerdictTest {
   }
 
   @Test
+  void aReplicaThatAnswersAndIsMissedMayHaveHadAPause() {
+    assertFalse(verdict().missesOneThatAnswers());
+
+    reports(3, "peer.2", "reachable=no");
+    assertTrue(verdict().missesOneThatAnswers());
+
+    are(Presence.DOWN, 2);
+    assertFalse(verdict().missesOneThatAnswers());
+  }
+
+  @Test
   void theLimitOfADeadMemberIsBlamedOnThatMember() {
     reports(1, "full", "memory", "maxmemory", "1024", "maxmemory_of", "3");
     reports(2, "full", "memory", "maxmemory", "1024", "maxmemory_of", "3");

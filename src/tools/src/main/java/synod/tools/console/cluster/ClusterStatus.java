@@ -30,7 +30,7 @@ public final class ClusterStatus {
   /** As long as a command of a client waits for a leader. */
   private static final Duration ELECTION = Duration.ofSeconds(10);
 
-  /** The others miss a replica that has ended within this time. */
+  /** Within this time the others miss a replica that has ended, and hear one that runs. */
   private static final Duration NOTICING = Duration.ofSeconds(3);
 
   private static final long POLL_MS = 200;
@@ -81,9 +81,13 @@ public final class ClusterStatus {
         .answer(() -> queryUndisputed(replicas), status -> !status.verdict.isSettling());
   }
 
-  /** Asks again if a replica may have just ended. If the others still reach it then, it runs. */
+  /**
+   * Asks again if a replica may have just ended, or has just come back. If the others still reach
+   * one that gives no answer then, it runs.
+   */
   private static ClusterStatus queryUndisputed(List<Address> replicas) {
-    ClusterStatus first = query(replicas);
+    ClusterStatus first =
+        queryWhile(replicas, NOTICING, status -> status.verdict.missesOneThatAnswers());
     Set<Integer> disputed = first.verdict.disputed();
     if (disputed.isEmpty()) {
       return first;
