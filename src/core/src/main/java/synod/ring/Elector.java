@@ -40,14 +40,15 @@ public final class Elector implements Role<Message.ToElector> {
   /**
    * What an elector begins with.
    *
+   * @param epoch the number of the {@link synod.paxos.Epoch} of its ring
    * @param promised the promise on the disk of this replica at the start
    * @param clock is told the time of day on which the replicas agree
    * @param leads whether this replica should lead at once: it did in the epoch before, or the
    *     leader of that epoch is no voter any more, and this is the first one of the ring
    */
-  public record Origin(ReplicaId self, Ballot promised, LogClock clock, boolean leads) {
+  public record Origin(ReplicaId self, int epoch, Ballot promised, LogClock clock, boolean leads) {
     public Origin(ReplicaId self, Ballot promised, LogClock clock) {
-      this(self, promised, clock, false);
+      this(self, 0, promised, clock, false);
     }
   }
 
@@ -221,7 +222,6 @@ public final class Elector implements Role<Message.ToElector> {
 
   private void heard(Message.Heard heard, Outbox outbox) {
     state.promised(heard.promised());
-    state.rounds.heard(heard.promised());
     state.rounds.heard(heard.leader());
     if (state.leadership.heard(heard.leader(), outbox)) {
       settle();

@@ -27,9 +27,10 @@ final class ElectorState {
   final Reachability reach;
   final WallClocks clocks;
   final Rounds rounds = new Rounds();
+  private final int epoch;
   private final long patienceMs;
 
-  private Ballot promised;
+  private Ballot promised = Ballot.NONE;
   private long chosen;
   private boolean behind;
   private boolean voting = true;
@@ -44,8 +45,8 @@ final class ElectorState {
     this.reach = new Reachability(self, ring, settings.detection());
     this.clocks = new WallClocks(self, ring, origin.clock());
     this.patienceMs = settings.lap().takeoverMs() / 2;
-    this.promised = origin.promised();
-    rounds.heard(origin.promised());
+    this.epoch = origin.epoch();
+    promised(origin.promised());
   }
 
   // ---------------------------------------------------------------- this replica
@@ -55,8 +56,15 @@ final class ElectorState {
     return promised;
   }
 
+  /**
+   * A damaged disk may have lost a change of the members, and kept the promise that it made after
+   * it. No candidate of this epoch can go above that ballot, so no token may tell of it.
+   */
   void promised(Ballot ballot) {
-    promised = ballot.isAbove(promised) ? ballot : promised;
+    if (ballot.epoch() <= epoch && ballot.isAbove(promised)) {
+      promised = ballot;
+      rounds.heard(ballot);
+    }
   }
 
   void progress(Message.Progress progress) {

@@ -104,7 +104,11 @@ public final class RoleFactory {
     Epoch epoch = replica.epoch();
     var origin =
         new Elector.Origin(
-            replica.self(), replica.journal().promised(), replica.logClock(), replica.takeLead());
+            replica.self(),
+            epoch.number(),
+            replica.journal().promised(),
+            replica.logClock(),
+            replica.takeLead());
     var elector = new Elector(origin, ring(epoch), settings.elections(), replica.newRandom());
     return in(epoch, elector.excusing(replica.busyReplicas()));
   }

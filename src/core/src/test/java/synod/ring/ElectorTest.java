@@ -42,6 +42,20 @@ class ElectorTest extends ElectorFixture {
     assertEquals(List.of(new Message.Leader(Ballot.NONE)), said(Message.Leader.class));
   }
 
+  /** Its disk has lost the change of the members, which the others have to choose again. */
+  @Test
+  void keepsAPromiseOfALaterEpochOutOfItsElections() {
+    Ballot later = new Ballot(Ballot.roundBefore(1) + 1, SELF);
+    started(later, 1);
+    receive(new Message.Heard(Ballot.NONE, later));
+
+    runUntilToken();
+
+    Message.Token token = said(Message.Token.class).get(0);
+    assertEquals(1, token.round());
+    assertEquals(Ballot.NONE, token.path().get(0).promised());
+  }
+
   @Test
   void tellsTheGatewayOfEachLeaderOnce() {
     hear(THEIRS);
