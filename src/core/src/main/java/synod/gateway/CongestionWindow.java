@@ -26,6 +26,15 @@ final class CongestionWindow {
     size = 1;
   }
 
+  /**
+   * The leader has refused a message, so later ones would be wasted. Nothing is sent until the
+   * {@link #restart}, or until the command with this number is answered after all.
+   */
+  void closeUntil(long last) {
+    restart();
+    sent(last);
+  }
+
   boolean maySend() {
     return size == UNLIMITED || inFlight.size() < size;
   }

@@ -340,7 +340,8 @@ public final class Gateway implements Role<Message.ToGateway> {
       notLeading(refusal, out);
     } else if (message instanceof Message.Busy) {
       // An immediate retry would only add to the load: wait for the next regular one.
-      restartTimers(now);
+      window.closeUntil(commands.lastSent());
+      window.answeredBelow(commands.answeredBelow());
     }
   }
 

@@ -13,6 +13,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.BusyReplicas;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
 import synod.store.log.Answer;
@@ -160,11 +161,20 @@ class GatewayLimitsTest extends GatewayFixture {
     roomy.flush(out);
     out.release();
     applyOldestSubmit(roomy);
-    // A leader that says it is busy keeps the gateway from sending everything again.
-    for (long now = 0; now < GIVE_UP; now += RETRY / 2) {
-      roomy.tick(now, out);
-      roomy.receive(new Envelope<>(SELF, SELF, new Message.Busy(LEADER)), out);
-    }
+    // While the leader applies a long slot, the gateway does not send everything again.
+    roomy.excusing(
+        new BusyReplicas() {
+          @Override
+          public boolean excuse(ReplicaId peer) {
+            return true;
+          }
+
+          @Override
+          public boolean excuseAny() {
+            return true;
+          }
+        });
+    roomy.tick(GIVE_UP - 1, out);
     roomy.write(command("held"), outcomes::add);
     roomy.flush(out);
     out.release();

@@ -255,13 +255,32 @@ class GatewayWaitsTest extends GatewayFixture {
   }
 
   @Test
-  void doesNotRetryABusyLeaderAtOnce() {
+  void aBusyLeaderGetsNothingUntilTheRegularRetry() {
     put("a");
     tick(400);
+    sent();
 
     receive(new Message.Busy(LEADER));
+    put("b");
 
-    assertAsksAgainAfter(RETRY);
+    assertEquals(List.of(), sent());
+    assertAsksAgainAfter(RETRY - 400);
+  }
+
+  @Test
+  void sendsAgainAtOnceIfTheLeaderWasOnlyTooBusyForACopy() {
+    put("a");
+    sent();
+    receive(new Message.Busy(LEADER));
+    put("b");
+
+    applied(1, 1);
+    assertEquals(List.of("1 submit [2]"), sent());
+
+    applied(2, 2);
+    receive(new Message.Busy(LEADER));
+    put("c");
+    assertEquals(List.of("1 submit [3]"), sent());
   }
 
   @Test
