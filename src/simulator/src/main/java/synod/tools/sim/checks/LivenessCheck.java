@@ -233,6 +233,8 @@ public final class LivenessCheck {
     calm();
     await(SERVED_WITHIN, () -> leaders() == 1, () -> "no leader");
     if (fault > 2) {
+      // These faults must cost less time than the retry of a gateway whose leader is overloaded.
+      clients.disperseCrowd();
       long rested = world.timeline().now() + OUTBID_PAUSE;
       await(
           SERVED_WITHIN,

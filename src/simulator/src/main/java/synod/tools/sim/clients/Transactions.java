@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import synod.base.Invariant;
+import synod.base.Level;
 import synod.commands.Reply;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.net.Replies;
@@ -40,6 +41,7 @@ final class Transactions {
 
   /** I10: reads and watches the key of the first command, which must find the same value. */
   static void sendWatching(RedisConnection to, List<List<String>> commands, Consumer<Reply> then) {
+    int level = to.replica().state().level();
     List<Reply> watched = new ArrayList<>();
     to.send(List.of("WATCH", commands.get(0).get(1)), watched::add);
     to.send(
@@ -49,15 +51,18 @@ final class Transactions {
             to.send("UNWATCH");
             then.accept(Reply.NO_ARRAY);
           } else {
-            send(to, commands, reply -> then.accept(unchanged(seen, reply)));
+            send(to, commands, reply -> then.accept(unchanged(seen, reply, level)));
           }
         });
   }
 
-  private static Reply unchanged(Reply seen, Reply ofExec) {
+  /** The log of an old level does not know of a missing key that came and went. */
+  private static Reply unchanged(Reply seen, Reply ofExec, int level) {
     if (ofExec instanceof Reply.Array replies && !Replies.isError(replies.items().get(0))) {
+      Reply found = replies.items().get(0);
+      boolean cameAndWent = level < Level.WATCHED_ABSENCE && found.equals(Reply.NIL);
       Invariant.check(
-          replies.items().get(0).equals(seen), "I10: a watched key has changed unnoticed");
+          found.equals(seen) || cameAndWent, "I10: a watched key has changed unnoticed");
     }
     return ofExec;
   }

@@ -19,11 +19,14 @@ final class Queues {
 
   private Queues() {}
 
-  /** Workers take large jobs at the same moment. */
+  /**
+   * Workers take large jobs at the same moment. The jobs fill half of the memory for clients at
+   * most: a slot may give out 2 MiB, which is all of it in the smallest simulated heap.
+   */
   static void largeJobs(Program program) {
     String queue = program.key("jobs");
     List<BlockingClient> workers = program.connect(program.between(5, 30));
-    String job = Program.value(1, Math.min(200_000, 4 * program.volume() / workers.size()));
+    String job = Program.value(1, Math.min(200_000, 2 * program.volume() / workers.size()));
     BlockingClient producer = program.connectElsewhere();
     workers.forEach(worker -> producer.call("RPUSH", queue, job));
     for (BlockingClient worker : workers) {
