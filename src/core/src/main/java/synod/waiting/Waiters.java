@@ -141,7 +141,8 @@ public final class Waiters {
     } else if (!attempts.areKeysEmpty(waiter)) {
       lookAgain(waiter, this::confirm);
     } else if (waiter.client().presence() == WaitingClient.Presence.PRESENT
-        && host.state().inspect(waiter.request().database(), waiter.request()::isOfNewConsumer)) {
+        && host.state()
+            .inspect(waiter.request().database(), waiter.request()::isOfUnseenConsumer)) {
       attempts.tryNow(waiter);
     } else {
       open.beginTimeout(waiter, host.state().time());

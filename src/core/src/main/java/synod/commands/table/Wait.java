@@ -26,6 +26,9 @@ import synod.commands.usage.Usage;
  * needs to know nothing else about these commands.
  */
 public final class Wait {
+  /** A consumer that polls in vain writes to the log once in this time. */
+  private static final long SEEN_MS = 1000;
+
   private final int database;
   private final Arguments arguments;
   private final Keys keys;
@@ -140,13 +143,21 @@ public final class Wait {
     return command;
   }
 
-  /** Whether the command changes the store even if it finds nothing: it creates a consumer. */
-  public boolean isOfNewConsumer(Database database) {
+  /**
+   * Whether the command has to change the store even if it finds nothing: its consumer is new, or
+   * has been idle for a second. Programs remove the consumers that are idle for long.
+   */
+  public boolean isOfUnseenConsumer(Database database) {
     Optional<StreamRead.Reader> reader = streams.flatMap(StreamRead::reader);
     return reader.isPresent()
         && keys().stream()
             .flatMap(key -> new Undelivered(key, reader.get().group()).find(database).stream())
-            .anyMatch(group -> group.consumer(reader.get().consumer()).isEmpty());
+            .anyMatch(
+                group ->
+                    group
+                        .consumer(reader.get().consumer())
+                        .filter(known -> database.now() - known.seenAt() < SEEN_MS)
+                        .isEmpty());
   }
 
   // ---------------------------------------------------------------- sources

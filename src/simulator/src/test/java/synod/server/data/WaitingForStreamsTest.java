@@ -73,7 +73,7 @@ final class WaitingForStreamsTest extends SimulatedFixture {
   }
 
   @Test
-  void onlyTheFirstWaitOfAConsumerCostsASlot() {
+  void onlyTheFirstOfQuickWaitsOfAConsumerCostsASlot() {
     ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
     long before = loggedCommands();
     for (int i = 0; i < 3; i++) {
@@ -83,6 +83,19 @@ final class WaitingForStreamsTest extends SimulatedFixture {
 
     assertEquals(before + 1, loggedCommands());
     assertTrue(ask("XINFO", "CONSUMERS", "s", "g").startsWith("[[name, c, "));
+  }
+
+  @Test
+  void aConsumerThatPollsInVainIsNotIdleForLong() {
+    ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    long before = loggedCommands();
+    for (int i = 0; i < 16; i++) {
+      ask("XREADGROUP", "GROUP", "g", "c", "BLOCK", "500", "STREAMS", "s", ">");
+      String idle = ask("XINFO", "CONSUMERS", "s", "g").replaceAll(".*, idle, :(\\d+).*", "$1");
+      assertTrue(Long.parseLong(idle) < 2000, idle);
+    }
+
+    assertTrue(loggedCommands() <= before + 8, "one write a second");
   }
 
   @ParameterizedTest
