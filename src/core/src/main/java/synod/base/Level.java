@@ -144,6 +144,12 @@ public final class Level {
   /** Each command of a user is checked against its rights where it is applied. */
   public static final int REVOKED_RIGHTS = 10;
 
+  /** The state holds settings of the whole store. */
+  public static final int STORED_SETTINGS = 10;
+
+  /** A read of several streams leaves each of them a part of its reply. */
+  public static final int FAIR_STREAM_READS = 10;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;
 

@@ -25,6 +25,8 @@ import synod.commands.usage.StreamRead;
 final class OldStreams {
   static final List<Difference> ALL =
       List.of(
+          below(Level.FAIR_STREAM_READS, "xread", "xreadgroup")
+              .runs((arguments, database) -> new GreedyRead(arguments, database).readAll()),
           below(Level.APPLIED_LIMITS, "xgroup delconsumer").runs(OldStreams::deleteConsumer),
           below(Level.EDGE_CASES, "xreadgroup")
               .runs((arguments, database) -> new GroupRead(arguments, database).readAll()),
@@ -79,10 +81,20 @@ final class OldStreams {
     }
   }
 
-  /** It never counts on from {@code ENTRIESREAD}, and {@code NOACK} makes a consumer active too. */
-  private static final class GroupRead extends StreamReadCommands {
-    GroupRead(Arguments arguments, Database database) {
+  /** One stream may take the whole portion. Each later one then gives a single entry. */
+  private static class GreedyRead extends StreamReadCommands {
+    GreedyRead(Arguments arguments, Database database) {
       super(StreamRead.parse(arguments), database);
+    }
+
+    @Override
+    protected void beginStream() {}
+  }
+
+  /** It never counts on from {@code ENTRIESREAD}, and {@code NOACK} makes a consumer active too. */
+  private static final class GroupRead extends GreedyRead {
+    GroupRead(Arguments arguments, Database database) {
+      super(arguments, database);
     }
 
     @Override

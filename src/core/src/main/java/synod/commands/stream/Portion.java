@@ -14,13 +14,17 @@ public final class Portion {
   /** Each stream of a request gives one entry, also to a full portion. */
   private final MemoryLimit limit;
 
+  private final long entries;
+  private final long bytes;
   private long entriesLeft;
   private long bytesLeft;
 
   private Portion(long entries, Database database) {
     this.limit = MemoryLimit.ofWork(database);
+    this.entries = entries;
+    this.bytes = BYTES * times(database.limits().maxReply(), CommandLimits.DEFAULTS.maxReply());
     this.entriesLeft = entries;
-    this.bytesLeft = BYTES * times(database.limits().maxReply(), CommandLimits.DEFAULTS.maxReply());
+    this.bytesLeft = bytes;
   }
 
   static Portion ofRead(Database database) {
@@ -36,6 +40,15 @@ public final class Portion {
   /** A portion grows with a limit that is above its default. */
   private static long times(long limit, long byDefault) {
     return Math.max(1, limit / byDefault);
+  }
+
+  /**
+   * The next of so many streams gets an equal part, whatever those before it have taken. Together
+   * they stay below twice the portion.
+   */
+  void beginOneOf(int streams) {
+    entriesLeft = Math.max(entriesLeft, entries / streams);
+    bytesLeft = Math.max(bytesLeft, bytes / streams);
   }
 
   /** Counts an entry, and returns whether another one may follow. */

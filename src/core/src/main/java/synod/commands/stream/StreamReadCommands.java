@@ -76,6 +76,7 @@ public class StreamReadCommands {
       Bytes key = request.keys().get(i);
       Bytes id = request.ids().get(i);
       StreamValue stream = new StreamValue(database, key);
+      beginStream();
       List<Reply> entries =
           request.reader().isPresent()
               ? readAs(request.reader().get(), group(stream, key), id)
@@ -87,6 +88,10 @@ public class StreamReadCommands {
       }
     }
     return found.isEmpty() ? Reply.NO_ARRAY : new Reply.ByKey(found);
+  }
+
+  protected void beginStream() {
+    portion.beginOneOf(request.keys().size());
   }
 
   /** The id behind which an {@code XREAD} begins. */

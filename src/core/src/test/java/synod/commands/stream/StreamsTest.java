@@ -45,6 +45,13 @@ class StreamsTest {
     return state.call(request) instanceof Reply.ByKey found ? items(found.flat().get(1)).size() : 0;
   }
 
+  private List<Integer> readEach(String request) {
+    List<Reply> flat = ((Reply.ByKey) state.call(request)).flat();
+    return IntStream.range(0, flat.size() / 2)
+        .mapToObj(i -> items(flat.get(2 * i + 1)).size())
+        .toList();
+  }
+
   /** A field of the first map in a reply. */
   private Reply field(String request, String name) {
     List<Reply> flat = ((Reply.Pairs) items(state.call(request)).get(0)).flat();
@@ -141,6 +148,33 @@ class StreamsTest {
         List.of(42, 42, 16, 0),
         IntStream.range(0, 4).mapToObj(i -> read("xreadgroup group g c streams s >")).toList());
     assertEquals(Reply.text("1-42"), items(state.call("xautoclaim s g d 0 0")).get(0));
+  }
+
+  @Test
+  void aStreamWithLargeEntriesLeavesTheNextOneItsPart() {
+    fill(100, "small");
+    call("rename s second");
+    fill(100, "x".repeat(100_000));
+    call("xgroup create s g 0");
+    call("xgroup create second g 0");
+
+    assertEquals(List.of(42, 100), readEach("xread count 100 streams s second 0 0"));
+    assertEquals(List.of(42, 21), readEach("xread count 100 streams s s 0 0"));
+    assertEquals(List.of(42, 100), readEach("xreadgroup group g c count 100 streams s second > >"));
+  }
+
+  @Test
+  void aConsumerOfLongStreamsGetsAPartOfEach() {
+    List<String> keys = List.of("a", "b", "c", "d");
+    for (String key : keys) {
+      fill(10_100, "v");
+      call("rename s " + key);
+      call("xgroup create " + key + " g 0");
+    }
+
+    assertEquals(
+        List.of(10_000, 2500, 2500, 2500),
+        readEach("xreadgroup group g c streams a b c d > > > >"));
   }
 
   @Test
