@@ -46,10 +46,10 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
   /** {@code settings} are those of this port. */
   SentinelPort(ServerSettings settings, Replica replica, StoreEvents events) {
     var stats = new ServerStats(events.loop());
-    var connections = new Connections(settings.limits(), stats, events.loop());
-    var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {});
+    var connections = new Connections(replica.self(), settings.limits(), stats, events.loop());
+    var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {}, Optional::empty);
     int offset = settings.discovery().sentinelPortOffset();
-    var sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, offset);
+    this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, offset);
     var accounts = new Accounts(settings.limits()::maxMemoryBytes);
     accounts.serve(events.loop()::post, settings.limits().maxMemoryBytes());
     var holds = new Holds();

@@ -120,7 +120,7 @@ final class ServerParts implements AutoCloseable {
     this.state = replica.state();
     this.memory = replica.accounts();
     loop.await(() -> memory.serve(loop::post, settings.limits().maxMemoryBytes()));
-    this.connections = new Connections(settings.limits(), stats, loop);
+    this.connections = new Connections(replica.self(), settings.limits(), stats, loop);
     running.follow(connections::apply);
     this.events = new StoreEvents(loop, memory, stats);
     this.startupHold = new StartupHold(replica, events, this::triedToCatchUp);
@@ -208,7 +208,9 @@ final class ServerParts implements AutoCloseable {
     commands.add(List.of(sentinel.spec(), role.spec()));
     commands.add(new ClusterCommands(replica, replica, store, settings).specs());
     commands.add(new ConnectionCommands(access, tracking).specs());
-    var caches = new TrackingCommands(tracking, connections).specs();
+    var caches =
+        new TrackingCommands(tracking, connections, id -> replica.members().member(id).isPresent())
+            .specs();
     commands.add(
         List.of(new ClientCommands(connections, access.users(), pause, blocked).spec(caches)));
     commands.add(new LoginCommands(access, logins, role, replica).specs());

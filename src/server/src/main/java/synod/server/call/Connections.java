@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.config.LiveSettings;
+import synod.paxos.ReplicaId;
 import synod.transport.Clock;
 
 /** All connections of a server, and the most that it takes. */
@@ -19,6 +20,9 @@ public final class Connections {
 
   /** Warnings about HTTP appear at most this often. */
   private static final long HTTP_WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** The last digits of an id name the replica, whose own id is 1,000 at most. */
+  private static final int REPLICAS = 10_000;
 
   private final ServerStats stats;
   private final Clock clock;
@@ -32,7 +36,9 @@ public final class Connections {
   private int max;
   private Duration idleLimit;
 
-  public Connections(ServerSettings.Limits limits, ServerStats stats, Clock clock) {
+  public Connections(
+      ReplicaId replica, ServerSettings.Limits limits, ServerStats stats, Clock clock) {
+    this.lastId = replica.number();
     this.clock = clock;
     this.lastHttpWarning = clock.now() - 2 * HTTP_WARNING_NANOS;
     this.max = limits.maxConnections();
@@ -55,8 +61,18 @@ public final class Connections {
     idleLimit = settings.idleTimeout();
   }
 
+  /** Ids rise, and no other replica gives the same: a program may be connected to several. */
   public long nextId() {
-    return ++lastId;
+    lastId += REPLICAS;
+    return lastId;
+  }
+
+  /** The other replica that could have given this id. */
+  public Optional<ReplicaId> otherReplicaOf(long id) {
+    int number = (int) (id % REPLICAS);
+    return id > REPLICAS && number != lastId % REPLICAS
+        ? Optional.of(new ReplicaId(number))
+        : Optional.empty();
   }
 
   public Optional<Connection> find(long id) {

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import synod.acl.User;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
+import synod.paxos.ReplicaId;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Connection;
@@ -20,8 +22,11 @@ import synod.server.tracking.TrackingOptions.Flag;
 public final class TrackingCommands {
   private final Tracking tracking;
   private final Connections connections;
+  private final Predicate<ReplicaId> isMember;
 
-  public TrackingCommands(Tracking tracking, Connections connections) {
+  public TrackingCommands(
+      Tracking tracking, Connections connections, Predicate<ReplicaId> isMember) {
+    this.isMember = isMember;
     this.tracking = tracking;
     this.connections = connections;
   }
@@ -63,13 +68,24 @@ public final class TrackingCommands {
   /** Another user must neither learn names of keys nor get messages that it does not expect. */
   private Connection receiver(Call call, long id) {
     Connection receiver =
-        id == 0
-            ? call.connection()
-            : connections.find(id).orElseThrow(TrackingOptions::noSuchClient);
+        id == 0 ? call.connection() : connections.find(id).orElseThrow(() -> noSuchReceiver(id));
     if (!receiver.client().user().map(User::name).equals(call.client().user().map(User::name))) {
       throw new CommandError("NOPERM REDIRECT needs a connection of the same user");
     }
     return receiver;
+  }
+
+  private CommandError noSuchReceiver(long id) {
+    return connections
+        .otherReplicaOf(id)
+        .filter(isMember)
+        .map(
+            other ->
+                CommandError.of(
+                    "The client ID you want redirect to does not exist here: it is one of replica "
+                        + other
+                        + ". Open both connections to one replica, or use RESP3 without REDIRECT"))
+        .orElseGet(TrackingOptions::noSuchClient);
   }
 
   private void caching(Call call) {

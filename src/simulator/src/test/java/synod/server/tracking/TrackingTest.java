@@ -191,6 +191,17 @@ final class TrackingTest extends TrackingFixture {
   }
 
   @Test
+  void redirectsToNoConnectionOfAnotherReplica() {
+    startAnew(threeReplicas());
+    connect(machine(2), Line.FAST).ask("PING");
+    String id = connect(machine(3), Line.FAST).ask("CLIENT ID").substring(1);
+
+    String refusal = connect(machine(2), Line.FAST).ask("CLIENT TRACKING ON REDIRECT " + id);
+
+    assertTrue(refusal.startsWith("-ERR ") && refusal.contains("one of replica 3"), refusal);
+  }
+
+  @Test
   void tellsAtOnceThatARedirectIsBroken() {
     String id = ask(writer, "CLIENT ID").substring(1);
     ask(cache, "CLIENT TRACKING ON BCAST REDIRECT " + id);
