@@ -41,6 +41,7 @@ public final class Client {
   private String lastCommand = "NULL";
   private boolean isGreeting = true;
   private boolean hasGreetedWithPing;
+  private boolean isToFollower;
   private boolean monitoring;
   private boolean waiting;
   private boolean touchesKeys = true;
@@ -160,6 +161,18 @@ public final class Client {
 
   public void setInvalidations(Feed queue) {
     invalidations = Optional.of(queue);
+  }
+
+  /**
+   * Whether a client with Cluster support takes this replica for a follower: it has sent {@code
+   * READONLY} while the replica was one. It may not hear of a later change of the leader.
+   */
+  public boolean isToFollower() {
+    return isToFollower;
+  }
+
+  public void setToFollower(boolean on) {
+    isToFollower = on;
   }
 
   public void setMonitoring(boolean on) {
@@ -319,6 +332,7 @@ public final class Client {
     name = "";
     memory.evictLast(false);
     touchesKeys = true;
+    isToFollower = false;
     transaction.end();
   }
 

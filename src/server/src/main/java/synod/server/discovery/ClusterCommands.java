@@ -76,9 +76,13 @@ public final class ClusterCommands {
                     about("keyslot", 3, "key: its slot", ClusterCommands::keySlot),
                     about("countkeysinslot", 3, "slot: the number of its keys", this::count)))
             .spec("For clients that find the leader by Cluster"),
-        ofConnection("readonly", "Does nothing: every replica serves reads", true),
-        ofConnection("readwrite", "Does nothing: every replica serves writes", true),
-        ofConnection("asking", "Does nothing: no slot ever moves", isEnabled));
+        ofConnection(
+            "readonly", "At a follower, PUBSUB then counts no subscribers", this::readOnly),
+        ofConnection("readwrite", "Ends READONLY", ClusterCommands::readWrite),
+        ofConnection(
+            "asking",
+            "Does nothing: no slot ever moves",
+            call -> call.answer(isEnabled ? Reply.OK : disabled().reply())));
   }
 
   private CommandSpec about(String name, int arity, String summary, Consumer<Call> handler) {
@@ -95,10 +99,19 @@ public final class ClusterCommands {
         .in(Category.SLOW);
   }
 
-  private static CommandSpec ofConnection(String name, String summary, boolean isAllowed) {
-    return CommandSpec.local(
-            name, 1, summary, call -> call.answer(isAllowed ? Reply.OK : disabled().reply()))
-        .in(Category.CONNECTION, Category.FAST);
+  private static CommandSpec ofConnection(String name, String summary, Consumer<Call> handler) {
+    return CommandSpec.local(name, 1, summary, handler).in(Category.CONNECTION, Category.FAST);
+  }
+
+  /** Every replica serves reads and writes, with or without it. */
+  private void readOnly(Call call) {
+    call.client().setToFollower(!Topology.of(replica).master().id().equals(replica.self()));
+    call.answer(Reply.OK);
+  }
+
+  private static void readWrite(Call call) {
+    call.client().setToFollower(false);
+    call.answer(Reply.OK);
   }
 
   private static CommandError disabled() {

@@ -160,17 +160,28 @@ public final class PubSubCommands {
             areShared ? reply : new Reply.Int(MessageCommands.receivers(channel, pubSub.local())));
   }
 
+  /**
+   * A client with Cluster support adds up the counts of all nodes. Its master counts the
+   * subscribers of all replicas, so its followers count none.
+   */
   private CommandSpec orLocal(CommandSpec ofStore) {
     return new CommandSpec(
         ofStore.usage(),
         call -> {
-          if (counts.areShared()) {
-            ofStore.handler().accept(call);
+          boolean isCount = !call.is(1, "CHANNELS") && !call.is(1, "SHARDCHANNELS");
+          if (!counts.areShared()) {
+            answerFrom(pubSub.local(), call);
+          } else if (isCount && call.client().isToFollower()) {
+            answerFrom(new Topics(), call);
           } else {
-            Arguments arguments = new Arguments(call.arguments());
-            call.answer(MessageCommands.pubSub(arguments, pubSub.local(), MemoryLimit.none()));
+            ofStore.handler().accept(call);
           }
         });
+  }
+
+  private static void answerFrom(Topic.Subscribers subscribers, Call call) {
+    Arguments arguments = new Arguments(call.arguments());
+    call.answer(MessageCommands.pubSub(arguments, subscribers, MemoryLimit.none()));
   }
 
   // ---------------------------------------------------------------- SYNOD WATCH

@@ -31,6 +31,27 @@ final class SubscriberCountsTest extends SimulatedFixture {
   }
 
   @Test
+  void theCountsOfAllNodesAddUpForAClientOfACluster() {
+    startAnew(threeReplicas());
+    lead(1);
+    connect(machine(1), Line.FAST).ask("SUBSCRIBE a");
+    connect(machine(3), Line.FAST).ask("SUBSCRIBE a");
+    TestClient toMaster = connect(machine(1), Line.FAST);
+    TestClient toFollower = connect(machine(2), Line.FAST);
+    toMaster.ask("READONLY");
+    toFollower.ask("READONLY");
+
+    for (int leader = 1; leader <= 2; leader++) {
+      lead(leader);
+      assertEquals("[a, :2]", toMaster.ask("PUBSUB NUMSUB a"));
+      assertEquals("[a, :0]", toFollower.ask("PUBSUB NUMSUB a"));
+    }
+    assertEquals("[a]", toFollower.ask("PUBSUB CHANNELS"));
+    toFollower.ask("READWRITE");
+    assertEquals("[a, :2]", toFollower.ask("PUBSUB NUMSUB a"));
+  }
+
+  @Test
   void aMessageThatOvertakesTheReportFollowsTheConfirmation() {
     TestClient client = connect();
     TestClient other = connect();
