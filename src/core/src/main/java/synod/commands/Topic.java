@@ -5,9 +5,6 @@ import synod.base.Bytes;
 
 /** What a client subscribes to. Topics of different kinds are unrelated, whatever their names. */
 public record Topic(Kind kind, Bytes name) {
-  /** Tells clients with Sentinel support of a new leader. Only a server publishes to it. */
-  public static final Topic NEW_LEADER = new Topic(Kind.CHANNEL, Bytes.utf8("+switch-master"));
-
   public enum Kind {
     CHANNEL(0),
     PATTERN(1),

@@ -111,6 +111,7 @@ public final class ClientService {
     long now = loop.now();
     parts.sweep(now);
     sweep(parts.shared(), now);
+    sentinel.ifPresent(SentinelPort::publishChanges);
     sentinel.ifPresent(port -> sweep(port.shared(), now));
   }
 

@@ -41,6 +41,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
   private static final Optional<User> GUEST = Optional.of(User.create(User.DEFAULT));
 
   private final ConnectionHandler.Shared shared;
+  private final SentinelCommands sentinel;
   private final List<Subscription> followers;
 
   /** {@code settings} are those of this port. */
@@ -82,6 +83,10 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
 
   ConnectionHandler.Shared shared() {
     return shared;
+  }
+
+  void publishChanges() {
+    sentinel.publishChanges();
   }
 
   @Override

@@ -266,6 +266,7 @@ final class ServerParts implements AutoCloseable {
     tracking.sweep(now);
     subscribers.sweep(now);
     blocked.sweep();
+    sentinel.publishChanges();
   }
 
   /** Starts to write the metrics to a file, if the settings have a directory for it. */

@@ -23,6 +23,7 @@ import synod.commands.Database;
 import synod.commands.Glob;
 import synod.commands.MemoryLimit;
 import synod.commands.Reply;
+import synod.commands.SentinelEvent;
 import synod.commands.Topic;
 import synod.commands.usage.Category;
 import synod.commands.usage.Complexity;
@@ -42,6 +43,8 @@ public final class MessageCommands {
           question("numsub", -2, O_M, "[channel...]: the subscribers of each"),
           question("shardnumsub", -2, O_M, "[channel...]: the same of sharded channels"),
           question("numpat", 2, O_N, "The number of patterns with subscribers"));
+
+  private static final Topic NEW_MASTER = SentinelEvent.NEW_MASTER.channel();
 
   private MessageCommands() {}
 
@@ -73,7 +76,7 @@ public final class MessageCommands {
 
   /** How many subscriptions receive a message that a client publishes. */
   public static long receivers(Topic channel, Topic.Subscribers subscribers) {
-    if (channel.equals(Topic.NEW_LEADER)) {
+    if (channel.equals(NEW_MASTER)) {
       return 0;
     }
     long ofPatterns = channel.kind() == CHANNEL ? subscribers.ofPatterns(channel.name()) : 0;

@@ -31,19 +31,17 @@ import synod.server.pubsub.PubSub;
 public final class SentinelCommands {
   private final Diagnostics replica;
   private final String cluster;
-  private final PubSub pubSub;
+  private final SentinelEvents events;
 
   /** From the client port of a member to the port at which it answers as this sentinel does. */
   private final int portOffset;
-
-  private Node announced;
 
   public SentinelCommands(Diagnostics replica, String cluster, PubSub pubSub, int portOffset) {
     this.portOffset = portOffset;
     this.replica = replica;
     this.cluster = cluster;
-    this.pubSub = pubSub;
-    this.announced = Topology.of(replica).master();
+    this.events =
+        new SentinelEvents(cluster, Topology.of(replica), this::sentinelPort, pubSub::publish);
   }
 
   public CommandSpec spec() {
@@ -100,12 +98,18 @@ public final class SentinelCommands {
       call.connection().close();
       return;
     }
-    Topology topology = Topology.of(replica);
+    Topology topology = toNameMaster();
     Node master = topology.master();
     call.answer(
         isUsable(topology)
             ? Reply.texts(List.of(master.host(), String.valueOf(master.port())))
             : Reply.NO_ARRAY);
+  }
+
+  private Topology toNameMaster() {
+    Topology topology = Topology.of(replica);
+    events.hasNamedMaster(topology);
+    return topology;
   }
 
   /** Predis takes nil for an unknown name, and asks the next sentinel only if this one closes. */
@@ -129,11 +133,11 @@ public final class SentinelCommands {
     if (portOffset == 0 && ModeProbe.isRedisInsight(call.client().name())) {
       throw CommandError.of("This instance is no sentinel");
     }
-    call.answer(Reply.array(describeMaster(Topology.of(replica))));
+    call.answer(Reply.array(describeMaster(toNameMaster())));
   }
 
   private void master(Call call) {
-    call.answer(describeMaster(Topology.of(replica)));
+    call.answer(describeMaster(toNameMaster()));
   }
 
   private void replicas(Call call) {
@@ -218,12 +222,15 @@ public final class SentinelCommands {
 
   private Reply describeSentinel(Node node) {
     Map<String, String> fields = describe(node.name(), node, "sentinel");
-    int port = portOffset == 0 ? node.port() : node.announced().sentinelPort(portOffset);
-    fields.put("port", String.valueOf(port));
+    fields.put("port", String.valueOf(sentinelPort(node)));
     fields.put("last-hello-message", "0");
     fields.put("voted-leader", "?");
     fields.put("voted-leader-epoch", "0");
     return Reply.fields(fields);
+  }
+
+  private int sentinelPort(Node node) {
+    return portOffset == 0 ? node.port() : node.announced().sentinelPort(portOffset);
   }
 
   private static Map<String, String> describe(String name, Node node, String role) {
@@ -247,31 +254,15 @@ public final class SentinelCommands {
     return fields;
   }
 
-  // ---------------------------------------------------------------- news
+  // ---------------------------------------------------------------- events
 
-  /** Tells the subscribers at this replica of each new leader, until the subscription is closed. */
-  public Subscription announceLeaders(StoreEvents events) {
-    return replica.followLeader(() -> events.loop().post(() -> events.run(this::announce)));
+  /** Publishes a new leader without delay, until the subscription is closed. */
+  public Subscription announceLeaders(StoreEvents store) {
+    return replica.followLeader(() -> store.loop().post(() -> store.run(this::publishChanges)));
   }
 
-  /** The form is {@code name old-host old-port new-host new-port}. */
-  private void announce() {
-    Topology topology = Topology.of(replica);
-    Node leader = topology.master();
-    boolean isSame =
-        leader.address().equals(announced.address())
-            && leader.announced().equals(announced.announced());
-    if (topology.hasLeader() && !isSame) {
-      pubSub.publishNewLeader(
-          String.format(
-              Locale.ROOT,
-              "%s %s %d %s %d",
-              cluster,
-              announced.host(),
-              announced.port(),
-              leader.host(),
-              leader.port()));
-      announced = leader;
-    }
+  /** Tells the subscribers at this replica what has changed since the last call. */
+  public void publishChanges() {
+    events.publishChanges(Topology.of(replica));
   }
 }

@@ -47,6 +47,13 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
     String name() {
       return nameOf(id);
     }
+
+    /** Whether it is the same member at the same addresses. */
+    boolean isAt(Node other) {
+      return id.equals(other.id)
+          && address.equals(other.address)
+          && announced.equals(other.announced);
+    }
   }
 
   /** An id of Redis has 40 hexadecimal digits. These show the number of the replica. */

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Reply;
+import synod.commands.SentinelEvent;
 import synod.commands.Topic;
 import synod.heap.SharedBytes;
 import synod.server.call.StoreEvents;
@@ -99,7 +100,7 @@ public final class PubSub implements StoreEvents.Listener {
 
   /** A client that looks for the leader must not wait for the log. */
   private void changed(Topic topic, int subscribers) {
-    if (!topic.equals(Topic.NEW_LEADER)) {
+    if (!SentinelEvent.isChannel(topic)) {
       counter.set(topic, subscribers);
     }
   }
@@ -194,7 +195,7 @@ public final class PubSub implements StoreEvents.Listener {
     for (SlotEvents.Publication each : messages) {
       if (each.channel().kind() == Topic.Kind.SHARD) {
         publishWithoutPatterns(each.channel(), each.message(), client -> true);
-      } else if (!each.channel().equals(Topic.NEW_LEADER)) {
+      } else if (!SentinelEvent.isChannel(each.channel())) {
         publish(each.channel(), each.message(), true, client -> true);
       }
     }
@@ -206,15 +207,13 @@ public final class PubSub implements StoreEvents.Listener {
     }
   }
 
-  /**
-   * Publishes to the subscribers at this replica alone. A client cannot: it would lead the others,
-   * with their passwords, to an address of its choice.
-   */
-  public void publishNewLeader(String message) {
-    publish(Topic.NEW_LEADER, Bytes.utf8(message), true, client -> true);
+  /** Publishes to the subscribers at this replica alone. */
+  public void publish(SentinelEvent event, String message) {
+    publish(event.channel(), Bytes.utf8(message), true, client -> true);
   }
 
-  private void publish(Notification notification) {
+  private void publish(Notification notification, Optional<EventClasses> set) {
+    EventClasses classes = set.orElse(EventClasses.DEFAULT);
     Bytes key = notification.key();
     String database = notification.database() + "__:";
     Bytes event = Bytes.utf8(notification.event());

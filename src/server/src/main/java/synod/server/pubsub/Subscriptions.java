@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Reply;
+import synod.commands.SentinelEvent;
 import synod.commands.Topic;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
@@ -67,7 +68,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
 
   @Override
   public void hasMissedMessages(String why) {
-    boolean needsNoLog = topics.equals(Set.of(Topic.NEW_LEADER));
+    boolean needsNoLog = topics.stream().allMatch(SentinelEvent::isChannel);
     if (!needsNoLog) {
       disconnect(why);
     }
@@ -159,11 +160,17 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
           }
         });
     Runnable answer = () -> call.answer(new Reply.Several(replies));
-    if (call.from(1).equals(List.of(Topic.NEW_LEADER.name()))) {
+    if (namesOnlySentinelEvents(call)) {
       answer.run();
     } else {
       pubSub.counter().whenCounted(answer);
     }
+  }
+
+  private static boolean namesOnlySentinelEvents(Call call) {
+    return call.size() > 1
+        && call.from(1).stream()
+            .allMatch(name -> SentinelEvent.isChannel(new Topic(Topic.Kind.CHANNEL, name)));
   }
 
   @Override

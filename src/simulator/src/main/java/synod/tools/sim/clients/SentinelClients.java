@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import synod.base.Invariant;
 import synod.commands.Reply;
 import synod.tools.sim.net.ClientNetwork;
 import synod.tools.sim.net.RedisConnection;
@@ -14,8 +13,8 @@ import synod.tools.sim.world.World;
 
 /**
  * Clients that find the leader as those of Redis Sentinel do: they subscribe to {@code
- * +switch-master}, and then ask for the master. I39: one that has heard of a switch knows the
- * leader in the end.
+ * +switch-master}, and then ask for the master. I39: each knows the leader in the end, also one
+ * that was led to another replica while no leader was known.
  */
 final class SentinelClients implements Listeners.Listener {
   private static final int MOST = 2;
@@ -28,11 +27,26 @@ final class SentinelClients implements Listeners.Listener {
   private static final class Follower {
     private final RedisConnection connection;
     private Optional<String> master = Optional.empty();
+    private int switches;
 
-    Follower(RedisConnection connection) {
+    /** {@code toAsk} is a second connection to the same port. */
+    Follower(RedisConnection connection, RedisConnection toAsk) {
       this.connection = connection;
       connection.onMessage(this::takes);
-      connection.send("SUBSCRIBE", "+switch-master");
+      connection.send(List.of("SUBSCRIBE", "+switch-master"), confirmed -> ask(toAsk));
+    }
+
+    /** The answer may be older than a switch that has overtaken it. */
+    private void ask(RedisConnection to) {
+      int before = switches;
+      to.send(
+          List.of("SENTINEL", "get-master-addr-by-name", "synod"),
+          reply -> {
+            if (switches == before && reply instanceof Reply.Array) {
+              master = Optional.of(Replies.text(reply, 0));
+            }
+            to.close();
+          });
     }
 
     /** The form is {@code name old-host old-port new-host new-port}. */
@@ -40,13 +54,8 @@ final class SentinelClients implements Listeners.Listener {
       if (!Replies.text(reply, 0).equals("message")) {
         return false;
       }
-      String[] words = Replies.text(reply, 2).split(" ", -1);
-      Invariant.check(
-          master.orElse(words[1]).equals(words[1]),
-          "I39: %s is followed by %s",
-          master,
-          List.of(words));
-      master = Optional.of(words[3]);
+      switches++;
+      master = Optional.of(Replies.text(reply, 2).split(" ", -1)[3]);
       return true;
     }
   }
@@ -61,14 +70,22 @@ final class SentinelClients implements Listeners.Listener {
   public void act() {
     followers.removeIf(one -> !one.connection.isOpen());
     if (followers.size() < MOST) {
-      world.anyAlive(random).ifPresent(at -> followers.add(new Follower(connect(at))));
+      world.anyAlive(random).ifPresent(at -> followers.add(follow(at)));
     } else if (random.nextInt(10) == 0) {
-      world.anyAlive(random).map(this::connect).ifPresent(SentinelClients::ask);
+      world
+          .anyAlive(random)
+          .map(at -> connect(at, random.nextBoolean()))
+          .ifPresent(SentinelClients::ask);
     }
   }
 
-  private RedisConnection connect(SimulatedReplica at) {
-    return random.nextBoolean()
+  private Follower follow(SimulatedReplica at) {
+    boolean isToSentinelPort = random.nextBoolean();
+    return new Follower(connect(at, isToSentinelPort), connect(at, isToSentinelPort));
+  }
+
+  private RedisConnection connect(SimulatedReplica at, boolean isToSentinelPort) {
+    return isToSentinelPort
         ? network.connectToSentinel(at, network.drawLine())
         : network.connect(at);
   }

@@ -1,0 +1,104 @@
+package synod.server.discovery;
+
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
+import synod.commands.SentinelEvent;
+import synod.server.discovery.Topology.Node;
+
+/**
+ * Publishes what has changed in the answers of one sentinel. Most libraries ask only at their start
+ * and after such an event.
+ *
+ * <p>Source: Redis, High availability with Redis Sentinel, "Pub/Sub messages".
+ */
+final class SentinelEvents {
+  private final String cluster;
+  private final BiConsumer<SentinelEvent, String> publish;
+  private final ToIntFunction<Node> sentinelPort;
+  private Topology last;
+
+  /** The leader of the last {@code +switch-master}. */
+  private Node announced;
+
+  /** The replica that a client has got as the master while no leader was known. */
+  private Optional<Node> standIn = Optional.empty();
+
+  SentinelEvents(
+      String cluster,
+      Topology first,
+      ToIntFunction<Node> sentinelPort,
+      BiConsumer<SentinelEvent, String> publish) {
+    this.sentinelPort = sentinelPort;
+    this.cluster = cluster;
+    this.publish = publish;
+    this.last = first;
+    this.announced = first.master();
+  }
+
+  /**
+   * A client is told the master of this topology. A stand-in gets no event of its own: during an
+   * election each replica would call all clients to itself.
+   */
+  void hasNamedMaster(Topology topology) {
+    if (!topology.hasLeader()) {
+      standIn = Optional.of(topology.master());
+    }
+  }
+
+  void publishChanges(Topology now) {
+    if (now.hasLeader()) {
+      announce(now.master());
+    }
+    for (Node node : now.nodes()) {
+      Optional<Node> before = last.nodes().stream().filter(node::isAt).findFirst();
+      if (before.isEmpty()) {
+        joined(node, now);
+      } else if (before.get().isUp() != node.isUp()) {
+        SentinelEvent event = node.isUp() ? SentinelEvent.UP : SentinelEvent.DOWN;
+        publish.accept(event, node.equals(now.master()) ? master(now) : replica(node, now));
+        publish.accept(event, sentinel(node, now));
+      }
+    }
+    if (!last.nodes().stream().allMatch(old -> now.nodes().stream().anyMatch(old::isAt))) {
+      publish.accept(SentinelEvent.RESET, master(now));
+    }
+    last = now;
+  }
+
+  private void announce(Node leader) {
+    Node old = announced.isAt(leader) ? standIn.orElse(leader) : announced;
+    if (!old.isAt(leader)) {
+      publish.accept(SentinelEvent.NEW_MASTER, cluster + " " + at(old) + " " + at(leader));
+    }
+    announced = leader;
+    standIn = Optional.empty();
+  }
+
+  private void joined(Node node, Topology now) {
+    if (!node.equals(now.master())) {
+      publish.accept(SentinelEvent.NEW_REPLICA, replica(node, now));
+    }
+    publish.accept(SentinelEvent.NEW_SENTINEL, sentinel(node, now));
+  }
+
+  private String master(Topology now) {
+    return "master " + cluster + " " + at(now.master());
+  }
+
+  private String replica(Node node, Topology now) {
+    return below("slave", node.host() + ":" + node.port(), at(node), now);
+  }
+
+  private String sentinel(Node node, Topology now) {
+    return below("sentinel", node.name(), node.host() + " " + sentinelPort.applyAsInt(node), now);
+  }
+
+  private String below(String type, String name, String address, Topology now) {
+    return String.join(" ", type, name, address, "@", cluster, at(now.master()));
+  }
+
+  private static String at(Node node) {
+    return node.host() + " " + node.port();
+  }
+}
