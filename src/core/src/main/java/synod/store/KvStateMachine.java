@@ -410,6 +410,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
+  public Optional<Bytes> setting(Bytes name) {
+    return reads.setting(name);
+  }
+
+  @Override
   public SortedMap<ReplicaId, Long> registrations() {
     return reads.registrations();
   }

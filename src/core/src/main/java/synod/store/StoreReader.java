@@ -80,6 +80,9 @@ public interface StoreReader {
   /** The databases that have keys, in the order of their numbers. */
   List<SpaceDirectory.Size> databases();
 
+  /** The value of a setting of the whole store; empty if none was stored. */
+  Optional<Bytes> setting(Bytes name);
+
   /** The registration of each replica that has reported subscribers. */
   SortedMap<ReplicaId, Long> registrations();
 

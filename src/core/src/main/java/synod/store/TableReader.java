@@ -199,6 +199,12 @@ final class TableReader implements StoreReader {
   }
 
   @Override
+  public Optional<Bytes> setting(Bytes name) {
+    Tables tables = machine.tables();
+    return tables.size(Table.SETTINGS) == 0 ? Optional.empty() : tables.get(Table.SETTINGS, name);
+  }
+
+  @Override
   public SortedMap<ReplicaId, Long> registrations() {
     return StoredSubscribers.registrations(machine.tables());
   }

@@ -62,6 +62,7 @@ import synod.server.net.CommandExecutor;
 import synod.server.net.ConnectionHandler;
 import synod.server.net.OpenFiles;
 import synod.server.net.PipelineLimits;
+import synod.server.pubsub.NotificationSetting;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
 import synod.server.pubsub.SubscriberCounts;
@@ -100,6 +101,7 @@ final class ServerParts implements AutoCloseable {
   private final BlockedClients blocked;
   private final Tracking tracking;
   private final SubscriberCounts subscribers;
+  private final NotificationSetting notifications;
   private final List<Subscription> followers = new ArrayList<>();
   private final Costs costs;
   private final Metrics metrics;
@@ -144,7 +146,8 @@ final class ServerParts implements AutoCloseable {
     this.blocked = new BlockedClients(replica, events, settings.orphans());
     this.store = new StoreAccess(replica, access, settings.limits(), reads, databases, blocked);
     this.subscribers = new SubscriberCounts(replica, replica, events);
-    PubSub pubSub = new PubSub(replica.changes(), subscribers);
+    this.notifications = new NotificationSetting(replica);
+    PubSub pubSub = new PubSub(replica.changes(), subscribers, notifications::now);
     this.tracking = new Tracking(replica, memory, loop);
     this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, 0);
     this.costs = new Costs(replica.self(), loop::now);
@@ -220,7 +223,7 @@ final class ServerParts implements AutoCloseable {
     InfoText info = info(replica, pubSub, role, saves);
     commands.add(new ServerCommands(commands, info, stats).specs());
     var eviction = new CacheCommands(replica, settings);
-    var config = new ConfigCommands(settings, running, access, eviction, pubSub::notifyAllPatterns);
+    var config = new ConfigCommands(settings, running, access, eviction, notifications);
     commands.addBelow("config", config.belowConfig());
     commands.add(List.of(new CommandCommands(commands).spec()));
     commands.addBelow("memory", new MemoryCommands(replica, stats, memory).specs());

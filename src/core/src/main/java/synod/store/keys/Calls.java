@@ -61,6 +61,10 @@ public final class Calls {
     if (command instanceof Command.Subscribers report) {
       return subscribers(report, keys);
     }
+    if (command instanceof Command.ChangeSetting setting) {
+      keys.settings().put(setting.name(), setting.value());
+      return AnswerCodec.DONE;
+    }
     if (command instanceof Command.OfCaches ofCaches) {
       return AnswerCodec.encode(keys.openCaches().apply(ofCaches));
     }

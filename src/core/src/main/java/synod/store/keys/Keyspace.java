@@ -31,6 +31,7 @@ import synod.store.log.Command.CallLimits;
 import synod.store.members.StoredSubscribers;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
+import synod.store.tables.LoggedTable;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
@@ -440,6 +441,10 @@ public final class Keyspace extends SlotContext {
   @Override
   public StoredSubscribers subscribers() {
     return side.subscribers();
+  }
+
+  LoggedTable settings() {
+    return side.settings();
   }
 
   @Override

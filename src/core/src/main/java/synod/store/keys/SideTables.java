@@ -21,6 +21,7 @@ final class SideTables {
   private final CompiledScripts compiled;
   private @Nullable StoredScripts scripts;
   private @Nullable LoggedTable users;
+  private @Nullable LoggedTable settings;
   private @Nullable StoredSubscribers subscribers;
   private @Nullable MissingKeys missingKeys;
   private @Nullable StoredImports imports;
@@ -102,6 +103,13 @@ final class SideTables {
     return users;
   }
 
+  LoggedTable settings() {
+    if (settings == null) {
+      settings = new LoggedTable(keys.tables(), Table.SETTINGS, keys.undo());
+    }
+    return settings;
+  }
+
   StoredSubscribers subscribers() {
     if (subscribers == null) {
       subscribers = new StoredSubscribers(keys.tables(), keys.undo(), keys.rules(), keys::addWork);
@@ -168,6 +176,7 @@ final class SideTables {
     digest += imports == null ? 0 : imports.digestChange();
     digest += cursors == null ? 0 : cursors.digestChange();
     digest += pops == null ? 0 : pops.digestChange();
+    digest += settings == null ? 0 : settings.digestChange();
     digest += users == null ? 0 : users.digestChange();
     return digest + (subscribers == null ? 0 : subscribers.digestChange());
   }

@@ -136,6 +136,9 @@ public sealed interface Command {
    */
   record ChangeUser(Bytes name, Optional<Bytes> before, Optional<Bytes> after) implements Command {}
 
+  /** Stores a setting of the whole store. Only servers read it, so it changes no result. */
+  record ChangeSetting(Bytes name, Bytes value) implements Command {}
+
   /**
    * What a replica can hold, in bytes.
    *

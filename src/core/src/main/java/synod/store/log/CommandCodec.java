@@ -20,7 +20,8 @@ import synod.store.log.Command.SessionRequest;
  *   code      1 byte   1 to 8: {@link OldCommands}, 9 session request: {@link
  *                      SessionRequestCodec}, 10 call, 11 transaction,
  *                      12 change of a user, 13 announcement, 20 subscribers: {@link CallCodec},
- *                      21 caches: {@link CacheCodec}, 22 pops: {@link TakeCodec}
+ *                      21 caches: {@link CacheCodec}, 22 pops: {@link TakeCodec},
+ *                      23 setting: its name and its value
  *   id                 see {@link CommandId#encode}
  *   fields             see the class of the code
  * </pre>
@@ -36,6 +37,7 @@ public final class CommandCodec {
   private static final int SUBSCRIBERS = 20;
   private static final int CACHES = 21;
   private static final int POPS = 22;
+  private static final int SETTING = 23;
 
   private CommandCodec() {}
 
@@ -97,6 +99,8 @@ public final class CommandCodec {
       return CACHES;
     } else if (command instanceof Command.OfPops) {
       return POPS;
+    } else if (command instanceof Command.ChangeSetting) {
+      return SETTING;
     }
     return command instanceof Command.ChangeUser ? CHANGE_OF_USER : SESSION;
   }
@@ -120,6 +124,8 @@ public final class CommandCodec {
       CacheCodec.encode(ofCaches, to);
     } else if (command instanceof Command.OfPops ofPops) {
       TakeCodec.encode(ofPops, to);
+    } else if (command instanceof Command.ChangeSetting setting) {
+      to.bytes(setting.name()).bytes(setting.value());
     }
   }
 
@@ -136,6 +142,7 @@ public final class CommandCodec {
       case SUBSCRIBERS -> CallCodec.subscribers(from);
       case CACHES -> CacheCodec.decode(from);
       case POPS -> TakeCodec.decode(from);
+      case SETTING -> new Command.ChangeSetting(from.readBytes(), from.readBytes());
       case ANNOUNCE -> CallCodec.announce(from);
       default -> throw new MalformedException("unknown command code " + code);
     };

@@ -47,6 +47,10 @@ final class CommandText {
       // The rules contain hashes of passwords.
       text.append(change.after().isPresent() ? "user" : "delete-user");
       argument(shortened(change.name()));
+    } else if (command instanceof Command.ChangeSetting setting) {
+      text.append("setting");
+      argument(shortened(setting.name()));
+      argument(shortened(setting.value()));
     } else if (command instanceof SessionRequest request) {
       add(request);
     } else if (command instanceof Command.Announce announce) {

@@ -41,6 +41,8 @@ public enum Table {
   CACHES(33),
   /** By session, by key and by pop: {@code StoredPops}. */
   HELD(34),
+  /** The values of {@code Command.ChangeSetting}, by name. */
+  SETTINGS(35),
 
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),

@@ -16,7 +16,7 @@ import synod.store.log.Command.SessionRequest;
 /** Random commands of every class. */
 final class RandomCommands {
   /** The number of classes of commands. */
-  static final int CLASSES = 9;
+  static final int CLASSES = 10;
 
   private final Random random;
 
@@ -81,6 +81,7 @@ final class RandomCommands {
                       number() >>> 1)));
       case 6 -> ofCaches();
       case 7 -> ofPops();
+      case 8 -> new Command.ChangeSetting(bytes(9), bytes(9));
       default ->
           new Command.Announce(
               new ReplicaId(1 + random.nextInt(9)),

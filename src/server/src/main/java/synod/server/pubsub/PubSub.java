@@ -7,8 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Reply;
@@ -35,15 +37,13 @@ public final class PubSub implements StoreEvents.Listener {
 
   private final ChangeHistory history;
   private final Counter counter;
+  private final Supplier<Optional<EventClasses>> setting;
   private final Topics topics = new Topics();
   private final Map<Bytes, Set<WatchStream>> watchers = new LinkedHashMap<>();
   private final Set<WatchStream> prefixWatchers = new LinkedHashSet<>();
 
   /** The changes before this version have been passed to the clients that watch. */
   private long passed;
-
-  /** Whether patterns that do not name keyspace notifications, such as {@code *}, get them. */
-  private boolean notifiesAllPatterns;
 
   /** Counts the subscribers of this replica for all others. By default it counts nothing. */
   public interface Counter {
@@ -58,7 +58,12 @@ public final class PubSub implements StoreEvents.Listener {
     }
   }
 
-  public PubSub(ChangeHistory history, Counter counter) {
+  /**
+   * {@code setting} is empty until a client has set it. Until then all notifications go to the
+   * patterns that name them, and none to others such as {@code *}.
+   */
+  public PubSub(ChangeHistory history, Counter counter, Supplier<Optional<EventClasses>> setting) {
+    this.setting = setting;
     this.counter = counter;
     this.history = history;
     this.passed = history.next();
@@ -109,11 +114,6 @@ public final class PubSub implements StoreEvents.Listener {
     return !watchers.isEmpty() || !prefixWatchers.isEmpty();
   }
 
-  /** A client has turned keyspace notifications on or off, as it would have to in Redis. */
-  public void notifyAllPatterns(boolean on) {
-    notifiesAllPatterns = on;
-  }
-
   /**
    * Begins a watch of a key or a prefix.
    *
@@ -162,7 +162,13 @@ public final class PubSub implements StoreEvents.Listener {
 
   @Override
   public boolean wantsNotifications() {
-    return topics.wantNotifications(notifiesAllPatterns);
+    if (!topics.wantNotifications(true)) {
+      return false;
+    }
+    return setting
+        .get()
+        .map(classes -> classes.hasKeyspaceChannels() || classes.hasKeyeventChannels())
+        .orElseGet(() -> topics.wantNotifications(false));
   }
 
   @Override
@@ -182,11 +188,13 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   private void publishAll(SlotEvents events) {
+    Optional<EventClasses> classes =
+        events.notifications().isEmpty() ? Optional.empty() : setting.get();
     int published = 0;
     for (Notification notification : events.notifications()) {
       publish(events.messages().subList(published, notification.messagesBefore()));
       published = notification.messagesBefore();
-      publish(notification);
+      publish(notification, classes);
     }
     publish(events.messages().subList(published, events.messages().size()));
   }
@@ -218,10 +226,14 @@ public final class PubSub implements StoreEvents.Listener {
     String database = notification.database() + "__:";
     Bytes event = Bytes.utf8(notification.event());
     Predicate<Subscriber> mayKnow = client -> client.mayRead(notification.database(), key);
-    if (notification.isStandard()) {
-      publish(join(KEY_SPACE + database, key), event, notifiesAllPatterns, mayKnow);
-      publish(join(KEY_EVENT + database, event), key, notifiesAllPatterns, mayKnow);
-    } else {
+    if (classes.include(notification)) {
+      if (classes.hasKeyspaceChannels()) {
+        publish(join(KEY_SPACE + database, key), event, set.isPresent(), mayKnow);
+      }
+      if (classes.hasKeyeventChannels()) {
+        publish(join(KEY_EVENT + database, event), key, set.isPresent(), mayKnow);
+      }
+    } else if (!notification.isStandard() && classes.hasKeyeventChannels()) {
       publishWithoutPatterns(join(KEY_EVENT + database, event), key, mayKnow);
     }
   }

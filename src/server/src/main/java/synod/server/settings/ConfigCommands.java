@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import synod.base.Bytes;
 import synod.base.UserText;
@@ -22,6 +21,8 @@ import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.ServerSettings;
+import synod.server.pubsub.EventClasses;
+import synod.server.pubsub.NotificationSetting;
 import synod.store.log.EvictionPolicy;
 
 /**
@@ -38,8 +39,7 @@ import synod.store.log.EvictionPolicy;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a change that has begun never fails
 public final class ConfigCommands {
-  /** Clients that name notifications always get them. This decides only about other patterns. */
-  private static final String NOTIFICATIONS = "notify-keyspace-events";
+  private static final String NOTIFICATIONS = NotificationSetting.NAME;
 
   /** It is in the log, and not in the file. */
   private static final String POLICY = "maxmemory-policy";
@@ -48,7 +48,7 @@ public final class ConfigCommands {
   private final RunningSettings settings;
   private final AccessControl access;
   private final CacheCommands caches;
-  private final Consumer<Boolean> notifyAllPatterns;
+  private final NotificationSetting notifications;
 
   /** The rights for a {@code CONFIG SET} that is more than a check of the present values. */
   private final CommandSpec realChange =
@@ -59,8 +59,8 @@ public final class ConfigCommands {
       RunningSettings settings,
       AccessControl access,
       CacheCommands caches,
-      Consumer<Boolean> notifyAllPatterns) {
-    this.notifyAllPatterns = notifyAllPatterns;
+      NotificationSetting notifications) {
+    this.notifications = notifications;
     this.server = server;
     this.settings = settings;
     this.access = access;
@@ -114,7 +114,7 @@ public final class ConfigCommands {
     all.put("commandlog-request-larger-than", "-1");
     all.put("commandlog-reply-larger-than", "-1");
     all.put(POLICY, caches.caches().policyOf(call.database()).text());
-    all.put(NOTIFICATIONS, "AKE");
+    all.put(NOTIFICATIONS, notifications.now().orElse(EventClasses.DEFAULT).text());
     all.put("tcp-keepalive", Long.toString(server.keepAlive().plusMillis(999).toSeconds()));
     all.put("proto-max-bulk-len", Integer.toString(limits.maxValueBytes()));
     all.put("save", "");
@@ -144,8 +144,7 @@ public final class ConfigCommands {
     if (access.mayRun(call.client(), realChange, call.arguments())) {
       set(call, pairs, change -> Reply.OK);
     } else if (pairs.values().stream().allMatch(Pair::isSo) && !changesPolicy(call)) {
-      switchNotifications(call);
-      call.answer(Reply.OK);
+      setClasses(call, classes(call), () -> call.answer(Reply.OK));
     } else {
       call.answer(access.refusal(call, realChange, call.arguments()).orElseThrow());
     }
@@ -157,11 +156,14 @@ public final class ConfigCommands {
 
   private void set(Call call, Map<String, Pair> pairs, Function<Change, Reply> reply) {
     Optional<EvictionPolicy> policy = policyToWrite(call);
+    Optional<EventClasses> classes = classes(call);
     Map<String, String> values = new LinkedHashMap<>();
     pairs.forEach((key, pair) -> values.put(key, pair.value()));
     try {
-      settings.set(values).thenAccept(change -> finish(call, change, policy, reply));
-      switchNotifications(call);
+      settings
+          .set(values)
+          .thenAccept(
+              change -> setClasses(call, classes, () -> finish(call, change, policy, reply)));
     } catch (RunningSettings.Refused e) {
       Pair pair = Objects.requireNonNull(pairs.get(e.key));
       throw failure(pair.name(), UserText.inLine(String.valueOf(e.getMessage())));
@@ -213,13 +215,22 @@ public final class ConfigCommands {
     return policy(call).filter(policy -> !caches.awaitsUpgrade());
   }
 
-  /** In Redis, notifications are off unless the flags name one of their two kinds of channels. */
-  private void switchNotifications(Call call) {
+  /** The classes of keyspace notifications that a request names. */
+  private static Optional<EventClasses> classes(Call call) {
+    Optional<EventClasses> classes = Optional.empty();
     for (int i = 2; i < call.size(); i += 2) {
       if (call.is(i, NOTIFICATIONS)) {
-        notifyAllPatterns.accept(call.text(i + 1).contains("K") || call.text(i + 1).contains("E"));
+        classes = EventClasses.parse(call.text(i + 1));
+        if (classes.isEmpty()) {
+          throw failure(call.argument(i), "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+        }
       }
     }
+    return classes;
+  }
+
+  private void setClasses(Call call, Optional<EventClasses> classes, Runnable then) {
+    classes.ifPresentOrElse(wanted -> notifications.set(call, wanted, then), then);
   }
 
   /**

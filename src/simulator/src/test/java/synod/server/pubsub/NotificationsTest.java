@@ -8,8 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.base.Level;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.tools.sim.net.Line;
 
 /** The events that subscribers get. {@code SameAsValkeyTest} compares those of all commands. */
 final class NotificationsTest extends SimulatedFixture {
@@ -83,6 +85,63 @@ final class NotificationsTest extends SimulatedFixture {
 
     String requests = "set a 1; publish " + EVENTS + "own m";
     assertEquals(events, received(List.of("PSUBSCRIBE", pattern), requests));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          E$   | set a, incrby a, setbit a
+          Eg   | expire a, rename_from a, rename_to b, del l, del b
+          El   | rpush l, lpop l
+          Es   | sadd s
+          Ehzt | hset h, zadd z, xadd x
+          Enz  | new a, new b, new l, new s, new h, zadd z, new z, new x
+          KA   | ''
+          A    | ''
+          """)
+  void onlyTheClassesThatWereSetAreSent(String classes, String events) {
+    run("config set notify-keyspace-events " + classes);
+
+    String requests =
+        "set a 1; incr a; setbit a 0 1; expire a 99; rename a b; rpush l x; lpop l; sadd s x;"
+            + " hset h f v; zadd z 1 x; xadd x * f v; del b";
+    assertEquals(events, received(List.of("PSUBSCRIBE", EVENTS + "*"), requests));
+  }
+
+  @Test
+  void theClassesHoldAtEveryReplicaAndAfterItsRestart() {
+    startAnew(threeReplicas());
+    run("config set notify-keyspace-events xK");
+    machine(3).kill("it restarts");
+    machine(3).start();
+    TestClient subscriber = connect(machine(3), Line.FAST);
+    subscriber.ask("PSUBSCRIBE __key*");
+
+    run("set a 1 px 100");
+
+    assertEquals("[pmessage, __key*, __keyspace@0__:a, expired]", subscriber.reply());
+    assertEquals(
+        "[notify-keyspace-events, xK]", connect(machine(3), Line.FAST).ask("CONFIG GET notify-*"));
+  }
+
+  @Test
+  void beforeTheUpgradeIsFinishedTheClassesHoldWithoutTheLog() {
+    startAtLevel(Level.STORED_SETTINGS - 1);
+    long before = loggedCommands();
+    run("config set notify-keyspace-events Eg");
+
+    assertEquals(before, loggedCommands());
+    assertEquals("del a", received(List.of("PSUBSCRIBE", EVENTS + "*"), "set a 1; del a"));
+  }
+
+  @Test
+  void anUnknownClassIsRefused() {
+    assertEquals(
+        "-ERR CONFIG SET failed (possibly related to argument 'notify-keyspace-events') - Invalid"
+            + " event class character. Use 'Ag$lshzxeKEtmdn'.",
+        ask("CONFIG", "SET", "notify-keyspace-events", "KEA?"));
   }
 
   @Test
