@@ -33,7 +33,16 @@ final class SentinelClients implements Listeners.Listener {
     Follower(RedisConnection connection, RedisConnection toAsk) {
       this.connection = connection;
       connection.onMessage(this::takes);
-      connection.send(List.of("SUBSCRIBE", "+switch-master"), confirmed -> ask(toAsk));
+      connection.send(
+          List.of("SUBSCRIBE", "+switch-master"),
+          reply -> {
+            if (Replies.isError(reply)) {
+              connection.close();
+              toAsk.close();
+            } else {
+              ask(toAsk);
+            }
+          });
     }
 
     /** The answer may be older than a switch that has overtaken it. */
