@@ -4,7 +4,6 @@ machines=(10.0.0.{2,3,4} 10.0.1.3 10.9.0.6)
 for address in "${machines[@]}"; do machine "$address"; done
 unpack "${machines[@]}" $own
 folder=synod
-typed {{operating.md#five-machines: `sysctl}}
 
 # configure ADDRESS ID=ADDRESS...
 configure() {

@@ -206,6 +206,9 @@ final class MessageRouter implements Network, TcpNetwork.Listener {
       return true;
     }
     if (gate.epoch().member(peer).isPresent() && tokenPaths.takeProbe(peer, now)) {
+      if (tokenPaths.needsNewConnection(peer)) {
+        links.reconnectElectors();
+      }
       sendToElector(new Envelope<>(self, peer, TokenPaths.PROBE));
     }
     return false;

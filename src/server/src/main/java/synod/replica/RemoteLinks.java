@@ -3,6 +3,7 @@ package synod.replica;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
+import akka.io.TcpMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class RemoteLinks implements Links, AutoCloseable {
   private final Membership membership;
   private final Optional<Tls> tls;
   private final TcpNetwork network;
-  private volatile Optional<ActorRefResolver> resolver = Optional.empty();
+  private volatile Optional<ActorSystem<?>> system = Optional.empty();
   private volatile Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> electors = Map.of();
 
   /** Listens on the link port. It connects to no peer before {@link #connect}. */
@@ -80,8 +81,8 @@ final class RemoteLinks implements Links, AutoCloseable {
     return tls;
   }
 
-  void connect(ActorSystem<?> system) {
-    resolver = Optional.of(ActorRefResolver.get(system));
+  void connect(ActorSystem<?> actors) {
+    system = Optional.of(actors);
     resolveElectors();
     network.connect();
   }
@@ -93,7 +94,7 @@ final class RemoteLinks implements Links, AutoCloseable {
     for (Settings.Member member : settings.replicas()) {
       if (!member.id().equals(self)) {
         String path = AkkaCluster.address(settings, member) + "/user/" + RoleName.ELECTOR;
-        others.put(member.id(), resolver.orElseThrow().resolveActorRef(path));
+        others.put(member.id(), ActorRefResolver.get(system.orElseThrow()).resolveActorRef(path));
       }
     }
     electors = others;
@@ -115,6 +116,20 @@ final class RemoteLinks implements Links, AutoCloseable {
     if (elector != null) {
       elector.tell(envelope);
     }
+  }
+
+  /**
+   * Artery has no command for this, but each of its connections is an actor of Akka IO. They do not
+   * tell their peers, so all are closed. Elections allow for lost messages.
+   */
+  @Override
+  public void reconnectElectors() {
+    system.ifPresent(
+        actors ->
+            actors
+                .classicSystem()
+                .actorSelection("/system/IO-TCP/selectors/*/*")
+                .tell(TcpMessage.abort(), akka.actor.ActorRef.noSender()));
   }
 
   @Override

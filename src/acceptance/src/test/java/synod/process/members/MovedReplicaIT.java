@@ -3,7 +3,9 @@ package synod.process.members;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -11,12 +13,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.SafeEncoder;
 import synod.fixtures.FreePorts;
 import synod.process.Await;
 import synod.process.Processes;
@@ -62,6 +67,62 @@ class MovedReplicaIT {
       assertEquals("1", ask(2, "GET", "a"));
     } finally {
       replicas.values().forEach(ReplicaProcess::close);
+    }
+  }
+
+  /**
+   * A frozen process stands for a dead machine: its connections stay open, and nothing answers. It
+   * never runs again, so a copy of its directory is as good as the volume.
+   */
+  @Test
+  void theTokenFindsItAlthoughItsOldConnectionsWereNeverClosed(@TempDir Path directory)
+      throws IOException {
+    Processes.write(directory.resolve("synod.conf"), configuration());
+    publish(directory, "hosts");
+    addresses.keySet().forEach(id -> start(directory, id, "hosts"));
+    try (ReplicaProcess dead = Objects.requireNonNull(replicas.get(3))) {
+      addresses.keySet().forEach(this::awaitVoter);
+      Await.until("tokens have passed", this::probesGetThrough, this::lastLines);
+
+      dead.pause();
+      copyAnew(directory.resolve("data-3"));
+      addresses.put(3, "127.0.0.13");
+      publish(directory, "hosts");
+      start(directory, 3, "hosts");
+      awaitVoter(3);
+
+      Await.until("tokens pass again", this::probesGetThrough, this::lastLines);
+    } finally {
+      replicas.values().forEach(ReplicaProcess::close);
+    }
+  }
+
+  /** A path counts as blocked after six seconds, so it takes longer to tell that none is. */
+  private boolean probesGetThrough() {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(8);
+    while (System.nanoTime() < end) {
+      for (int id : addresses.keySet()) {
+        try (Jedis jedis = new Jedis(addresses.get(id), ports.get(2), PATIENCE_MS)) {
+          Object status =
+              SafeEncoder.encodeObject(
+                  jedis.sendCommand(() -> "SYNOD".getBytes(StandardCharsets.UTF_8), "STATUS"));
+          if (status.toString().matches("(?s).*(token=blocked|reachable=no).*")) {
+            return false;
+          }
+        }
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(250));
+    }
+    return true;
+  }
+
+  /** The frozen process keeps the lock of the files that it has open. */
+  private static void copyAnew(Path data) throws IOException {
+    Path old = Files.move(data, data.resolveSibling("old"));
+    try (Stream<Path> files = Files.walk(old)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, data.resolve(old.relativize(file)));
+      }
     }
   }
 

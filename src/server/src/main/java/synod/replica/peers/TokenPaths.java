@@ -29,6 +29,8 @@ public final class TokenPaths {
   /** Akka needs some seconds to reach a process that has just started. */
   private static final int MAX_UNANSWERED = 5;
 
+  private static final int FIRST_RECONNECT = 4;
+
   private static final Logger LOG = LoggerFactory.getLogger(TokenPaths.class);
 
   private final Map<ReplicaId, Path> paths = new ConcurrentHashMap<>();
@@ -49,6 +51,16 @@ public final class TokenPaths {
     }
     paths.put(peer, new Path(nowMs + RETRY_MS, path.unanswered() + 1));
     return true;
+  }
+
+  /**
+   * Whether to close the connections of Akka before the probe that was just taken. One may lead to
+   * a machine that has died, and TCP notices that only after a quarter of an hour. A firewall may
+   * be the cause instead, so the time until the next attempt doubles.
+   */
+  public boolean needsNewConnection(ReplicaId peer) {
+    int lost = paths.containsKey(peer) ? paths.get(peer).unanswered() - 1 : 0;
+    return lost >= FIRST_RECONNECT && Integer.bitCount(lost) == 1;
   }
 
   /** The peer has answered a probe. */

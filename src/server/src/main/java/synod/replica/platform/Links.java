@@ -32,6 +32,9 @@ public interface Links {
   /** Sends a message on the path of the ring's token. */
   void sendToElector(Envelope<Message.ToElector> envelope);
 
+  /** Closes the connections on the path of the token. The next messages open new ones. */
+  default void reconnectElectors() {}
+
   /** Sends what waits for these replicas now, although the event loop stays busy. */
   default void flush(List<ReplicaId> replicas) {}
 

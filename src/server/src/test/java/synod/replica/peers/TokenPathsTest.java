@@ -42,6 +42,18 @@ class TokenPathsTest {
   }
 
   @Test
+  void aBlockedPathGetsNewConnectionsLessAndLessOften() {
+    List<Long> reconnects = new ArrayList<>();
+    for (long now = 0; now <= 60_000; now += 250) {
+      if (paths.takeProbe(PEER, now) && paths.needsNewConnection(PEER)) {
+        reconnects.add(now);
+      }
+    }
+
+    assertEquals(List.of(4_000L, 8_000L, 16_000L, 32_000L), reconnects);
+  }
+
+  @Test
   void theTimeThatAPeerWasDownDoesNotCount() {
     paths.takeProbe(PEER, 0);
 
