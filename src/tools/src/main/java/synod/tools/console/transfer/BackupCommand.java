@@ -1,7 +1,6 @@
 package synod.tools.console.transfer;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.client.ErrorCode;
 import synod.storage.BackupReader;
+import synod.storage.PassingBackup;
 import synod.storage.files.WholeFile;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -25,7 +25,6 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
-import synod.tools.console.shell.TemporaryFile;
 
 /**
  * Copies the whole store to a file on the machine of the console.
@@ -71,7 +70,6 @@ public final class BackupCommand {
     }
   }
 
-  /** The backup is verified in a temporary file before its first byte leaves. */
   private void toStandardOutput() throws ConsoleCommand.Failed {
     if (screen.isTerminal() || screen.isJson()) {
       throw new ConsoleCommand.Failed(
@@ -86,18 +84,35 @@ public final class BackupCommand {
   }
 
   private Made send(Address replica, boolean isNew) throws ConsoleCommand.Failed {
-    try (TemporaryFile file = new TemporaryFile("standard-output")) {
-      Optional<ReplicaFields> fields = isNew ? fetch(replica, file.path()) : Optional.empty();
-      if (fields.isEmpty()) {
-        throw new ConsoleCommand.Failed(
-            replica
-                + " sends no backup: it is of version 0.1, or this user may not read one. Name a"
-                + " file on its machine");
-      }
-      file.copyTo(System.out);
-      return new Made(fields.get(), "the standard output");
-    } catch (IOException e) {
-      throw new ConsoleCommand.Failed("cannot write the backup: " + e.getMessage());
+    String place = "the standard output";
+    Optional<ReplicaFields> fields =
+        isNew ? fetch(replica, place, BackupCommand::pass) : Optional.empty();
+    if (fields.isEmpty()) {
+      throw new ConsoleCommand.Failed(
+          replica
+              + " sends no backup: it is of version 0.1, or this user may not read one. Name a"
+              + " file on its machine");
+    }
+    return new Made(fields.get(), place);
+  }
+
+  /** It uses no temporary file: a container has little space for those. */
+  private static void pass(RespConnection connection, ReplicaFields offer) throws IOException {
+    PassingBackup backup = new PassingBackup(System.out);
+    copy(
+        connection,
+        offer,
+        piece -> {
+          backup.accept(piece);
+          requireOpenOutput();
+        });
+    backup.finish();
+    requireOpenOutput();
+  }
+
+  private static void requireOpenOutput() throws IOException {
+    if (System.out.checkError()) {
+      throw new IOException("it was closed before the end");
     }
   }
 
@@ -199,14 +214,23 @@ public final class BackupCommand {
       return writeThere(replica, file);
     }
     requireFree(file);
-    Optional<ReplicaFields> fields = fetch(replica, file);
+    Optional<ReplicaFields> fields =
+        fetch(replica, file.toString(), (connection, offer) -> save(connection, offer, file));
     return fields.isPresent()
         ? new Made(fields.get(), file + " on this machine")
         : writeThere(replica, file);
   }
 
+  private interface Receiver {
+    void receive(RespConnection connection, ReplicaFields offer) throws IOException;
+  }
+
+  private interface Pieces {
+    void accept(byte[] piece) throws IOException;
+  }
+
   /** Empty if the user lacks the right to read a backup. */
-  private static Optional<ReplicaFields> fetch(Address replica, Path file)
+  private static Optional<ReplicaFields> fetch(Address replica, String place, Receiver receiver)
       throws ConsoleCommand.Failed {
     try (RespConnection connection = new RespConnection(replica, 0)) {
       RespReply offer = connection.call(List.of("SYNOD", "BACKUP"));
@@ -215,11 +239,11 @@ public final class BackupCommand {
       }
       ReplicaFields fields = new ReplicaFields(replica.id(), offer.orFail().fields());
       connection.setTimeout(PIECE_TIMEOUT_MS);
-      save(connection, fields, file);
+      receiver.receive(connection, fields);
       return Optional.of(fields);
     } catch (IOException | StoreException e) {
       throw new ConsoleCommand.Failed(
-          "cannot copy the state of " + replica + " to " + file + ": " + e.getMessage());
+          "cannot copy the state of " + replica + " to " + place + ": " + e.getMessage());
     }
   }
 
@@ -252,7 +276,7 @@ public final class BackupCommand {
   private static void save(RespConnection connection, ReplicaFields offer, Path file)
       throws IOException {
     try (WholeFile whole = new WholeFile(file)) {
-      copy(connection, offer, whole.out());
+      copy(connection, offer, whole.out()::write);
       BackupReader.verify(whole.sync());
       if (isEmptyDirectory(file)) {
         Files.delete(file);
@@ -261,7 +285,7 @@ public final class BackupCommand {
     }
   }
 
-  private static void copy(RespConnection connection, ReplicaFields offer, OutputStream out)
+  private static void copy(RespConnection connection, ReplicaFields offer, Pieces to)
       throws IOException {
     for (long offset = 0; offset < offer.number("bytes"); ) {
       RespReply reply =
@@ -269,7 +293,7 @@ public final class BackupCommand {
       if (!(reply instanceof RespReply.Text piece) || piece.raw().isEmpty()) {
         throw new IOException("it ends after " + offset + " bytes: " + reply.display());
       }
-      out.write(RawText.toBytes(piece.raw()));
+      to.accept(RawText.toBytes(piece.raw()));
       offset += piece.raw().length();
     }
   }
