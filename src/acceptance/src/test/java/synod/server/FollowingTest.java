@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -485,6 +486,54 @@ final class FollowingTest {
     store.aclSetUser("default", "+restore");
     keep(new RunningImport(cluster.port(1), line -> {}, once)).failsWith("NOPERM", "1 secret");
     assertEquals(Set.of("open", "os"), store.keys("*"));
+  }
+
+  @Test
+  void asksForTheRightToSelectOnlyWhereItNeedsIt() throws Exception {
+    startSource("redis-server", "");
+    run(redis, "SET first 1; SELECT 3; SET other 1");
+    redis.aclSetUser("default", "-select");
+    String once = "import 127.0.0.1:" + link.port();
+
+    follow("").failsWith("lacks rights (NOPERM): +select.");
+    keep(new RunningImport(cluster.port(1), line -> {}, once)).failsWith("(NOPERM): +select.");
+    assertEquals(0, store.dbSize());
+
+    redis.flushDB();
+    keep(new RunningImport(cluster.port(1), line -> {}, once)).succeeds();
+    assertEquals(Set.of("first"), store.keys("*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DEL token:%d", "HDEL tokens %d"})
+  void doesNotFinishWhileAProgramDeletes(String deletion) throws Exception {
+    startSource("redis-server", "");
+    run(
+        redis,
+        "EVAL for~i=1,2000~do~redis.call('SETEX','token:'..i,9000,1)redis.call('HSET','tokens',i,1)~end 0");
+    follow("").await("caught up").close();
+    AtomicInteger revoked = new AtomicInteger();
+    // The import asks the source for its offset five times a second.
+    link.beforeEachRequest(
+        bytes -> {
+          if (bytes.contains("replication") && revoked.get() >= 0) {
+            run(redis, String.format(Locale.ROOT, deletion, revoked.incrementAndGet()));
+          }
+        });
+
+    RunningImport finish =
+        follow("--finish").await("writes still arrive, such as " + deletion.substring(0, 4));
+    revoked.set(Integer.MIN_VALUE);
+
+    finish.succeeds();
+  }
+
+  @Test
+  void finishesWhileKeysExpire() throws Exception {
+    startSource("redis-server", "");
+    run(redis, "EVAL for~i=1,6000~do~redis.call('PSETEX',i,100*i,1)~end 0");
+
+    follow("--finish").succeeds();
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import synod.tools.console.follow.CommandStream.Received;
 import synod.tools.console.follow.DatabaseMapping.SourceKey;
+import synod.tools.console.follow.ProgramWrites.Change;
 import synod.tools.console.follow.Translator.Effect;
 import synod.tools.console.follow.Translator.Rest;
 import synod.tools.console.remote.RespReply;
@@ -33,8 +34,7 @@ final class ChangeApplier {
   private long count;
   private long writtenAt = System.nanoTime();
   private String lastWrite = "";
-
-  private record Change(Received command, Effect effect) {}
+  private boolean examinesDeletions;
 
   ChangeApplier(Source source, Target target, Doubts doubts, ImportReport report) {
     this.source = source;
@@ -56,6 +56,11 @@ final class ChangeApplier {
     return lastWrite;
   }
 
+  /** From now on a deletion counts as a write unless it is an expiry. That costs a read. */
+  void examineDeletions() {
+    examinesDeletions = true;
+  }
+
   /** Applies what has arrived from a server, up to one batch. Returns false if nothing has. */
   boolean applySome(Upstream server) throws ConsoleCommand.Failed {
     Interruption.check();
@@ -70,6 +75,7 @@ final class ChangeApplier {
       return false;
     }
     if (!batch.isEmpty()) {
+      noteWriteOfProgram(batch);
       write(batch);
       server.applied();
     }
@@ -112,14 +118,21 @@ final class ChangeApplier {
       }
     }
     count += effect.writes().isEmpty() ? 0 : 1;
-    if (change.command().isOfAProgram() && !effect.equals(Translator.NOTHING)) {
-      writtenAt = System.nanoTime();
-      lastWrite = change.command().describe();
-    }
     if (effect.rest() == Rest.ALL) {
       tell(change, "Synod cannot repeat it");
     }
     doubts.changed(change.command(), effect);
+  }
+
+  private void noteWriteOfProgram(List<Change> batch) throws ConsoleCommand.Failed {
+    Optional<Received> write =
+        examinesDeletions
+            ? ProgramWrites.any(batch, target)
+            : ProgramWrites.lastBesideDeletions(batch);
+    if (write.isPresent()) {
+      writtenAt = System.nanoTime();
+      lastWrite = write.get().describe();
+    }
   }
 
   /** A step is refused whole, so its halves are tried until the refused change is alone. */

@@ -55,8 +55,8 @@ final class CommandStream {
       return arguments.get(0).toUpperCase(Locale.ROOT);
     }
 
-    /** Whether it shows that a program still writes to the source. */
-    boolean isOfAProgram() {
+    /** False for a deletion, which may be an expiry: see {@link ProgramWrites}. */
+    boolean isCertainlyOfAProgram() {
       return !OF_AN_IDLE_SOURCE.contains(name());
     }
 

@@ -75,14 +75,14 @@ final class Doubts {
       unchanged.remove(key);
       failed.remove(key);
     }
-    if (keys.isEmpty() && command.isOfAProgram() && !effect.equals(Translator.NOTHING)) {
+    if (keys.isEmpty() && command.isCertainlyOfAProgram() && !effect.equals(Translator.NOTHING)) {
       unchanged.clear();
       failed.clear();
     }
     needsLibraries |= effect.rest() == Rest.LIBRARIES;
     if (effect.rest() == Rest.KEYS || effect.rest() == Rest.ALL) {
       keys.forEach(this::missed);
-    } else if (command.isOfAProgram()) {
+    } else if (command.isCertainlyOfAProgram()) {
       // A command such as RENAME may pass a wrong value to a key that was equal.
       boolean passesOn = keys.size() > 1 && !command.name().startsWith("MSET");
       boolean isUnsure = !hasComparedAll() || keys.stream().anyMatch(doubted::contains);
@@ -96,7 +96,9 @@ final class Doubts {
   /** The store has refused a command. */
   void refused(Received command, Effect effect) {
     effect.keys().forEach(this::missed);
-    if (effect.keys().isEmpty() && command.isOfAProgram() && effect.rest() != Rest.LIBRARIES) {
+    if (effect.keys().isEmpty()
+        && command.isCertainlyOfAProgram()
+        && effect.rest() != Rest.LIBRARIES) {
       doubtAll();
     }
   }

@@ -197,6 +197,7 @@ final class Follower {
       askedAt = now;
       remindedAt = now - REMINDER_NS + 2 * IDLE_NS;
       report.event("finishing once no program has written to the source for a second");
+      changes.examineDeletions();
       comparison.prepareTheEnd();
     }
     if (isFinishing && changes.writtenAt() - remindedAt > REMINDER_NS) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import synod.tools.console.follow.CommandStream.Received;
 import synod.tools.console.follow.DatabaseMapping.SourceKey;
+import synod.tools.console.follow.ProgramWrites.Change;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
@@ -90,15 +91,18 @@ record Switchover(Source source, Target target, ImportReport report, Screen scre
   }
 
   /** A line if a program has stayed with the source. A source that is gone takes no writes. */
-  private static Optional<String> lateWrite(Upstream server, Translator translator)
+  private Optional<String> lateWrite(Upstream server, Translator translator)
       throws ConsoleCommand.Failed {
     OptionalLong end = server.measure();
     try {
       while (server.stream().position().offset() < end.orElse(0)) {
-        for (Received command : server.stream().batch()) {
-          if (command.isOfAProgram() && !translator.translate(command).equals(Translator.NOTHING)) {
-            return Optional.of("A program still writes to the source: " + command.describe());
-          }
+        List<Change> batch =
+            server.stream().batch().stream()
+                .map(command -> new Change(command, translator.translate(command)))
+                .toList();
+        Optional<Received> write = ProgramWrites.any(batch, target);
+        if (write.isPresent()) {
+          return Optional.of("A program still writes to the source: " + write.get().describe());
         }
         LockSupport.parkNanos(ChangeApplier.POLL_NS / 10);
       }

@@ -144,13 +144,18 @@ public final class ImportSource implements CommandSender, AutoCloseable {
 
   @Override
   public void select(int database) throws ConsoleCommand.Failed {
-    CommandSender.super.select(database);
+    // A user that reads only database 0 needs no right to SELECT.
+    if (database != selected) {
+      CommandSender.super.select(database);
+    }
     selected = database;
   }
 
   /** Returns false if the server refuses the database. */
   boolean trySelect(int database) throws ConsoleCommand.Failed {
-    boolean exists = !(callOne("SELECT", String.valueOf(database)) instanceof RespReply.Failure);
+    boolean exists =
+        database == selected
+            || !(callOne("SELECT", String.valueOf(database)) instanceof RespReply.Failure);
     selected = exists ? database : selected;
     return exists;
   }
@@ -187,7 +192,9 @@ public final class ImportSource implements CommandSender, AutoCloseable {
     } catch (RespReader.LongString e) {
       connection.close();
       connection = open(at, environment, false).connection;
-      select(selected);
+      int wanted = selected;
+      selected = at.database().orElse(0);
+      select(wanted);
       throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()), ErrorCode.ERR);
     } catch (IOException e) {
       throw new ConsoleCommand.Failed(

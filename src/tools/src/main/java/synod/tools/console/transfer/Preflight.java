@@ -48,6 +48,7 @@ public final class Preflight {
     boolean hasTimes = ExpiryTimes.hasPexpiretime(source);
     String always = READS + (hasTimes ? "" : "; PTTL K") + (deletes ? "; EXISTS K" : "");
     List<String> denied = new ArrayList<>(denied(source, always));
+    denied.addAll(deniedDatabases(source));
     for (String type : denied.isEmpty() ? KeyCopier.TYPES : List.<String>of()) {
       List<String> ofType = denied(source, READS_IN_PIECES.getOrDefault(type, ""));
       if (!ofType.isEmpty() && hasLargeValue(source, type)) {
@@ -55,6 +56,16 @@ public final class Preflight {
       }
     }
     require(denied, source.name());
+  }
+
+  private static List<String> deniedDatabases(ImportSource source) throws ConsoleCommand.Failed {
+    for (int database :
+        source.onlyDatabase().isPresent() ? List.<Integer>of() : source.databases()) {
+      if (!source.trySelect(database) || !source.trySelect(0)) {
+        return List.of("+select");
+      }
+    }
+    return List.of();
   }
 
   private static boolean hasLargeValue(ImportSource source, String type)
@@ -87,7 +98,8 @@ public final class Preflight {
 
   /** A server that is followed may get any kind of value, and all of them are compared. */
   public static void checkFollowed(ImportSource source) throws ConsoleCommand.Failed {
-    require(denied(source, READS + "; " + comparison()), source.name());
+    String select = "SELECT " + source.onlyDatabase().orElse(0);
+    require(denied(source, String.join("; ", select, READS, comparison())), source.name());
   }
 
   /** Checks the store for an import that follows. */
