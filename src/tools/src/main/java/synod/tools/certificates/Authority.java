@@ -9,10 +9,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A certificate authority of its own for one cluster. Its key stays in {@code authority.p12}, which
@@ -71,6 +75,16 @@ public final class Authority {
     KeyStore keys = keys();
     write(name + ".key", "PRIVATE KEY", keys.getKey(name, PASSWORD.toCharArray()).getEncoded());
     write(name + ".pem", "CERTIFICATE", keys.getCertificate(name).getEncoded());
+  }
+
+  /** The first host in the certificate that was last issued with this name. */
+  Optional<String> hostOf(String name) throws IOException, GeneralSecurityException {
+    return keys().getCertificate(name) instanceof X509Certificate issued
+        ? Stream.ofNullable(issued.getSubjectAlternativeNames())
+            .flatMap(Collection::stream)
+            .map(typeAndName -> String.valueOf(typeAndName.get(1)))
+            .findFirst()
+        : Optional.empty();
   }
 
   private static String alternativeName(String host) {

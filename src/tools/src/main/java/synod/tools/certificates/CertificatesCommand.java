@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import synod.base.UserText;
 import synod.config.BadSettings;
@@ -58,10 +59,26 @@ public final class CertificatesCommand {
       Set<String> names = new LinkedHashSet<>(List.of(replica.host()));
       names.addAll(namesForClients(replica, replicas));
       names.addAll(shared);
-      authority.issue("replica-" + replica.id(), List.copyOf(names));
+      String name = "replica-" + replica.id();
+      Optional<String> before = authority.hostOf(name);
+      authority.issue(name, List.copyOf(names));
+      if (before.isPresent() && !before.equals(authority.hostOf(name))) {
+        warnOfOtherHost(replica, before.get());
+      }
     }
     authority.issue("client", List.of());
     SharedNames.keep(directory, shared);
+  }
+
+  /** 'member move' changes no file, so the configuration may have the host before the move. */
+  private static void warnOfOtherHost(Settings.Member replica, String before) {
+    System.err.printf(
+        Locale.ROOT,
+        "warning: the certificate of replica %s was for %s, and is now for %s, as the configuration"
+            + " says. If 'members' shows another host, correct the file and repeat this%n",
+        replica.id(),
+        before,
+        replica.host());
   }
 
   /**
