@@ -234,11 +234,11 @@ public final class DurableFiles {
   /** An exception that names the operation, the file and the reason. */
   public static StoreException failure(String operation, Path path, Throwable cause) {
     String message = "cannot " + operation + " " + path + ": " + reason(cause);
-    boolean isElsewhere =
-        cause instanceof AccessDeniedException e && !path.toString().equals(e.getFile());
-    return new StoreException(
-        isElsewhere ? message + " at " + ((AccessDeniedException) cause).getFile() : message,
-        cause);
+    if (cause instanceof AccessDeniedException denied && denied.getFile() != null) {
+      message += path.toString().equals(denied.getFile()) ? "" : " at " + denied.getFile();
+      message += OtherOwner.advice(Path.of(denied.getFile()), OtherOwner.THIS_PROCESS);
+    }
+    return new StoreException(message, cause);
   }
 
   /**

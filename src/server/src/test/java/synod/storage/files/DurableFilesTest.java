@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
 import synod.paxos.Ballot;
 import synod.storage.DataDirectory;
@@ -48,15 +49,30 @@ class DurableFilesTest {
   }
 
   @Test
+  void namesBothUsersIfADirectoryIsAnothersOwn(@TempDir Path mount) throws IOException {
+    assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
+    Path process =
+        Files.setAttribute(Files.createFile(mount.resolve("process")), "unix:uid", 10001);
+
+    assertEquals(
+        ". Synod runs as the user 10001, and "
+            + mount
+            + " belongs to the user 0: give Synod its directory with chown, for a mount on the host",
+        OtherOwner.advice(mount.resolve("data/1"), process));
+    assertEquals("", OtherOwner.advice(mount.resolve("data/1"), mount));
+  }
+
+  @Test
   void namesAPathOnce() {
     Path data = Path.of("/srv/synod/1");
 
     assertEquals(
         "cannot make the data directory /srv/synod/1: permission denied",
-        message(data, new AccessDeniedException("/srv/synod/1")));
+        message(data, new AccessDeniedException("/srv/synod/1"))
+            .replaceFirst("\\. Synod runs.*", ""));
     assertEquals(
         "cannot make the data directory /srv/synod/1: permission denied at /srv",
-        message(data, new AccessDeniedException("/srv")));
+        message(data, new AccessDeniedException("/srv")).replaceFirst("\\. Synod runs.*", ""));
     assertEquals(
         "cannot make the data directory /srv/synod/1: a file of this name exists",
         message(data, new FileAlreadyExistsException("/srv/synod/1")));
