@@ -100,10 +100,13 @@ parts='debian java synod'
 if [ "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$jdk/release")" -ge 25 ]; then
   # The JVM refuses an archive if a jar has another date, or the heap another size of references.
   find "$java" "$synod" -type f -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
-  env -i PATH="$PATH" JAVA_HOME="$java/usr/lib/jvm/java" JAVA_TOOL_OPTIONS=-Xmx3g SYNOD_RUN="$work/run" \
-    "$synod/opt/synod/bin/synod" archives >&2
-  install -D -m 644 -t "$work/archives/opt/synod/lib/archives" "$work"/run/archives/*.jsa
-  parts="$parts archives"
+  if env -i PATH="$PATH" JAVA_HOME="$java/usr/lib/jvm/java" JAVA_TOOL_OPTIONS=-Xmx3g SYNOD_RUN="$work/run" \
+    "$synod/opt/synod/bin/synod" archives >&2 && ls "$work"/run/archives/*.jsa >/dev/null 2>&1; then
+    install -D -m 644 -t "$work/archives/opt/synod/lib/archives" "$work"/run/archives/*.jsa
+    parts="$parts archives"
+  else
+    echo "the training run has failed: the image has no class-data archives, and starts more slowly" >&2
+  fi
 fi
 
 # ---------------------------------------------------------------- the image
