@@ -4,7 +4,7 @@ for n in 1 2 3 4 5; do machine 10.0.0.$n; done
 unpack 10.0.0.{1..5} $own
 folder=synod
 
-typed {{SECURITY.md#five-hosts-from-nothing-to-locked-down: cat .. --no-wait}}
+typed {{SECURITY.md#five-hosts-from-nothing-to-locked-down: cat .. nohup}}
 vote 10.0.0.{1..5}
 typed {{SECURITY.md#five-hosts-from-nothing-to-locked-down: until .. SET shop:open}}
 
@@ -28,9 +28,11 @@ same 6 "$(grep -cx OK $said)"
 same yes "$(REDISCLI_AUTH=second $redis --user viewer GET shop:open)"
 
 # All passwords are lost. Replica 5 comes back in the foreground.
+fifth=$(${admin/10.0.0.1/10.0.0.5} INFO server | sed -n 's/^process_id:\([0-9]*\).*/\1/p')
 unset REDISCLI_AUTH
-ssh 10.0.0.5 'cd synod; ./run-cluster.sh stop; mv run/data/5 /var/lib/synod
-  echo "clients.rescue = \"help\"" >>conf/synod.conf'
+kill "$fifth"
+await test ! -e "/proc/$fifth/exe"
+ssh 10.0.0.5 'cd synod; echo "clients.rescue = \"help\"" >>conf/synod.conf'
 at=10.0.0.5 with='N=5,\.\.\.=first' background {{SECURITY.md#the-first-password: replica N}}
 vote 10.0.0.5
 folder=synod/conf/certificates
