@@ -15,6 +15,7 @@ spec:
   ingress:
     - ports:
         - port: 7001
+    - ports:
         - port: 9100
     - ports:
         - port: 2561
@@ -191,7 +192,7 @@ spec:
             - name: NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
             - { name: SYNOD_DOMAIN, value: synod.$(NAMESPACE).svc.cluster.local }
-            - { name: SYNOD_JAVA_OPTS, value: "-Xmx1g" }
+            - { name: SYNOD_JAVA_OPTS, value: "-XX:MaxRAMPercentage=50" }
             # The first password of the user 'default'; with the second, the console logs in.
             - name: SYNOD_REQUIREPASS
               valueFrom: { secretKeyRef: { name: synod, key: password } }
@@ -201,13 +202,12 @@ spec:
             - { name: clients, containerPort: 7001 }
             - { name: links, containerPort: 2561 }
             - { name: artery, containerPort: 2551 }
-          # Twice the heap. The rest is for the JVM, buffers, the page cache and the console.
+          # The heap is half of the limit. The rest is for the JVM, buffers, the page cache and the console.
           resources:
             limits:
               memory: 2Gi
             requests:
               cpu: 500m
-              memory: 2Gi
           # Loading a large state takes its time.
           startupProbe:
             tcpSocket: { port: clients }

@@ -80,6 +80,7 @@ archive() {
   for library in $jars; do cp "target/$library" "$root/lib"; done
   repack target/lib/sim/synod-sim.jar "$root/lib/sim"
   cp -R conf docs src/dist/monitoring LICENSE README.md "$root"
+  cp src/dist/chart/synod-alarms.yml "$root/monitoring"
   printf 'VERSION=%s\nCOMMIT=%s\n' "$version" "$commit" >"$root/release"
 
   share=$root/share

@@ -35,12 +35,14 @@ tls:
   # true: that secret has the files of 'synod certificates' instead.
   perReplica: false
 
-# Keys may take 40 % of the heap.
-javaOptions: -Xmx1g
+# Without this value the heap is half of the limit of memory, or 1 GiB if there is no limit. Keys
+# may take 40 % of the heap.
+# javaOptions: -Xmx1g
 
-# Twice the heap. The rest is for the JVM, buffers, the page cache and the console.
+# The other half is for the JVM, buffers, the page cache and the console. Kubernetes requests as much
+# memory as the limit, unless you name less.
 resources:
-  requests: { cpu: 500m, memory: 2Gi }
+  requests: { cpu: 500m }
   limits: { memory: 2Gi }
 
 # Kubernetes refuses to change these later. An empty class is the default one.
@@ -50,10 +52,27 @@ volumes:
 
 # preferred: pods share a node if there are too few. required: they wait for one of their own.
 antiAffinity: preferred
+# Each of its keys replaces that of the chart, such as podAntiAffinity.
+affinity: {}
+topologySpreadConstraints: []
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
 podAnnotations: {}
+podLabels: {}
+
+# Further volumes of the pods, and where the container 'synod' mounts them.
+extraVolumes: []
+extraVolumeMounts: []
+
+# Only replicas reach the ports of replicas.
+networkPolicy:
+  enabled: true
+  # Who reaches the client port and the metrics, each as 'from' of a NetworkPolicy, such as
+  # [{ podSelector: { matchLabels: { app: shop } } }]. Empty: every source, also in a namespace that
+  # denies all by default.
+  clients: []
+  metrics: []
 
 podSecurityContext:
   runAsNonRoot: true
@@ -68,6 +87,10 @@ clusterDomain: cluster.local
 metrics:
   enabled: true
   image: quay.io/prometheus/node-exporter:v1.8.2
+  # Objects for the Prometheus Operator, with the labels by which your Prometheus selects them.
+  podMonitor: { enabled: false, labels: {} }
+  # The alarms cover all clusters of a Prometheus, so one release is enough.
+  prometheusRule: { enabled: false, labels: {} }
 
 # The jobs that check new values, add members and restart pods.
 jobs:
@@ -77,3 +100,4 @@ jobs:
   kubectlImage: registry.k8s.io/kubectl:v1.34.0
   # For example, to keep the sidecar of a service mesh out.
   podAnnotations: {}
+  podLabels: {}

@@ -11,6 +11,29 @@ would keep the chart from taking over a cluster that kubernetes.yaml has made.
 { app.kubernetes.io/name: {{ include "synod.name" . }} }
 {{- end }}
 
+{{/* Labels or annotations. Kubernetes takes only strings, and --set makes numbers and booleans. */}}
+{{- define "synod.strings" -}}
+{{- $all := dict }}
+{{- range $key, $value := . }}{{ $_ := set $all $key (toString $value) }}{{ end -}}
+{{ toJson $all }}
+{{- end }}
+
+{{/* The user's labels, and the one by which the chart selects: (list LABELS NAME). */}}
+{{- define "synod.labelsWith" -}}
+{{- if first . -}}
+{{ include "synod.strings" (merge (dict "app.kubernetes.io/name" (last .)) (first .)) }}
+{{- else -}}
+{ app.kubernetes.io/name: {{ last . }} }
+{{- end }}
+{{- end }}
+
+{{- define "synod.javaOptions" -}}
+{{- if hasKey .Values "javaOptions" }}{{ .Values.javaOptions }}
+{{- else if dig "limits" "memory" "" .Values.resources }}-XX:MaxRAMPercentage=50
+{{- else }}-Xmx1g
+{{- end }}
+{{- end }}
+
 {{- define "synod.image" -}}
 {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
@@ -42,6 +65,12 @@ would keep the chart from taking over a cluster that kubernetes.yaml has made.
 {{- range .Values.tls.extraNames }}
 - {{ quote . }}
 {{- end }}
+{{- end }}
+
+{{/* Those of the names that a certificate lacks: (list PEM NAMES). DER has each name as it is. */}}
+{{- define "synod.missingNames" -}}
+{{- $der := regexFind "(?s)CERTIFICATE-----.*?-----" (first .) | trimPrefix "CERTIFICATE" | replace "-" "" | nospace | b64dec }}
+{{- range last . }}{{ if not (contains (printf "%c%s" (len .) .) $der) }} {{ . }}{{ end }}{{ end }}
 {{- end }}
 
 {{/* The files of all possible replicas, so that a change of their number restarts no pod. */}}

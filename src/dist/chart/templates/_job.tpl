@@ -11,8 +11,8 @@ ttlSecondsAfterFinished: 86400
 template:
   metadata:
     # With the label of the replicas, this pod would count for their disruption budget.
-    labels: { app.kubernetes.io/name: {{ include "synod.name" . }}-{{ $script }} }
-    annotations: {{ toJson .Values.jobs.podAnnotations }}
+    labels: {{ include "synod.labelsWith" (list .Values.jobs.podLabels (printf "%s-%s" (include "synod.name" .) $script)) }}
+    annotations: {{ include "synod.strings" .Values.jobs.podAnnotations }}
   spec:
     {{- include "synod.pod" . | nindent 4 }}
     restartPolicy: Never

@@ -1,3 +1,5 @@
+{{- if .Values.networkPolicy.enabled }}
+{{- $name := include "synod.name" . }}
 # Only replicas reach the ports of replicas.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -11,10 +13,27 @@ spec:
   ingress:
     - ports:
         - port: 7001
+      {{- with .Values.networkPolicy.clients }}
+      from:
+        # The console in the pods and in the jobs is a client too.
+        - podSelector:
+            matchExpressions:
+              - { key: app.kubernetes.io/name, operator: In, values: [{{ $name }}, {{ $name }}-check, {{ $name }}-update] }
+        {{- range . }}
+        - {{ toJson . }}
+        {{- end }}
+      {{- end }}
+    {{- if .Values.metrics.enabled }}
+    - ports:
         - port: 9100
+      {{- with .Values.networkPolicy.metrics }}
+      from: {{ toJson . }}
+      {{- end }}
+    {{- end }}
     - ports:
         - port: 2561
         - port: 2551
       from:
         - podSelector:
             matchLabels: {{ include "synod.labels" . }}
+{{- end }}

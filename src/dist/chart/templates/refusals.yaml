@@ -10,6 +10,9 @@
 {{- if and .Values.tls.perReplica (not .Values.tls.existingSecret) }}
 {{- fail "tls.perReplica needs tls.existingSecret" }}
 {{- end }}
+{{- if and .Values.metrics.podMonitor.enabled (not .Values.metrics.enabled) }}
+{{- fail "metrics.podMonitor needs metrics.enabled" }}
+{{- end }}
 {{- if and .Release.IsInstall (lookup "v1" "ConfigMap" .Release.Namespace $name) }}
 {{- $claims := lookup "v1" "PersistentVolumeClaim" .Release.Namespace "" | toJson }}
 {{- if not (regexMatch (printf `"data-%s-[0-9]+"` $name) $claims) }}

@@ -17,7 +17,7 @@ spec:
     matchLabels: {{ include "synod.labels" . }}
   template:
     metadata:
-      labels: {{ include "synod.labels" . }}
+      labels: {{ include "synod.labelsWith" (list .Values.podLabels (include "synod.name" .)) }}
       annotations:
         kubectl.kubernetes.io/default-container: synod
         {{- if .Values.metrics.enabled }}
@@ -38,7 +38,14 @@ spec:
       automountServiceAccountToken: false
       # A leader hands over within 20 s. A graceful stop then writes the state, for at most 25 s.
       terminationGracePeriodSeconds: 60
+      {{- with .Values.topologySpreadConstraints }}
+      topologySpreadConstraints: {{ toJson . }}
+      {{- end }}
       affinity:
+        {{- range $key, $value := .Values.affinity }}
+        {{ $key }}: {{ toJson $value }}
+        {{- end }}
+        {{- if not (hasKey .Values.affinity "podAntiAffinity") }}
         podAntiAffinity:
           {{- if eq .Values.antiAffinity "required" }}
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -58,6 +65,7 @@ spec:
                 topologyKey: topology.kubernetes.io/zone
                 labelSelector:
                   matchLabels: {{ include "synod.labels" . }}
+        {{- end }}
       containers:
         - name: synod
           image: {{ include "synod.image" . }}
@@ -75,7 +83,7 @@ spec:
                     {{- .Files.Get "scripts/hand-over.sh" | trim | nindent 20 }}
           env:
             {{- include "synod.variables" . | nindent 12 }}
-            - { name: SYNOD_JAVA_OPTS, value: {{ quote .Values.javaOptions }} }
+            - { name: SYNOD_JAVA_OPTS, value: {{ include "synod.javaOptions" . | quote }} }
             {{- if and (eq (include "synod.initialReplicas" .) "1") (gt (int .Values.replicas) 1) }}
             # After the loss of its volume, replica 1 would otherwise begin a second cluster.
             - { name: SYNOD_JOIN, value: "true" }
@@ -89,7 +97,7 @@ spec:
             - { name: clients, containerPort: 7001 }
             - { name: links, containerPort: 2561 }
             - { name: artery, containerPort: 2551 }
-          # Twice the heap. The rest is for the JVM, buffers, the page cache and the console.
+          # The heap is half of the limit. The rest is for the JVM, buffers, the page cache and the console.
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           # Loading a large state takes its time.
@@ -117,6 +125,9 @@ spec:
             - { name: certificates, mountPath: /etc/synod-certificates }
             - { name: metrics, mountPath: /metrics }
             - { name: tmp, mountPath: /tmp }
+            {{- range .Values.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
         {{- if .Values.metrics.enabled }}
         # Synod speaks no HTTP. The node exporter serves its file of metrics, and nothing else.
         - name: metrics
@@ -155,6 +166,9 @@ spec:
           secret: {{- include "synod.certificateFiles" . | nindent 12 }}
         - name: tmp
           emptyDir: { sizeLimit: 16Mi }
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data

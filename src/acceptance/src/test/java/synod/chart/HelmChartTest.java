@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What Helm makes of the chart. */
 @Tag("full")
@@ -93,6 +94,91 @@ class HelmChartTest {
   void aSoleReplicaBeginsNoClusterOnceItHasPeers() throws Exception {
     assertFalse(pod("replicas=1").contains("name: SYNOD_JOIN"));
     assertTrue(pod("replicas=3,initialReplicas=1").contains("name: SYNOD_JOIN"));
+  }
+
+  @Test
+  void theHeapFollowsTheLimitUnlessItIsGiven() throws Exception {
+    String small = pod("resources.limits.memory=512Mi");
+
+    assertTrue(small.contains("value: \"-XX:MaxRAMPercentage=50\""), small);
+    assertFalse(small.contains("2Gi"), "Kubernetes refuses a request above the limit");
+    assertTrue(pod("resources.limits=null").contains("value: \"-Xmx1g\""));
+    assertTrue(pod("javaOptions=-Xmx3g").contains("value: \"-Xmx3g\""));
+    assertTrue(pod("javaOptions=").contains("SYNOD_JAVA_OPTS, value: \"\""));
+  }
+
+  @Test
+  void labelsAndAnnotationsAreStringsAndLeaveTheSelectorAlone() throws Exception {
+    String all =
+        rendered(
+            "--set jobs.podAnnotations.inject=false,jobs.podLabels.team=7,podLabels.team=7"
+                + " --set 'podLabels.app\\.kubernetes\\.io/name=other'");
+
+    assertTrue(all.contains("annotations: {\"inject\":\"false\"}"), all);
+    assertTrue(all.contains("{\"app.kubernetes.io/name\":\"shop-synod\",\"team\":\"7\"}"), all);
+    assertTrue(
+        all.contains("{\"app.kubernetes.io/name\":\"shop-synod-check\",\"team\":\"7\"}"), all);
+  }
+
+  @Test
+  void theNetworkPolicyCanBeNarrowedOrLeftOut() throws Exception {
+    String policy =
+        rendered(
+            "-s templates/network-policy.yaml"
+                + " --set 'networkPolicy.clients[0].podSelector.matchLabels.app=shop'"
+                + " --set 'networkPolicy.metrics[0].ipBlock.cidr=10.1.0.0/16'");
+
+    assertEquals(3, policy.lines().filter(line -> line.contains("from:")).count(), policy);
+    assertTrue(policy.contains("[shop-synod, shop-synod-check, shop-synod-update]"), policy);
+    assertFalse(rendered("--set networkPolicy.enabled=false").contains("NetworkPolicy"));
+  }
+
+  @Test
+  void anAffinityReplacesOnlyItsOwnKind() throws Exception {
+    String byNode = pod("affinity.nodeAffinity.a=b");
+    String byPod = pod("affinity.podAntiAffinity.a=b");
+
+    assertTrue(byNode.contains("nodeAffinity: {") && byNode.contains("topologyKey"), byNode);
+    assertTrue(byPod.contains("podAntiAffinity: {") && !byPod.contains("topologyKey"), byPod);
+  }
+
+  @Test
+  void aPodTakesFurtherVolumes() throws Exception {
+    String pod = pod("'extraVolumes[0].name=own,extraVolumeMounts[0].mountPath=/own'");
+
+    assertTrue(
+        pod.contains("- {\"name\":\"own\"}") && pod.contains("- {\"mountPath\":\"/own\"}"), pod);
+  }
+
+  @Test
+  void thePrometheusOperatorGetsTheMetricsAndTheAlarms() throws Exception {
+    String all =
+        rendered("--set metrics.podMonitor.enabled=true,metrics.prometheusRule.enabled=true");
+
+    assertTrue(all.contains("kind: PodMonitor") && all.contains("alert: SynodNoQuorum"), all);
+    assertFalse(rendered("").contains("monitoring.coreos.com"));
+  }
+
+  /** The notes need a cluster, so a copy of the chart shows what they would find. */
+  @Test
+  void findsTheNamesThatACertificateLacks(@TempDir Path copy) throws Exception {
+    output("cp -R src/dist/chart/. " + copy);
+    Files.writeString(
+        copy.resolve("templates/probe.yaml"),
+        """
+        {{- $own := genSelfSignedCert "x" nil (list "a.example" "db.shop.example") 1 }}
+        lacks:{{ include "synod.missingNames" (list $own.Cert (list "a.example" "shop.example" "b.example")) }}
+        """);
+
+    String shown =
+        output(
+            "helm template shop "
+                + copy
+                + " --kube-version 1.29.0 "
+                + SECRETS
+                + "-s templates/probe.yaml");
+
+    assertTrue(shown.contains("lacks: shop.example b.example\n"), shown);
   }
 
   @Test

@@ -26,6 +26,7 @@ class OperatorPagesTest {
           Map.entry("helm ", "needs Kubernetes; ChartTest renders the chart"),
           Map.entry("kubectl logs ", "needs Kubernetes"),
           Map.entry("kubectl delete pvc", "needs Kubernetes"),
+          Map.entry("kubectl drain", "needs Kubernetes"),
           Map.entry("kubectl scale ", "needs Kubernetes"),
           Map.entry("kubectl port-forward", "needs Kubernetes"),
           Map.entry("kubectl set image ", "needs Kubernetes and a registry"),

@@ -19,7 +19,7 @@ import synod.fixtures.Tools;
 
 /** Each alarm for Prometheus fires when it should, and no other one does. */
 class AlarmsTest {
-  private static final Path ALARMS = Path.of("src/dist/monitoring/synod-alarms.yml");
+  private static final Path ALARMS = Path.of("src/dist/chart/synod-alarms.yml");
   private static final Pattern NAME = Pattern.compile("\\bsynod_[a-z0-9_]+");
 
   /** A sample each 15 s, for half an hour. */
