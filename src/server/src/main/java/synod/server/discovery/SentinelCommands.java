@@ -98,7 +98,7 @@ public final class SentinelCommands {
       call.connection().close();
       return;
     }
-    Topology topology = toNameMaster();
+    Topology topology = toNameMaster(call);
     Node master = topology.master();
     call.answer(
         isUsable(topology)
@@ -106,9 +106,9 @@ public final class SentinelCommands {
             : Reply.NO_ARRAY);
   }
 
-  private Topology toNameMaster() {
+  private Topology toNameMaster(Call call) {
     Topology topology = Topology.of(replica);
-    events.hasNamedMaster(topology);
+    events.hasNamedMaster(topology, call.connection());
     return topology;
   }
 
@@ -133,11 +133,11 @@ public final class SentinelCommands {
     if (portOffset == 0 && ModeProbe.isRedisInsight(call.client().name())) {
       throw CommandError.of("This instance is no sentinel");
     }
-    call.answer(Reply.array(describeMaster(toNameMaster())));
+    call.answer(Reply.array(describeMaster(toNameMaster(call))));
   }
 
   private void master(Call call) {
-    call.answer(describeMaster(toNameMaster()));
+    call.answer(describeMaster(toNameMaster(call)));
   }
 
   private void replicas(Call call) {

@@ -1,9 +1,12 @@
 package synod.server.discovery;
 
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
 import synod.commands.SentinelEvent;
+import synod.server.call.Connection;
 import synod.server.discovery.Topology.Node;
 
 /**
@@ -21,8 +24,14 @@ final class SentinelEvents {
   /** The leader of the last {@code +switch-master}. */
   private Node announced;
 
-  /** The replica that a client has got as the master while no leader was known. */
-  private Optional<Node> standIn = Optional.empty();
+  /** The replica that a client has last got as the master while no leader was known. */
+  private Node standIn;
+
+  /** Whether a client has got the stand-in since the last {@code +switch-master}. */
+  private boolean isStandInNew;
+
+  /** They have got the stand-in, and not subscribed yet. Jedis asks first, and then subscribes. */
+  private final Set<Connection> misled = new LinkedHashSet<>();
 
   SentinelEvents(
       String cluster,
@@ -34,19 +43,25 @@ final class SentinelEvents {
     this.publish = publish;
     this.last = first;
     this.announced = first.master();
+    this.standIn = first.master();
   }
 
   /**
    * A client is told the master of this topology. A stand-in gets no event of its own: during an
    * election each replica would call all clients to itself.
    */
-  void hasNamedMaster(Topology topology) {
-    if (!topology.hasLeader()) {
-      standIn = Optional.of(topology.master());
+  void hasNamedMaster(Topology topology, Connection to) {
+    if (topology.hasLeader()) {
+      misled.remove(to);
+    } else {
+      standIn = topology.master();
+      isStandInNew = true;
+      misled.add(to);
     }
   }
 
   void publishChanges(Topology now) {
+    misled.removeIf(connection -> !connection.isOpen());
     if (now.hasLeader()) {
       announce(now.master());
     }
@@ -67,12 +82,13 @@ final class SentinelEvents {
   }
 
   private void announce(Node leader) {
-    Node old = announced.isAt(leader) ? standIn.orElse(leader) : announced;
+    boolean correctsStandIn = misled.removeIf(Connection::isSubscriber) || isStandInNew;
+    Node old = announced.isAt(leader) && correctsStandIn ? standIn : announced;
     if (!old.isAt(leader)) {
       publish.accept(SentinelEvent.NEW_MASTER, cluster + " " + at(old) + " " + at(leader));
     }
     announced = leader;
-    standIn = Optional.empty();
+    isStandInNew = false;
   }
 
   private void joined(Node node, Topology now) {

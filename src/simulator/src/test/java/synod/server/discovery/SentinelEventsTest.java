@@ -79,6 +79,19 @@ final class SentinelEventsTest extends SimulatedFixture {
     assertEquals(List.of("+switch-master synod 10.0.0.2 7001 10.0.0.1 7001"), switchesWithin(2000));
   }
 
+  @Test
+  void aClientThatSubscribesTooLateStillHearsThatItsStandInIsNoMaster() {
+    loseTheLeaderForAMoment();
+    TestClient late = connect();
+    assertEquals("[10.0.0.2, 7001]", late.ask("SENTINEL GET-MASTER-ADDR-BY-NAME synod"));
+    world.network().heal();
+    pass(2000);
+
+    late.ask("SUBSCRIBE +switch-master");
+
+    assertEquals("[message, +switch-master, synod 10.0.0.2 7001 10.0.0.1 7001]", late.reply());
+  }
+
   /** ioredis would close its connection. */
   @Test
   void aStandInThatNobodyWasToldOfCausesNoSwitch() {
