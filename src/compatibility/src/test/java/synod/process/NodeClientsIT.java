@@ -48,8 +48,7 @@ final class NodeClientsIT {
     }
   }
 
-  private static String run(Path directory, String... command)
-      throws IOException, InterruptedException {
+  static String run(Path directory, String... command) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     process.getOutputStream().close();
