@@ -109,11 +109,12 @@ class KubernetesTest {
   /** The manual asks for 1 GiB with the default share, and the JVM needs room beside the heap. */
   @Test
   void theHeapFitsTheKeysAndThePod() {
-    int heap = Integer.parseInt(only("SYNOD_JAVA_OPTS, value: \"-Xmx(\\d+)g"));
+    int percent = Integer.parseInt(only("SYNOD_JAVA_OPTS, value: \"-XX:MaxRAMPercentage=(\\d+)"));
+    int heapMiB = Integer.parseInt(only("memory: (\\d+)Gi")) * 1024 * percent / 100;
     int share = Integer.parseInt(only("store.max-memory = (\\d+) %"));
 
-    assertTrue(heap * 1024 * (100 - 2 * share) / 100 >= 200, "the state, copies of it, and queues");
-    assertTrue(Integer.parseInt(only("memory: (\\d+)Gi")) >= 2 * heap);
+    assertTrue(heapMiB * (100 - 2 * share) / 100 >= 200, "the state, copies of it, and queues");
+    assertTrue(percent <= 50);
   }
 
   @Test

@@ -83,7 +83,7 @@ final class ServerCommandsTest extends SimulatedFixture {
     "DB 3 FLAGS P, 1",
     "NOT-TYPE pubsub SKIPME yes, 0",
     "IP 10.0.0.100, 2",
-    "ID 10002 20002 77, 2",
+    "ID 10001 20001 77, 2",
     "MAXAGE 1000, 0",
     "IDLE 1000, 0",
   })
