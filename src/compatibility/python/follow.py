@@ -1,7 +1,8 @@
 """A program that finds the leader with redis-py: see FollowTheLeaderIT.
 
-Usage: follow.py sentinel|cluster PORT... It adds numbers to a set until the key "stop" exists, and
-prints how many of them were acknowledged. Meanwhile a worker moves jobs from a queue to a set.
+Usage: follow.py sentinel|cluster timeouts|defaults PORT... It adds numbers to a set until the key
+"stop" exists, and prints how many of them were acknowledged. Meanwhile a worker moves jobs from a
+queue to a set.
 """
 import sys
 import threading
@@ -12,15 +13,17 @@ from redis.cluster import ClusterNode, RedisCluster
 from redis.exceptions import RedisClusterException
 from redis.sentinel import Sentinel
 
-MODE, PORTS = sys.argv[1], [int(port) for port in sys.argv[2:]]
+MODE, PORTS = sys.argv[1], [int(port) for port in sys.argv[3:]]
+HAS_TIMEOUTS = sys.argv[2] == "timeouts"
 NAME = "redis-py-" + MODE
 
 
 def connect():
     if MODE == "sentinel":
-        sentinels = Sentinel([("127.0.0.1", port) for port in PORTS], socket_timeout=5)
+        sentinels = Sentinel([("127.0.0.1", port) for port in PORTS], socket_timeout=2 if HAS_TIMEOUTS else 5)
         return sentinels.master_for("synod", client_name="redis-py-sentinel")
-    return RedisCluster(startup_nodes=[ClusterNode("127.0.0.1", port) for port in PORTS], client_name="redis-py-cluster")
+    nodes = [ClusterNode("127.0.0.1", port) for port in PORTS]
+    return RedisCluster(startup_nodes=nodes, socket_timeout=2 if HAS_TIMEOUTS else None, client_name="redis-py-cluster")
 
 
 class Program:
@@ -43,8 +46,9 @@ class Program:
 def work():
     worker = Program()
     while True:
-        _, job = worker.call("brpop", NAME + "-jobs", 0)
-        worker.call("sadd", NAME + "-worker", job)
+        popped = worker.call("brpop", NAME + "-jobs", 1 if HAS_TIMEOUTS else 0)
+        if popped:
+            worker.call("sadd", NAME + "-worker", popped[1])
 
 
 def main():

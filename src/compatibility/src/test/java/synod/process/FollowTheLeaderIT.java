@@ -10,6 +10,7 @@ import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisClusterCommands;
+import io.lettuce.core.masterreplica.MasterReplica;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -39,9 +41,12 @@ import org.redisson.Redisson;
 import org.redisson.api.RBlockingDeque;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
+import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.Response;
@@ -52,8 +57,8 @@ import synod.fixtures.Tools;
 /**
  * Programs that find the leader by Sentinel and by Cluster, as docs/use/clients.md describes it.
  * With each library, one program writes and one waits for jobs in {@code BRPOP}. Meanwhile the
- * leader is cut off, then a follower, and then a leader is killed. Each program soon goes on, and
- * no acknowledged write is lost.
+ * leader and a follower are cut off, frozen and killed. Each program soon goes on, and no
+ * acknowledged write is lost.
  */
 @Tag("full")
 final class FollowTheLeaderIT {
@@ -81,18 +86,48 @@ final class FollowTheLeaderIT {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<AutoCloseable> open = new CopyOnWriteArrayList<>();
 
+  /** Whether the programs have the timeouts of the page, or the defaults of their libraries. */
+  private boolean hasTimeouts;
+
   /** What a program needs of its library. */
   private interface Store {
     boolean exists(String key);
 
     void add(String set, String member);
 
-    /** Waits for ever. */
+    /** Null if no job has come in time. */
     String take(String queue);
   }
 
   @Test
-  void programsGoOnWhenAReplicaIsCutOffOrKilled(@TempDir Path directory) throws Exception {
+  void programsThatWaitForEverGoOnWhenAReplicaIsCutOffOrKilled(@TempDir Path directory)
+      throws Exception {
+    survive(
+        directory,
+        programs -> {
+          cutOffTheFirst("the leader is cut off", programs);
+          cutOffTheFirst("a follower is cut off", programs);
+        });
+  }
+
+  @Test
+  void programsWithTimeoutsGoOnWhenAReplicaIsFrozenOrKilled(@TempDir Path directory)
+      throws Exception {
+    hasTimeouts = true;
+    survive(
+        directory,
+        programs -> {
+          freezeTheFirst("the leader is frozen", programs);
+          freezeTheFirst("a follower is frozen", programs);
+          processes.process(FIRST).kill();
+          assertShort("a follower is killed", awaitWrites(programs, () -> true));
+          processes.start(FIRST);
+        });
+  }
+
+  /** The first replica leads when the faults begin. After them it leads again, and is killed. */
+  private void survive(Path directory, Consumer<Map<String, CompletableFuture<Integer>>> faults)
+      throws Exception {
     Tools.need("npm", "npm");
     assumeTrue(
         Files.isDirectory(REDIS_PY), "redis-py is not installed (Debian: package python3-redis)");
@@ -107,8 +142,7 @@ final class FollowTheLeaderIT {
       awaitWrites(programs, () -> true);
 
       gatherAtTheFirst(programs);
-      cutOffTheFirst("the leader is cut off", programs);
-      cutOffTheFirst("a follower is cut off", programs);
+      faults.accept(programs);
       gatherAtTheFirst(programs);
       processes.process(FIRST).kill();
       assertShort("the leader is killed", awaitWrites(programs, () -> true));
@@ -152,6 +186,16 @@ final class FollowTheLeaderIT {
         what, awaitWrites(programs, () -> processes.told(FIRST, "is cut off").size() > cuts));
     processes.synod(FIRST, "HEAL");
     processes.awaitSettled(Processes.ALL);
+  }
+
+  /** Its connections stay open, as those of a machine that has died. */
+  private void freezeTheFirst(String what, Map<String, CompletableFuture<Integer>> programs) {
+    long noticed = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
+    processes.process(FIRST).pause();
+    assertShort(what, awaitWrites(programs, () -> System.nanoTime() > noticed));
+    processes.process(FIRST).resume();
+    processes.awaitSettled(Processes.ALL);
+    awaitWrites(programs, () -> true);
   }
 
   private static void assertShort(String what, Map<String, Long> stalls) {
@@ -233,10 +277,11 @@ final class FollowTheLeaderIT {
     java("lettuce-cluster", this::lettuceCluster, programs);
     java("redisson-sentinel", this::redissonSentinel, programs);
     java("redisson-cluster", this::redissonCluster, programs);
+    String patience = hasTimeouts ? "timeouts" : "defaults";
     for (String mode : List.of("sentinel", "cluster")) {
-      script("ioredis-" + mode, node, List.of("node", "follow.mjs", mode), programs);
+      script("ioredis-" + mode, node, List.of("node", "follow.mjs", mode, patience), programs);
       Path python = CLIENTS.resolve("python/follow.py").toAbsolutePath();
-      List<String> arguments = List.of("/usr/bin/python3", python.toString(), mode);
+      List<String> arguments = List.of("/usr/bin/python3", python.toString(), mode, patience);
       script("redis-py-" + mode, node, arguments, programs);
     }
     return programs;
@@ -252,10 +297,11 @@ final class FollowTheLeaderIT {
     while (!threads.isShutdown()) {
       try {
         String job = store.take(name + JOBS);
-        if (job.equals(STOP)) {
+        if (STOP.equals(job)) {
           return;
+        } else if (job != null) {
+          store.add(name + WORKER, job);
         }
-        store.add(name + WORKER, job);
       } catch (RuntimeException unavailable) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
       }
@@ -319,11 +365,30 @@ final class FollowTheLeaderIT {
   }
 
   private Store jedisSentinel() {
-    return jedis(RedisSentinelClient.builder().masterName("synod").sentinels(addresses()).build());
+    return jedis(
+        RedisSentinelClient.builder()
+            .masterName("synod")
+            .sentinels(addresses())
+            .clientConfig(jedisConfig())
+            .build());
   }
 
   private Store jedisCluster() {
-    return jedis(redis.clients.jedis.RedisClusterClient.create(addresses()));
+    return jedis(
+        redis.clients.jedis.RedisClusterClient.builder()
+            .nodes(addresses())
+            .clientConfig(jedisConfig())
+            .build());
+  }
+
+  private JedisClientConfig jedisConfig() {
+    return DefaultJedisClientConfig.builder()
+        .blockingSocketTimeoutMillis(hasTimeouts ? 2000 : 0)
+        .build();
+  }
+
+  private int waitInSeconds() {
+    return hasTimeouts ? 1 : 0;
   }
 
   private Store jedis(UnifiedJedis client) {
@@ -341,16 +406,22 @@ final class FollowTheLeaderIT {
 
       @Override
       public String take(String queue) {
-        return client.brpop(0, queue).get(1);
+        List<String> popped = client.brpop(waitInSeconds(), queue);
+        return popped == null ? null : popped.get(1);
       }
     };
   }
 
   private Store lettuceSentinel() {
-    RedisClient client =
-        RedisClient.create("redis-sentinel://" + processes.addresses() + "/0#synod");
+    RedisClient client = RedisClient.create();
     open.add(client);
-    return lettuce(client.connect().sync());
+    String options = hasTimeouts ? "?timeout=2s" : "";
+    var uri =
+        RedisURI.create("redis-sentinel://" + processes.addresses() + "/0" + options + "#synod");
+    return lettuce(
+        hasTimeouts
+            ? MasterReplica.connect(client, io.lettuce.core.codec.StringCodec.UTF8, uri).sync()
+            : client.connect(uri).sync());
   }
 
   private Store lettuceCluster() {
@@ -371,11 +442,11 @@ final class FollowTheLeaderIT {
   /** A refresh of the topology waits for a dead node as long as this timeout, 60 s by default. */
   private static RedisURI lettuceAddress(HostAndPort at) {
     return RedisURI.Builder.redis(at.getHost(), at.getPort())
-        .withTimeout(Duration.ofSeconds(3))
+        .withTimeout(Duration.ofSeconds(2))
         .build();
   }
 
-  private static Store lettuce(RedisClusterCommands<String, String> commands) {
+  private Store lettuce(RedisClusterCommands<String, String> commands) {
     return new Store() {
       @Override
       public boolean exists(String key) {
@@ -389,21 +460,31 @@ final class FollowTheLeaderIT {
 
       @Override
       public String take(String queue) {
-        return commands.brpop(0, queue).getValue();
+        var popped = commands.brpop(waitInSeconds(), queue);
+        return popped == null ? null : popped.getValue();
       }
     };
   }
 
   private Store redissonSentinel() {
     Config config = new Config();
-    config.useSentinelServers().setMasterName("synod").addSentinelAddress(redissonAddresses());
+    limitWaits(
+        config.useSentinelServers().setMasterName("synod").addSentinelAddress(redissonAddresses()));
     return redisson(config);
   }
 
   private Store redissonCluster() {
     Config config = new Config();
-    config.useClusterServers().setScanInterval(1000).addNodeAddress(redissonAddresses());
+    limitWaits(
+        config.useClusterServers().setScanInterval(1000).addNodeAddress(redissonAddresses()));
     return redisson(config);
+  }
+
+  private void limitWaits(BaseConfig<?> servers) {
+    if (hasTimeouts) {
+      servers.setTimeout(1000);
+      servers.setConnectTimeout(1000);
+    }
   }
 
   private String[] redissonAddresses() {
@@ -429,11 +510,7 @@ final class FollowTheLeaderIT {
       @Override
       public String take(String queue) {
         RBlockingDeque<String> jobs = client.getBlockingDeque(queue);
-        String job = null;
-        while (job == null) {
-          job = jobs.pollLastAsync(2, TimeUnit.SECONDS).toCompletableFuture().join();
-        }
-        return job;
+        return jobs.pollLastAsync(1, TimeUnit.SECONDS).toCompletableFuture().join();
       }
     };
   }
