@@ -529,11 +529,15 @@ final class FollowingTest {
   }
 
   @Test
-  void finishesWhileKeysExpire() throws Exception {
+  void finishesWhileKeysOfAnotherDatabaseExpire() throws Exception {
     startSource("redis-server", "");
+    run(redis, "DEBUG POPULATE 3000; SELECT 3");
     run(redis, "EVAL for~i=1,6000~do~redis.call('PSETEX',i,100*i,1)~end 0");
 
-    follow("--finish").succeeds();
+    RunningImport finish = follow("--finish");
+
+    finish.succeeds();
+    assertTrue(finish.output().contains("copied again: 0"), finish::output);
   }
 
   @Test

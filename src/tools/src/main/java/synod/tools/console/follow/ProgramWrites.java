@@ -2,10 +2,13 @@ package synod.tools.console.follow;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import synod.tools.console.follow.CommandStream.Received;
 import synod.tools.console.follow.Translator.Effect;
+import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
@@ -27,6 +30,8 @@ final class ProgramWrites {
   /** A command of the source, and what it means for the store. */
   record Change(Received command, Effect effect) {}
 
+  private record Question(Received deletion, List<String> request) {}
+
   /** The last of these that is certainly a program's write, without a question to the store. */
   static Optional<Received> lastBesideDeletions(List<Change> changes) {
     return changes.stream()
@@ -44,36 +49,42 @@ final class ProgramWrites {
 
   private static Optional<Received> deletionBeforeItsTime(List<Change> changes, Target target)
       throws ConsoleCommand.Failed {
-    List<Received> deletions = new ArrayList<>();
-    List<List<String>> requests = new ArrayList<>();
+    Map<Integer, List<Question>> byDatabase = new TreeMap<>();
     for (Change change : changes) {
       if (DELETIONS.contains(change.command().name())) {
         for (Write write : change.effect().writes()) {
-          for (List<String> question : questions(write)) {
-            deletions.add(change.command());
-            requests.add(List.of("SELECT", String.valueOf(write.database())));
-            requests.add(question);
-          }
+          List<Question> questions =
+              byDatabase.computeIfAbsent(write.database(), any -> new ArrayList<>());
+          requests(write)
+              .forEach(request -> questions.add(new Question(change.command(), request)));
         }
       }
     }
-    if (deletions.isEmpty()) {
-      return Optional.empty();
+    for (Map.Entry<Integer, List<Question>> each : byDatabase.entrySet()) {
+      Optional<Received> early = firstEarly(each.getValue(), target.in(each.getKey()));
+      if (early.isPresent()) {
+        return early;
+      }
     }
-    long soon = (long) ExpiryTimes.timeOfDay(target.reader()) + SOON_MS;
-    List<RespReply> replies = target.reader().call(requests);
-    for (int i = 0; i < deletions.size(); i++) {
-      RespReply reply = replies.get(2 * i + 1);
+    return Optional.empty();
+  }
+
+  private static Optional<Received> firstEarly(List<Question> questions, CommandSender store)
+      throws ConsoleCommand.Failed {
+    long soon = (long) ExpiryTimes.timeOfDay(store) + SOON_MS;
+    List<RespReply> replies = store.call(questions.stream().map(Question::request).toList());
+    for (int i = 0; i < questions.size(); i++) {
+      RespReply reply = replies.get(i);
       List<RespReply> times = reply instanceof RespReply.Items all ? all.items() : List.of(reply);
       if (times.stream().anyMatch(time -> time.number() == NO_EXPIRY || time.number() > soon)) {
-        return Optional.of(deletions.get(i));
+        return Optional.of(questions.get(i).deletion());
       }
     }
     return Optional.empty();
   }
 
   /** The requests for the times of all that a deletion names. */
-  private static List<List<String>> questions(Write deletion) {
+  private static List<List<String>> requests(Write deletion) {
     List<String> names = deletion.arguments().subList(1, deletion.arguments().size());
     if (!deletion.name().equals("HDEL")) {
       return names.stream().map(key -> List.of("PEXPIRETIME", key)).toList();
