@@ -141,12 +141,16 @@ public final class Waiters {
     } else if (!attempts.areKeysEmpty(waiter)) {
       lookAgain(waiter, this::confirm);
     } else if (waiter.client().presence() == WaitingClient.Presence.PRESENT
-        && host.state()
-            .inspect(waiter.request().database(), waiter.request()::isOfUnseenConsumer)) {
+        && isOfUnseenConsumer(waiter.request())) {
       attempts.tryNow(waiter);
     } else {
       open.beginTimeout(waiter, host.state().time());
     }
+  }
+
+  private boolean isOfUnseenConsumer(Wait request) {
+    long now = host.state().time();
+    return host.state().inspect(request.database(), keys -> request.isOfUnseenConsumer(keys, now));
   }
 
   private void lookAgain(Waiter waiter, Consumer<Waiter> look) {

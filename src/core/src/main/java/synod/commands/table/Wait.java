@@ -146,8 +146,10 @@ public final class Wait {
   /**
    * Whether the command has to change the store even if it finds nothing: its consumer is new, or
    * has been idle for a second. Programs remove the consumers that are idle for long.
+   *
+   * @param now the time of the log, which in a quiet store is seconds after that of the last slot
    */
-  public boolean isOfUnseenConsumer(Database database) {
+  public boolean isOfUnseenConsumer(Database database, long now) {
     Optional<StreamRead.Reader> reader = streams.flatMap(StreamRead::reader);
     return reader.isPresent()
         && keys().stream()
@@ -156,7 +158,7 @@ public final class Wait {
                 group ->
                     group
                         .consumer(reader.get().consumer())
-                        .filter(known -> database.now() - known.seenAt() < SEEN_MS)
+                        .filter(known -> now - known.seenAt() < SEEN_MS)
                         .isEmpty());
   }
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.tools.sim.script.Knob;
 
 /** {@code XREAD} and {@code XREADGROUP} with {@code BLOCK}. */
 final class WaitingForStreamsTest extends SimulatedFixture {
@@ -87,12 +88,13 @@ final class WaitingForStreamsTest extends SimulatedFixture {
 
   @Test
   void aConsumerThatPollsInVainIsNotIdleForLong() {
+    startAnew(worldSettings().with(Knob.LEARNERS, 1)); // such a world has rare heartbeats
     ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
     long before = loggedCommands();
     for (int i = 0; i < 16; i++) {
       ask("XREADGROUP", "GROUP", "g", "c", "BLOCK", "500", "STREAMS", "s", ">");
       String idle = ask("XINFO", "CONSUMERS", "s", "g").replaceAll(".*, idle, :(\\d+).*", "$1");
-      assertTrue(Long.parseLong(idle) < 2000, idle);
+      assertTrue(Long.parseLong(idle) < 1600, idle);
     }
 
     assertTrue(loggedCommands() <= before + 8, "one write a second");
