@@ -14,7 +14,7 @@ would keep the chart from taking over a cluster that kubernetes.yaml has made.
 {{/* Labels or annotations. Kubernetes takes only strings, and --set makes numbers and booleans. */}}
 {{- define "synod.strings" -}}
 {{- $all := dict }}
-{{- range $key, $value := . }}{{ $_ := set $all $key (toString $value) }}{{ end -}}
+{{- range $key, $value := . }}{{ $_ := set $all $key (kindIs "string" $value | ternary $value (toJson $value)) }}{{ end -}}
 {{ toJson $all }}
 {{- end }}
 
@@ -29,7 +29,7 @@ would keep the chart from taking over a cluster that kubernetes.yaml has made.
 
 {{- define "synod.javaOptions" -}}
 {{- if hasKey .Values "javaOptions" }}{{ .Values.javaOptions }}
-{{- else if dig "limits" "memory" "" .Values.resources }}-XX:MaxRAMPercentage=50
+{{- else if dig "limits" "memory" "" (.Values.resources | default dict) }}-XX:MaxRAMPercentage=50
 {{- else }}-Xmx1g
 {{- end }}
 {{- end }}

@@ -1,5 +1,5 @@
 {{- $name := include "synod.name" . }}
-{{- if .Values.metrics.podMonitor.enabled }}
+{{- if (.Values.metrics.podMonitor).enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -12,7 +12,7 @@ spec:
     # The alarms need this interval or a shorter one.
     - { port: metrics, interval: 30s }
 {{- end }}
-{{- if .Values.metrics.prometheusRule.enabled }}
+{{- if (.Values.metrics.prometheusRule).enabled }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -1,4 +1,6 @@
-{{- if .Values.networkPolicy.enabled }}
+{{- /* 'helm upgrade --reuse-values' leaves out the values that an earlier chart lacked. */}}
+{{- $policy := .Values.networkPolicy | default dict }}
+{{- if dig "enabled" true $policy }}
 {{- $name := include "synod.name" . }}
 # Only replicas reach the ports of replicas.
 apiVersion: networking.k8s.io/v1
@@ -13,7 +15,7 @@ spec:
   ingress:
     - ports:
         - port: 7001
-      {{- with .Values.networkPolicy.clients }}
+      {{- with $policy.clients }}
       from:
         # The console in the pods and in the jobs is a client too.
         - podSelector:
@@ -26,7 +28,7 @@ spec:
     {{- if .Values.metrics.enabled }}
     - ports:
         - port: 9100
-      {{- with .Values.networkPolicy.metrics }}
+      {{- with $policy.metrics }}
       from: {{ toJson . }}
       {{- end }}
     {{- end }}

@@ -10,7 +10,7 @@
 {{- if and .Values.tls.perReplica (not .Values.tls.existingSecret) }}
 {{- fail "tls.perReplica needs tls.existingSecret" }}
 {{- end }}
-{{- if and .Values.metrics.podMonitor.enabled (not .Values.metrics.enabled) }}
+{{- if and (.Values.metrics.podMonitor).enabled (not .Values.metrics.enabled) }}
 {{- fail "metrics.podMonitor needs metrics.enabled" }}
 {{- end }}
 {{- if and .Release.IsInstall (lookup "v1" "ConfigMap" .Release.Namespace $name) }}

@@ -45,7 +45,7 @@ spec:
         {{- range $key, $value := .Values.affinity }}
         {{ $key }}: {{ toJson $value }}
         {{- end }}
-        {{- if not (hasKey .Values.affinity "podAntiAffinity") }}
+        {{- if not (hasKey (.Values.affinity | default dict) "podAntiAffinity") }}
         podAntiAffinity:
           {{- if eq .Values.antiAffinity "required" }}
           requiredDuringSchedulingIgnoredDuringExecution:

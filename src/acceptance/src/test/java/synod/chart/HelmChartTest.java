@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,30 @@ class HelmChartTest {
     assertTrue(all.contains("{\"app.kubernetes.io/name\":\"shop-synod\",\"team\":\"7\"}"), all);
     assertTrue(
         all.contains("{\"app.kubernetes.io/name\":\"shop-synod-check\",\"team\":\"7\"}"), all);
+  }
+
+  @Test
+  void aLargeNumberStaysALabel() throws Exception {
+    assertTrue(rendered("--set-json podLabels.build=20240101").contains("\"build\":\"20240101\""));
+  }
+
+  @Test
+  void theValuesThatVersion030LackedMayBeMissing() throws Exception {
+    String missing =
+        Stream.of(
+                "networkPolicy",
+                "affinity",
+                "topologySpreadConstraints",
+                "podLabels",
+                "extraVolumes",
+                "extraVolumeMounts",
+                "metrics.podMonitor",
+                "metrics.prometheusRule",
+                "jobs.podLabels")
+            .collect(Collectors.joining("=null,", "--set ", "=null"));
+
+    assertEquals(rendered(""), rendered(missing));
+    assertTrue(pod("resources=null").contains("value: \"-Xmx1g\""));
   }
 
   @Test
