@@ -165,7 +165,7 @@ public final class Client {
 
   /**
    * Whether a client with Cluster support takes this replica for a follower: it has sent {@code
-   * READONLY} while the replica was one. It may not hear of a later change of the leader.
+   * READONLY} while the replica did not lead. It may not hear of a later change of the leader.
    */
   public boolean isToFollower() {
     return isToFollower;

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -105,7 +106,7 @@ public final class ClusterCommands {
 
   /** Every replica serves reads and writes, with or without it. */
   private void readOnly(Call call) {
-    call.client().setToFollower(!Topology.of(replica).master().id().equals(replica.self()));
+    call.client().setToFollower(!replica.status().leader().equals(Optional.of(replica.self())));
     call.answer(Reply.OK);
   }
 
