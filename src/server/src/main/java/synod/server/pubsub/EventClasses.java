@@ -49,9 +49,18 @@ public record EventClasses(String letters) {
     return Optional.of(new EventClasses(letters));
   }
 
+  public EventClasses with(EventClasses more) {
+    return parse(letters + more.letters).orElseThrow();
+  }
+
   /** As {@code CONFIG GET} shows it. */
   public String text() {
     return letters.replace(ALL, "A");
+  }
+
+  /** Without one of the two kinds of channels, notifications are off. */
+  public boolean areOn() {
+    return hasKeyspaceChannels() || hasKeyeventChannels();
   }
 
   boolean hasKeyspaceChannels() {

@@ -165,10 +165,7 @@ public final class PubSub implements StoreEvents.Listener {
     if (!topics.wantNotifications(true)) {
       return false;
     }
-    return setting
-        .get()
-        .map(classes -> classes.hasKeyspaceChannels() || classes.hasKeyeventChannels())
-        .orElseGet(() -> topics.wantNotifications(false));
+    return setting.get().map(EventClasses::areOn).orElseGet(() -> topics.wantNotifications(false));
   }
 
   @Override

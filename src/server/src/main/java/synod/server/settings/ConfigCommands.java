@@ -144,7 +144,12 @@ public final class ConfigCommands {
     if (access.mayRun(call.client(), realChange, call.arguments())) {
       set(call, pairs, change -> Reply.OK);
     } else if (pairs.values().stream().allMatch(Pair::isSo) && !changesPolicy(call)) {
-      setClasses(call, classes(call), () -> call.answer(Reply.OK));
+      // Frameworks set the classes that they need. Only an operator may take events from others.
+      EventClasses present = notifications.now().orElse(EventClasses.DEFAULT);
+      setClasses(
+          call,
+          classes(call).filter(EventClasses::areOn).map(present::with),
+          () -> call.answer(Reply.OK));
     } else {
       call.answer(access.refusal(call, realChange, call.arguments()).orElseThrow());
     }

@@ -137,6 +137,15 @@ final class NotificationsTest extends SimulatedFixture {
   }
 
   @Test
+  void aUserThatIsNoOperatorOnlyAddsClasses() {
+    run("config set notify-keyspace-events Kg; acl setuser app on nopass +@all -@operator");
+
+    run("auth app any; config set notify-keyspace-events Ex");
+
+    assertEquals("[notify-keyspace-events, gxKE]", ask("CONFIG", "GET", "notify-*"));
+  }
+
+  @Test
   void anUnknownClassIsRefused() {
     assertEquals(
         "-ERR CONFIG SET failed (possibly related to argument 'notify-keyspace-events') - Invalid"
