@@ -112,6 +112,8 @@ public final class ClientNetwork implements Observer {
     for (List<String> left = leftOver(); !left.isEmpty(); left = leftOver()) {
       Invariant.check(world.timeline().now() < end, "I36: all clients have gone, and %s", left);
       world.timeline().run(world.timeline().now() + STEP);
+      // A client may have planned a connection before.
+      wires.forEach(Wire::close);
     }
   }
 
