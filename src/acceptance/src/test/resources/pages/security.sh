@@ -30,8 +30,8 @@ same yes "$(REDISCLI_AUTH=second $redis --user viewer GET shop:open)"
 # All passwords are lost. Replica 5 comes back in the foreground.
 fifth=$(${admin/10.0.0.1/10.0.0.5} INFO server | sed -n 's/^process_id:\([0-9]*\).*/\1/p')
 unset REDISCLI_AUTH
-kill "$fifth"
-await test ! -e "/proc/$fifth/exe"
+ssh 10.0.0.5 kill "$fifth"
+await ssh 10.0.0.5 test ! -e "/proc/$fifth/exe"
 ssh 10.0.0.5 'cd synod; echo "clients.rescue = \"help\"" >>conf/synod.conf'
 at=10.0.0.5 with='N=5,\.\.\.=first' background {{SECURITY.md#the-first-password: replica N}}
 vote 10.0.0.5
