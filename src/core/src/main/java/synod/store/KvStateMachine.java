@@ -415,6 +415,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
+  public long tokenBound() {
+    return reads.tokenBound();
+  }
+
+  @Override
   public SortedMap<ReplicaId, Long> registrations() {
     return reads.registrations();
   }

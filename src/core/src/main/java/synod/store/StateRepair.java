@@ -11,6 +11,7 @@ import synod.store.sessions.SessionRecount;
 import synod.store.tables.Changes;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.store.tables.TokenShifts;
 
 /** Checks and changes a stored state to which no log is being applied. */
 public final class StateRepair {
@@ -22,18 +23,23 @@ public final class StateRepair {
    * again those of the configuration.
    */
   public static StateSummary startEpoch(RestoreOffset epoch, Tables state) {
-    return skipTo(epoch.lastSkippedSlot(), epoch.lastSkippedSession(), state);
+    long slot = epoch.lastSkippedSlot();
+    return skipTo(slot, epoch.lastSkippedSession(), TokenShifts.endAfter(slot, state), state);
   }
 
-  /** The same for a store that continues after this slot and this session id. */
+  /** Makes a store continue after this slot and this session id. Its tokens skip as far. */
   public static StateSummary skipTo(long slot, long session, Tables state) {
+    return skipTo(slot, session, 0, state);
+  }
+
+  private static StateSummary skipTo(long slot, long session, long digestChange, Tables state) {
     StateSummary before = StateSummary.read(state);
     Invariant.check(slot >= before.applied(), "a restore goes back to slot %s", slot);
     ExactlyOnce exactlyOnce = ExactlyOnce.load(state);
     exactlyOnce.skipSessionsTo(session);
     Changes changes = new Changes();
     exactlyOnce.stage(slot, changes);
-    long sessions = before.sessions() + changes.sessionDigestChange();
+    long sessions = before.sessions() + digestChange + changes.sessionDigestChange();
     sessions += StoredEpoch.forget(state);
     sessions += StoredSubscribers.forget(state);
     StateSummary after = before.skipTo(slot).withCounts(before.keys(), before.digest(), sessions);

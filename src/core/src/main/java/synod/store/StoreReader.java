@@ -83,6 +83,9 @@ public interface StoreReader {
   /** The value of a setting of the whole store; empty if none was stored. */
   Optional<Bytes> setting(Bytes name);
 
+  /** No fencing token so far is greater, and each later one is. */
+  long tokenBound();
+
   /** The registration of each replica that has reported subscribers. */
   SortedMap<ReplicaId, Long> registrations();
 

@@ -26,6 +26,7 @@ import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
+import synod.store.tables.TokenShifts;
 import synod.store.tables.TooLongForLock;
 
 /** Reads the tables of a state machine between two of its commits. Safe for any thread. */
@@ -202,6 +203,11 @@ final class TableReader implements StoreReader {
   public Optional<Bytes> setting(Bytes name) {
     Tables tables = machine.tables();
     return tables.size(Table.SETTINGS) == 0 ? Optional.empty() : tables.get(Table.SETTINGS, name);
+  }
+
+  @Override
+  public long tokenBound() {
+    return machine.tables().readAtomically(TokenShifts::bound);
   }
 
   @Override

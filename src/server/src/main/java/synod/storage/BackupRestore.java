@@ -27,6 +27,7 @@ import synod.store.tables.Hash64;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
+import synod.store.tables.TokenShifts;
 
 /**
  * Makes data directories from a backup. Each begins a new history with an empty log, above all
@@ -50,7 +51,7 @@ public final class BackupRestore {
   private final Tables tables;
   private final StateSummary state;
 
-  /** The slot of the backup, or a later one that stands for its session ids. */
+  /** The slot of the backup, or a later one that stands for its session ids or tokens. */
   private final long used;
 
   /** The number of the cluster for which {@link #tables} were changed. */
@@ -113,7 +114,8 @@ public final class BackupRestore {
     this.tables = backup.tables();
     this.state = StateSummary.read(tables);
     long sessions = ExactlyOnce.load(tables).lastSession();
-    this.used = Math.max(state.applied(), sessions * RestoreOffset.SLOTS_PER_SESSION);
+    long ofTokens = StoredValue.slotOf(TokenShifts.bound(tables));
+    this.used = Math.max(ofTokens, sessions * RestoreOffset.SLOTS_PER_SESSION);
   }
 
   /**

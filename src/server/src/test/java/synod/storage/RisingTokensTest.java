@@ -42,9 +42,9 @@ import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
 
 /**
- * Random histories of backups, restores and recoveries, with real files and a simulated clock.
- * Fencing tokens and session ids only rise. The operator follows the manual: {@code --above} with a
- * wrong clock, and at each restore after that.
+ * Random histories of backups, imports, restores and recoveries, with real files and a simulated
+ * clock. Fencing tokens and session ids only rise. The operator follows the manual: {@code --above}
+ * with a wrong clock or after an import from a store that is ahead, and at each later restore.
  */
 class RisingTokensTest {
   private static final DataDirectory.Owner SELF = Directories.owner("synod", 1);
@@ -58,6 +58,7 @@ class RisingTokensTest {
   private Random random = new Random(0);
   private long now = RestoreOffset.START_OF_2026 + 300 * DAY;
   private boolean isAhead;
+  private boolean mayImport;
   private long highestToken;
   private long highestSession;
   private long clusterId = 1;
@@ -80,6 +81,8 @@ class RisingTokensTest {
       restoreAsTheOldVersionsDid();
       serve(4);
     }
+    mayImport = true;
+    serve(4);
     for (int step = 0; step < 6; step++) {
       now += 2_000;
       Path data = fresh("data");
@@ -102,6 +105,9 @@ class RisingTokensTest {
   private void serve(int slotsPerMs) throws IOException {
     for (int part = 1 + random.nextInt(2); part > 0; part--) {
       WrittenHistory history = pass(slotsPerMs, root.resolve("backups"));
+      if (mayImport && random.nextInt(4) == 0) {
+        importFromAnotherStore(history);
+      }
       lock(history);
       Path file = history.snapshot();
       backups.add(new Saved(file, history.folder(), lock(history)));
@@ -119,12 +125,23 @@ class RisingTokensTest {
     return new WrittenHistory(directory, clusterId, Instant.ofEpochMilli(now), store);
   }
 
+  /** The other store was restored just now, or is ahead of the clock. */
+  private void importFromAnotherStore(WrittenHistory history) throws IOException {
+    long ahead = random.nextBoolean() ? -1 : random.nextLong(30 * DAY);
+    long slot = new RestoreOffset(now + ahead - RestoreOffset.START_OF_2026).lastSkippedSlot();
+    history.slotOf(Command.Call.of("synod", "fence", Long.toString(StoredValue.version(slot, 0))));
+    isAhead |= ahead >= 0;
+    story.add("import from a store that is " + ahead + " ms ahead");
+  }
+
   private long lock(WrittenHistory history) throws IOException {
     var open = new SessionRequest.Open(new SessionRequest.Limits(1_000, Integer.MAX_VALUE));
     long slot = history.slotOf(Command.Call.of("set", "lock", "me"), open);
     now += 1_000;
     KvStateMachine machine = KvStateMachine.open(new MemoryState(store.copy()));
-    highestToken = Math.max(highestToken, machine.versions(List.of(Bytes.utf8("lock"))).get(0));
+    long token = machine.inspect(0, keys -> keys.key(Bytes.utf8("lock")).token());
+    assertTrue(token > highestToken, story::toString);
+    highestToken = token;
     highestSession = Math.max(highestSession, ExactlyOnce.load(store).lastSession());
     assertEquals(slot, StoredValue.slotOf(machine.versions(List.of(Bytes.utf8("lock"))).get(0)));
     return slot;

@@ -11,6 +11,7 @@ import synod.store.members.StoredSubscribers;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredCursors;
 import synod.store.tables.Table;
+import synod.store.tables.TokenShifts;
 
 /**
  * The tables beside the keys, as the commands of one slot see and change them. Most slots and reads
@@ -22,6 +23,7 @@ final class SideTables {
   private @Nullable StoredScripts scripts;
   private @Nullable LoggedTable users;
   private @Nullable LoggedTable settings;
+  private @Nullable TokenShifts tokens;
   private @Nullable StoredSubscribers subscribers;
   private @Nullable MissingKeys missingKeys;
   private @Nullable StoredImports imports;
@@ -110,6 +112,13 @@ final class SideTables {
     return settings;
   }
 
+  TokenShifts tokens() {
+    if (tokens == null) {
+      tokens = new TokenShifts(keys.tables(), keys.undo());
+    }
+    return tokens;
+  }
+
   StoredSubscribers subscribers() {
     if (subscribers == null) {
       subscribers = new StoredSubscribers(keys.tables(), keys.undo(), keys.rules(), keys::addWork);
@@ -177,6 +186,7 @@ final class SideTables {
     digest += cursors == null ? 0 : cursors.digestChange();
     digest += pops == null ? 0 : pops.digestChange();
     digest += settings == null ? 0 : settings.digestChange();
+    digest += tokens == null ? 0 : tokens.digestChange();
     digest += users == null ? 0 : users.digestChange();
     return digest + (subscribers == null ? 0 : subscribers.digestChange());
   }

@@ -40,7 +40,8 @@ import synod.store.encoding.ByteWriter;
  * the same slot without having seen it.
  *
  * <p>The fencing token is the version that wrote the string or the first of the elements. Later
- * changes of the expiry and of elements give the key a new version and keep the token.
+ * changes of the expiry and of elements give the key a new version and keep the token. Clients see
+ * it after {@link TokenShifts}.
  */
 public final class StoredValue {
   /** Enough to number the commands of the largest batch. */

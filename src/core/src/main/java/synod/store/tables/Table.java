@@ -43,6 +43,8 @@ public enum Table {
   HELD(34),
   /** The values of {@code Command.ChangeSetting}, by name. */
   SETTINGS(35),
+  /** By version: {@link TokenShifts}. */
+  TOKEN_SHIFTS(36),
 
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),

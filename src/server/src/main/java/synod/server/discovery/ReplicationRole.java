@@ -91,6 +91,7 @@ public final class ReplicationRole {
       lines.put("slave" + i, "ip=" + node.host() + ",port=" + node.port() + ",state=online");
     }
     lines.put("master_repl_offset", applied);
+    lines.put("fencing_token_bound", replica.state().tokenBound());
     lines.put("leader", replica.leader().map(Object::toString).orElse(""));
     lines.put("replicas", replica.status().ring().size());
     return lines;

@@ -17,6 +17,7 @@ import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.DatabaseSizes;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.remote.Address;
+import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespConnection;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
@@ -128,8 +129,14 @@ public final class ImportSource implements CommandSender, AutoCloseable {
     return fieldsOfInfo(callOne("INFO", section));
   }
 
+  /** Without the right to {@code INFO}, Synod shows itself by a command that Redis lacks. */
   public boolean isSynod() throws ConsoleCommand.Failed {
-    return info("server").containsKey("synod_version");
+    RespReply info = callOne("INFO", "server");
+    if (!ErrorSentences.deniesCommand(info)) {
+      return fieldsOfInfo(info).containsKey("synod_version");
+    }
+    return !(callOne("SYNOD", "VERSION", KeyCopier.UNFINISHED) instanceof RespReply.Failure failure
+        && failure.code() == ErrorCode.ERR);
   }
 
   public static Map<String, String> fieldsOfInfo(RespReply info) {

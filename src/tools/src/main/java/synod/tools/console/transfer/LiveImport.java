@@ -21,6 +21,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
   private final Screen screen;
   private final Masters masters;
   private final Map<Master, ImportSource> servers = new LinkedHashMap<>();
+  private final FencingTokens tokens;
   private final ImportTally tally = new ImportTally();
 
   LiveImport(ImportSource named, CommandSender store, Screen screen) throws ConsoleCommand.Failed {
@@ -28,9 +29,10 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
     this.store = store;
     this.screen = screen;
     this.masters = Masters.of(named).complete();
+    this.tokens = new FencingTokens(named, store);
   }
 
-  /** Connects to all servers, and checks their rights. */
+  /** Connects to all servers, and checks their rights. Raises the fencing tokens. */
   void prepare(boolean deletes) throws ConsoleCommand.Failed {
     for (Master master : masters.all()) {
       ImportSource server = masters.isCluster() ? named.at(master) : named;
@@ -38,6 +40,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
       Preflight.checkSource(server, deletes);
       Preflight.eviction(server).ifPresent(screen::print);
     }
+    tokens.follow();
   }
 
   /** Copies each database into the one with its number, or the only one into {@code selected}. */
@@ -45,6 +48,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
     for (ImportSource server : servers.values()) {
       copy(server, selected);
     }
+    tokens.follow();
     for (Map.Entry<Master, ImportSource> server : servers.entrySet()) {
       if (!masters.isSteady(server.getKey(), server.getValue())) {
         screen.print(server.getKey().name() + " moves slots: import again when that is over");
@@ -102,6 +106,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
         .scan(
             "",
             names -> {
+              tokens.follow();
               copier.copy(names);
               read[0] += names.size();
               progress.show(() -> title + progress.rate(read[0]) + " of " + all);
