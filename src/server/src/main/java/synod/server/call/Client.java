@@ -5,7 +5,6 @@ import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import synod.acl.Rights;
 import synod.acl.User;
@@ -22,10 +21,6 @@ public final class Client {
 
   private static final String LOOPBACK_6 = "0:0:0:0:0:0:0:1";
 
-  /** What Redisson may send before its first {@code PING}. */
-  private static final Set<String> GREETING =
-      Set.of("auth", "select", "client|setname", "client|capa", "readonly");
-
   private final long id;
   private final String address;
   private final String localAddress;
@@ -33,14 +28,12 @@ public final class Client {
   private final boolean isLocal;
   private final ClientMemory memory;
   private final Transaction transaction;
-  private final ModeProbe modeProbe = new ModeProbe();
+  private final LibraryQuirks quirks = new LibraryQuirks();
   private final long connectedAt;
   private int protocol = 2;
   private int database;
   private long session;
   private String lastCommand = "NULL";
-  private boolean isGreeting = true;
-  private boolean hasGreetedWithPing;
   private boolean isToFollower;
   private boolean monitoring;
   private boolean waiting;
@@ -109,12 +102,8 @@ public final class Client {
   }
 
   public void setLastCommand(String command) {
-    if (isGreeting && !GREETING.contains(command)) {
-      isGreeting = false;
-      hasGreetedWithPing = command.equals("ping");
-    }
     lastCommand = command;
-    modeProbe.asks(command);
+    quirks.sends(command);
   }
 
   public String lastCommand() {
@@ -239,25 +228,16 @@ public final class Client {
 
   public void setName(String newName) {
     name = newName;
+    quirks.setConnectionName(newName);
   }
 
   public void setLibraryName(String library) {
     libraryName = library;
+    quirks.setLibrary(library);
   }
 
-  /** Whether the library would take this store for a cluster that it was not told of. */
-  public boolean takesWhatItFinds() {
-    return modeProbe.takesWhatItFinds(libraryName) || ModeProbe.isRedisInsight(name);
-  }
-
-  /** Whether it would do so because of {@code INFO}, and may also be told of a cluster. */
-  public boolean looksForCluster() {
-    return takesWhatItFinds() || ModeProbe.isRedisCommander(name);
-  }
-
-  /** Whether it may be Redisson, which tells no name, and overlooks that a connection closes. */
-  public boolean missesClosing() {
-    return hasGreetedWithPing && libraryName.isEmpty();
+  public LibraryQuirks quirks() {
+    return quirks;
   }
 
   public void setLibraryVersion(String version) {
@@ -329,7 +309,7 @@ public final class Client {
     protocol = 2;
     database = 0;
     session = 0;
-    name = "";
+    setName("");
     memory.evictLast(false);
     touchesKeys = true;
     isToFollower = false;

@@ -3,31 +3,35 @@ package synod.server.call;
 import java.util.Set;
 
 /**
- * Recognises libraries that ask every server for its mode, and use a cluster where they find one.
- * They then refuse commands with keys of several slots, so programs that work with a single server
- * would fail. To these libraries, this store is a single server.
+ * Recognises the libraries that get other answers than the rest, from what one connection sends. No
+ * other class looks at the name or the greeting of a client for that.
  *
- * <ul>
- *   <li>StackExchange.Redis asks for settings, then {@code SENTINEL MASTERS}, then {@code CLUSTER
- *       NODES}. It tells its name from version 2.7 on.
- *   <li>rueidis and valkey-go begin with {@code CLUSTER SLOTS}.
- *   <li>RedisInsight asks for {@code SENTINEL MASTERS}, and wants the address of a sentinel then.
- *       It names its connections.
- *   <li>Redis Commander names them too, and asks for {@code INFO cluster}. It needs {@code CLUSTER}
- *       if its user has configured a cluster.
- * </ul>
+ * <p>The table "Exceptions for libraries" in docs/use/clients.md has the reason, the version and
+ * the test of each. Add one only if the protocol has no answer that suits all libraries.
  */
-public final class ModeProbe {
-  /** What else .NET packages put after this name begins with a hyphen. */
+public final class LibraryQuirks {
+  /** What other .NET packages put after this name begins with a hyphen. */
   private static final String STACK_EXCHANGE = "SE.Redis";
 
-  private static final Set<String> GO = Set.of("rueidis", "valkey");
+  private static final Set<String> RUEIDIS_AND_VALKEY_GO = Set.of("rueidis", "valkey");
 
+  /** What Redisson may send before its first {@code PING}. */
+  private static final Set<String> GREETING =
+      Set.of("auth", "select", "client|setname", "client|capa", "readonly");
+
+  private String library = "";
+  private String connectionName = "";
+  private boolean isGreeting = true;
+  private boolean hasGreetedWithPing;
   private boolean hasAskedForSettings;
   private boolean hasAskedForSentinels;
 
   /** The client sends this command, and may not have the right to it. */
-  void asks(String command) {
+  void sends(String command) {
+    if (isGreeting && !GREETING.contains(command)) {
+      isGreeting = false;
+      hasGreetedWithPing = command.equals("ping");
+    }
     if (command.equals("config|get")) {
       hasAskedForSettings = true;
     } else if (command.equals("sentinel|masters")) {
@@ -35,15 +39,44 @@ public final class ModeProbe {
     }
   }
 
-  public static boolean isRedisInsight(String clientName) {
-    return clientName.startsWith("redisinsight");
+  void setLibrary(String name) {
+    library = name;
   }
 
-  static boolean isRedisCommander(String clientName) {
-    return clientName.equals("redis-commander");
+  void setConnectionName(String name) {
+    connectionName = name;
   }
 
-  boolean takesWhatItFinds(String library) {
-    return hasAskedForSentinels || library.startsWith(STACK_EXCHANGE) || GO.contains(library);
+  /**
+   * Whether it uses a cluster that it was not told of, if {@code CLUSTER} answers. Before version
+   * 2.7, StackExchange.Redis does not tell its name, but asks for settings and then for sentinels.
+   */
+  public boolean trustsClusterCommands() {
+    return hasAskedForSentinels
+        || library.startsWith(STACK_EXCHANGE)
+        || RUEIDIS_AND_VALKEY_GO.contains(library)
+        || trustsSentinelCommands();
+  }
+
+  /**
+   * The same for {@code INFO}. Redis Commander needs {@code CLUSTER} if it is told of a cluster.
+   */
+  public boolean trustsClusterInfo() {
+    return trustsClusterCommands() || connectionName.equals("redis-commander");
+  }
+
+  /** Whether it takes a server that answers {@code SENTINEL MASTERS} for a mere sentinel. */
+  public boolean trustsSentinelCommands() {
+    return connectionName.startsWith("redisinsight");
+  }
+
+  /** Whether it may be Redisson, which tells no name, and overlooks that a connection closes. */
+  public boolean missesClosing() {
+    return hasGreetedWithPing && library.isEmpty();
+  }
+
+  /** Whether it may be Predis, which asks no other sentinel after nil. It sends no greeting. */
+  public boolean takesNilAsFinal(int protocol) {
+    return protocol == 2 && !missesClosing();
   }
 }

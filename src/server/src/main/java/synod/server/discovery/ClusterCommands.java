@@ -92,7 +92,7 @@ public final class ClusterCommands {
             arity,
             summary,
             call -> {
-              if (!isEnabled || call.client().takesWhatItFinds()) {
+              if (!isEnabled || call.client().quirks().trustsClusterCommands()) {
                 throw disabled();
               }
               handler.accept(call);

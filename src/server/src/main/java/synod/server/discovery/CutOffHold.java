@@ -57,7 +57,7 @@ public final class CutOffHold implements Hold {
     if (replica.contact() == Contact.IN_TOUCH) {
       holds.remove(this);
       connections.all().stream()
-          .filter(each -> each.client().missesClosing())
+          .filter(each -> each.client().quirks().missesClosing())
           .forEach(Connection::wake);
     } else {
       holds.add(this);
@@ -101,7 +101,7 @@ public final class CutOffHold implements Hold {
 
   /** An earlier copy of {@code SYNOD DO} may be done. */
   private static boolean getsError(Call call) {
-    return call.client().missesClosing()
+    return call.client().quirks().missesClosing()
         && usageOf(call).kind() != Kind.EXCLUSIVE
         && call.written().isEmpty()
         && !call.is(0, "synod")

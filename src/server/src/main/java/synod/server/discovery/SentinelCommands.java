@@ -15,7 +15,6 @@ import synod.diagnostics.Subscription;
 import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
-import synod.server.call.ModeProbe;
 import synod.server.call.StoreEvents;
 import synod.server.call.Subcommands;
 import synod.server.discovery.Topology.Node;
@@ -94,7 +93,7 @@ public final class SentinelCommands {
       call.after(Duration.ofMillis(50), () -> address(call));
       return;
     }
-    if (replica.contact() == Contact.CUT_OFF && mayBePredis(call)) {
+    if (replica.contact() == Contact.CUT_OFF && takesNilAsFinal(call)) {
       call.connection().close();
       return;
     }
@@ -112,9 +111,9 @@ public final class SentinelCommands {
     return topology;
   }
 
-  /** Predis takes nil for an unknown name, and asks the next sentinel only if this one closes. */
-  private boolean mayBePredis(Call call) {
-    return portOffset != 0 && call.protocol() == 2 && !call.client().missesClosing();
+  /** Such a client asks the next sentinel only if this one closes. It uses the sentinel port. */
+  private boolean takesNilAsFinal(Call call) {
+    return portOffset != 0 && call.client().quirks().takesNilAsFinal(call.protocol());
   }
 
   private boolean isUsable(Topology topology) {
@@ -130,7 +129,7 @@ public final class SentinelCommands {
   }
 
   private void masters(Call call) {
-    if (portOffset == 0 && ModeProbe.isRedisInsight(call.client().name())) {
+    if (portOffset == 0 && call.client().quirks().trustsSentinelCommands()) {
       throw CommandError.of("This instance is no sentinel");
     }
     call.answer(Reply.array(describeMaster(toNameMaster(call))));

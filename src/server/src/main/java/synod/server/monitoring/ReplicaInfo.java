@@ -124,7 +124,7 @@ public final class ReplicaInfo {
    * one.
    */
   Map<String, Object> cluster(Call call) {
-    boolean mayWantCluster = call.database() == 0 && !call.client().looksForCluster();
+    boolean mayWantCluster = call.database() == 0 && !call.client().quirks().trustsClusterInfo();
     return Map.of("cluster_enabled", settings.discovery().cluster() && mayWantCluster ? 1 : 0);
   }
 

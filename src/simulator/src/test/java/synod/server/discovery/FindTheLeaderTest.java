@@ -198,6 +198,14 @@ final class FindTheLeaderTest extends SimulatedFixture {
     assertEquals(NO_CLUSTER, client.call("CLUSTER", "SLOTS").reply());
   }
 
+  @Test
+  void redisInsightFindsNoSentinel() {
+    TestClient client = connect();
+    client.call("CLIENT", "SETNAME", "redisinsight-common").reply();
+
+    assertEquals("-ERR This instance is no sentinel", client.call("SENTINEL", "MASTERS").reply());
+  }
+
   /** Its earlier versions do not tell their name. */
   @Test
   void stackExchangeRedisFindsNoCluster() {
