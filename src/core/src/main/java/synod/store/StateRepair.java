@@ -23,23 +23,27 @@ public final class StateRepair {
    * again those of the configuration.
    */
   public static StateSummary startEpoch(RestoreOffset epoch, Tables state) {
-    long slot = epoch.lastSkippedSlot();
-    return skipTo(slot, epoch.lastSkippedSession(), TokenShifts.endAfter(slot, state), state);
+    endTokenShifts(epoch.lastSkippedSlot(), state);
+    return skipTo(epoch.lastSkippedSlot(), epoch.lastSkippedSession(), state);
+  }
+
+  private static void endTokenShifts(long slot, Tables state) {
+    StateSummary before = StateSummary.read(state);
+    long sessions = before.sessions() + TokenShifts.endAfter(slot, state);
+    Changes changes = new Changes();
+    before.withCounts(before.keys(), before.digest(), sessions).stage(changes);
+    state.commit(changes);
   }
 
   /** Makes a store continue after this slot and this session id. Its tokens skip as far. */
   public static StateSummary skipTo(long slot, long session, Tables state) {
-    return skipTo(slot, session, 0, state);
-  }
-
-  private static StateSummary skipTo(long slot, long session, long digestChange, Tables state) {
     StateSummary before = StateSummary.read(state);
     Invariant.check(slot >= before.applied(), "a restore goes back to slot %s", slot);
     ExactlyOnce exactlyOnce = ExactlyOnce.load(state);
     exactlyOnce.skipSessionsTo(session);
     Changes changes = new Changes();
     exactlyOnce.stage(slot, changes);
-    long sessions = before.sessions() + digestChange + changes.sessionDigestChange();
+    long sessions = before.sessions() + changes.sessionDigestChange();
     sessions += StoredEpoch.forget(state);
     sessions += StoredSubscribers.forget(state);
     StateSummary after = before.skipTo(slot).withCounts(before.keys(), before.digest(), sessions);
