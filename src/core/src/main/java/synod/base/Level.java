@@ -150,8 +150,8 @@ public final class Level {
   /** A read of several streams leaves each of them a part of its reply. */
   public static final int FAIR_STREAM_READS = 10;
 
-  /** A store can continue the fencing tokens of another one. */
-  public static final int SHIFTED_TOKENS = 10;
+  /** A store can continue the versions and fencing tokens of another one. */
+  public static final int VERSION_OFFSET = 10;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;

@@ -65,11 +65,8 @@ public interface Database {
 
   HeldPops heldPops();
 
-  /**
-   * Makes the {@linkplain Key#token fencing tokens} of all new values greater than this one, in all
-   * databases. Returns false, and changes nothing, if too few tokens would be left.
-   */
-  boolean raiseTokensAbove(long token);
+  /** Makes the versions and fencing tokens of all later commands of the log greater. */
+  void raiseVersionsAbove(long token);
 
   /** The {@code maxmemory-policy} of this database. */
   String evictionPolicy();

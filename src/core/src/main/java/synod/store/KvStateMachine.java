@@ -42,9 +42,9 @@ import synod.store.sessions.SessionRecount;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StateSummary;
-import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
+import synod.store.tables.VersionOffset;
 
 /**
  * The replicated state machine. One thread at a time may call {@link #apply} and {@link #install}.
@@ -81,7 +81,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     this.epoch = StoredEpoch.read(storage.tables());
     this.runner = new SlotRunner(storage, hooks, reads);
     this.history = new StateSummary.History(summary);
-    this.changes = new ChangeHistory(StoredValue.versionBefore(summary.applied() + 1));
+    this.changes = new ChangeHistory(VersionOffset.bound(storage.tables()));
   }
 
   /** Provides the initial state and keeps snapshots. */
@@ -209,7 +209,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   private void tellFollowers(SlotEvents events) {
-    changes.add(events.changes(), StoredValue.versionBefore(summary.applied() + 1));
+    changes.add(events.changes(), VersionOffset.bound(storage.tables()));
     hooks.applied(events);
   }
 
@@ -315,7 +315,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     summary = StateSummary.read(storage.tables());
     epoch = StoredEpoch.read(storage.tables());
     history.add(summary);
-    changes.restart(StoredValue.versionBefore(summary.applied() + 1));
+    changes.restart(VersionOffset.bound(storage.tables()));
   }
 
   /** Whether the state has checksums over sessions that the next {@link Level} counts anew. */

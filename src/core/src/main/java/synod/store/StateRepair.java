@@ -11,7 +11,7 @@ import synod.store.sessions.SessionRecount;
 import synod.store.tables.Changes;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
-import synod.store.tables.TokenShifts;
+import synod.store.tables.VersionOffset;
 
 /** Checks and changes a stored state to which no log is being applied. */
 public final class StateRepair {
@@ -23,19 +23,21 @@ public final class StateRepair {
    * again those of the configuration.
    */
   public static StateSummary startEpoch(RestoreOffset epoch, Tables state) {
-    endTokenShifts(epoch.lastSkippedSlot(), state);
+    forgetVersionOffset(epoch.lastSkippedSlot(), state);
     return skipTo(epoch.lastSkippedSlot(), epoch.lastSkippedSession(), state);
   }
 
-  private static void endTokenShifts(long slot, Tables state) {
+  private static void forgetVersionOffset(long lastSkippedSlot, Tables state) {
     StateSummary before = StateSummary.read(state);
-    long sessions = before.sessions() + TokenShifts.endAfter(slot, state);
+    long used = VersionOffset.addTo(before.applied(), state);
+    Invariant.check(lastSkippedSlot >= used, "a restore goes back to slot %s", lastSkippedSlot);
+    long sessions = before.sessions() + VersionOffset.forget(state);
     Changes changes = new Changes();
     before.withCounts(before.keys(), before.digest(), sessions).stage(changes);
     state.commit(changes);
   }
 
-  /** Makes a store continue after this slot and this session id. Its tokens skip as far. */
+  /** Makes a store continue after this slot and this session id. */
   public static StateSummary skipTo(long slot, long session, Tables state) {
     StateSummary before = StateSummary.read(state);
     Invariant.check(slot >= before.applied(), "a restore goes back to slot %s", slot);

@@ -83,7 +83,7 @@ public interface StoreReader {
   /** The value of a setting of the whole store; empty if none was stored. */
   Optional<Bytes> setting(Bytes name);
 
-  /** No fencing token so far is greater, and each later one is. */
+  /** No version or fencing token so far is greater, and no later one is lower. */
   long tokenBound();
 
   /** The registration of each replica that has reported subscribers. */

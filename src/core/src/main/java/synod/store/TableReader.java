@@ -26,8 +26,8 @@ import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
-import synod.store.tables.TokenShifts;
 import synod.store.tables.TooLongForLock;
+import synod.store.tables.VersionOffset;
 
 /** Reads the tables of a state machine between two of its commits. Safe for any thread. */
 final class TableReader implements StoreReader {
@@ -207,7 +207,7 @@ final class TableReader implements StoreReader {
 
   @Override
   public long tokenBound() {
-    return machine.tables().readAtomically(TokenShifts::bound);
+    return machine.tables().readAtomically(VersionOffset::bound);
   }
 
   @Override

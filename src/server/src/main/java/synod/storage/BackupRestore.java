@@ -27,7 +27,7 @@ import synod.store.tables.Hash64;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
-import synod.store.tables.TokenShifts;
+import synod.store.tables.VersionOffset;
 
 /**
  * Makes data directories from a backup. Each begins a new history with an empty log, above all
@@ -51,7 +51,7 @@ public final class BackupRestore {
   private final Tables tables;
   private final StateSummary state;
 
-  /** The slot of the backup, or a later one that stands for its session ids or tokens. */
+  /** The slot of the backup, or a later one that stands for its session ids or versions. */
   private final long used;
 
   /** The number of the cluster for which {@link #tables} were changed. */
@@ -114,8 +114,8 @@ public final class BackupRestore {
     this.tables = backup.tables();
     this.state = StateSummary.read(tables);
     long sessions = ExactlyOnce.load(tables).lastSession();
-    long ofTokens = StoredValue.slotOf(TokenShifts.bound(tables));
-    this.used = Math.max(ofTokens, sessions * RestoreOffset.SLOTS_PER_SESSION);
+    long ofVersions = VersionOffset.addTo(state.applied(), tables);
+    this.used = Math.max(ofVersions, sessions * RestoreOffset.SLOTS_PER_SESSION);
   }
 
   /**

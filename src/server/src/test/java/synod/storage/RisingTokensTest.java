@@ -40,6 +40,7 @@ import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
+import synod.store.tables.VersionOffset;
 
 /**
  * Random histories of backups, imports, restores and recoveries, with real files and a simulated
@@ -143,7 +144,7 @@ class RisingTokensTest {
     assertTrue(token > highestToken, story::toString);
     highestToken = token;
     highestSession = Math.max(highestSession, ExactlyOnce.load(store).lastSession());
-    assertEquals(slot, StoredValue.slotOf(machine.versions(List.of(Bytes.utf8("lock"))).get(0)));
+    assertEquals(VersionOffset.addTo(slot, store), StoredValue.slotOf(token));
     return slot;
   }
 

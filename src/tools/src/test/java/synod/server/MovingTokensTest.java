@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,13 +74,28 @@ final class MovingTokensTest extends ServerFixture {
   @Test
   void tokensRiseAgainAfterTheSourceHasSkippedAheadAndWasEmptied() {
     assertTrue(imports(), console::output);
-    synod(source, "FENCE " + (1L << 61));
+    synod(source, "FENCE " + (7L << 60));
     long token = lock(source, "k");
     source.flushAll();
 
     assertTrue(imports(), console::output);
 
     assertTrue(lock(store, "k") > token);
+    assertTrue(console.output().contains("ahead of the clock"), console::output);
+  }
+
+  @Test
+  void aKeyThatIsTheSameAlreadyGetsAGreaterVersion() {
+    store.set("counter", source.get("counter"));
+
+    assertTrue(imports(), console::output);
+
+    assertTrue(version(store, "counter") > version(source, "counter"));
+    assertFalse(console.output().contains("warning"), console::output);
+  }
+
+  private static long version(Jedis at, String key) {
+    return (Long) ((List<?>) synod(at, "VERSION " + key)).get(0);
   }
 
   @Test

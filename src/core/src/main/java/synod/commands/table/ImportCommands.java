@@ -1,5 +1,6 @@
 package synod.commands.table;
 
+import static synod.commands.usage.Complexity.O_1;
 import static synod.commands.usage.Complexity.O_M;
 import static synod.commands.usage.RedisCommand.reads;
 import static synod.commands.usage.RedisCommand.removes;
@@ -59,7 +60,19 @@ public final class ImportCommands {
                   "[prefix]: name, step, databases and such notes of each unfinished import",
                   ImportCommands::list)
               .since(Level.IMPORTS)
+              .in(Category.KEYSPACE, Category.DANGEROUS),
+          removes(
+                  "synod fence",
+                  3,
+                  Keys.NONE,
+                  O_1,
+                  "token: makes all later versions and fencing tokens greater",
+                  ImportCommands::fence)
+              .since(Level.VERSION_OFFSET)
               .in(Category.KEYSPACE, Category.DANGEROUS));
+
+  /** A store can fill 1,000 slots a second for eight years above it, and still be restored. */
+  private static final long GREATEST_FENCE = 8_600_000_000_000_000_000L;
 
   private ImportCommands() {}
 
@@ -196,5 +209,14 @@ public final class ImportCommands {
               new Reply.Array(notes.stream().<Reply>map(Reply.Bulk::new).toList())));
     }
     return new Reply.Array(all);
+  }
+
+  private static Reply fence(Arguments arguments, Database database) {
+    long token = arguments.integer(2);
+    if (token < 0 || token > GREATEST_FENCE) {
+      throw CommandError.of("the token must be from 0 to " + GREATEST_FENCE);
+    }
+    database.raiseVersionsAbove(token);
+    return Reply.OK;
   }
 }

@@ -8,7 +8,6 @@ import static synod.commands.usage.RedisCommand.removes;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
@@ -60,16 +59,7 @@ public final class LockCommands {
               Keys.SECOND,
               O_1,
               "key: the fencing token of a lock, its owner and the ms that are left",
-              LockCommands::token),
-          adds(
-                  "synod fence",
-                  3,
-                  Keys.NONE,
-                  O_1,
-                  "token: makes all new fencing tokens greater",
-                  LockCommands::fence)
-              .since(Level.SHIFTED_TOKENS)
-              .in(Category.DANGEROUS));
+              LockCommands::token));
 
   private LockCommands() {}
 
@@ -135,13 +125,5 @@ public final class LockCommands {
             new Reply.Int(key.token()),
             isString ? Reply.of(key.string()) : Reply.NIL,
             new Reply.Int(key.timeToLive())));
-  }
-
-  private static Reply fence(Arguments arguments, Database database) {
-    long token = arguments.integer(2);
-    if (token < 0 || !database.raiseTokensAbove(token)) {
-      throw CommandError.of("the token is negative, or leaves too few greater ones of 63 bits");
-    }
-    return Reply.OK;
   }
 }

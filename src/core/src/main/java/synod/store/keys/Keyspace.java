@@ -29,13 +29,11 @@ import synod.store.held.StoredPops;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.members.StoredSubscribers;
-import synod.store.sessions.RestoreOffset;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.SlotBudget;
 import synod.store.tables.StateSummary;
-import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
@@ -234,13 +232,8 @@ public final class Keyspace extends SlotContext {
   }
 
   @Override
-  public boolean raiseTokensAbove(long token) {
-    // A restore must still find slots above it.
-    boolean fits = RestoreOffset.farAbove(StoredValue.slotOf(token)).isPresent();
-    if (fits) {
-      side.tokens().raise(nextVersion(), token);
-    }
-    return fits;
+  public void raiseVersionsAbove(long token) {
+    side.versionOffset().raise(before.applied() + 1, token);
   }
 
   @Override

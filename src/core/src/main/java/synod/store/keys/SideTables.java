@@ -11,7 +11,7 @@ import synod.store.members.StoredSubscribers;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredCursors;
 import synod.store.tables.Table;
-import synod.store.tables.TokenShifts;
+import synod.store.tables.VersionOffset;
 
 /**
  * The tables beside the keys, as the commands of one slot see and change them. Most slots and reads
@@ -23,7 +23,7 @@ final class SideTables {
   private @Nullable StoredScripts scripts;
   private @Nullable LoggedTable users;
   private @Nullable LoggedTable settings;
-  private @Nullable TokenShifts tokens;
+  private @Nullable VersionOffset versionOffset;
   private @Nullable StoredSubscribers subscribers;
   private @Nullable MissingKeys missingKeys;
   private @Nullable StoredImports imports;
@@ -112,11 +112,11 @@ final class SideTables {
     return settings;
   }
 
-  TokenShifts tokens() {
-    if (tokens == null) {
-      tokens = new TokenShifts(keys.tables(), keys.undo());
+  VersionOffset versionOffset() {
+    if (versionOffset == null) {
+      versionOffset = new VersionOffset(keys.tables(), keys.undo());
     }
-    return tokens;
+    return versionOffset;
   }
 
   StoredSubscribers subscribers() {
@@ -186,7 +186,7 @@ final class SideTables {
     digest += cursors == null ? 0 : cursors.digestChange();
     digest += pops == null ? 0 : pops.digestChange();
     digest += settings == null ? 0 : settings.digestChange();
-    digest += tokens == null ? 0 : tokens.digestChange();
+    digest += versionOffset == null ? 0 : versionOffset.digestChange();
     digest += users == null ? 0 : users.digestChange();
     return digest + (subscribers == null ? 0 : subscribers.digestChange());
   }

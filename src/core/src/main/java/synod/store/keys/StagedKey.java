@@ -437,7 +437,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   @Override
   public long token() {
-    return keys.side().tokens().tokenOf(sinceSwap(StoredValue.token(record.head())));
+    return sinceSwap(StoredValue.token(record.head()));
   }
 
   @Override

@@ -18,6 +18,7 @@ import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
+import synod.store.tables.VersionOffset;
 
 /**
  * What one slot does to the keys, in this order: it {@linkplain #removeExpired removes expired
@@ -61,7 +62,7 @@ public final class StagedSlot {
   /** Removes expired keys and fields, the keys of flushed databases, and elements without a key. */
   public void removeExpired(int commandsInSlot) {
     long garbage = keys.tables().size(Table.GARBAGE);
-    long version = StoredValue.versionBefore(before.applied() + 1);
+    long version = StoredValue.versionBefore(slotOfVersions());
     if (expiry.mayHaveExpired(keys.now())) {
       expire(version, commandsInSlot);
     }
@@ -90,7 +91,7 @@ public final class StagedSlot {
 
   /** Applies the next command of the gateway with this session. Returns the encoded answer. */
   public Bytes apply(long session, Command command) {
-    keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
+    keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
     Bytes answer = answer(session, command);
     endCommand();
     return answer;
@@ -104,7 +105,7 @@ public final class StagedSlot {
    */
   public void endOrphans(LongPredicate isSuperseded) {
     if (keys.tables().size(Table.HELD) > 0 && commands < MOST_OWN_VERSIONS) {
-      keys.useVersion(StoredValue.version(before.applied() + 1, commands++));
+      keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
       try {
         new Takes(keys).endHolders(isSuperseded);
       } catch (LimitExceeded noIdForAList) {
@@ -113,6 +114,10 @@ public final class StagedSlot {
       endCommand();
       makeRoom();
     }
+  }
+
+  private long slotOfVersions() {
+    return VersionOffset.addTo(before.applied() + 1, keys.tables());
   }
 
   private void endCommand() {
@@ -139,7 +144,7 @@ public final class StagedSlot {
     }
     boolean hasOwnVersion = commands < MOST_OWN_VERSIONS;
     if (hasOwnVersion) {
-      keys.useVersion(StoredValue.version(before.applied() + 1, commands));
+      keys.useVersion(StoredValue.version(slotOfVersions(), commands));
     }
     if (cached.makeRoom(deletedGarbage, false) && hasOwnVersion) {
       commands++;

@@ -37,11 +37,10 @@ import synod.store.encoding.ByteWriter;
  *
  * <p>A version is the slot of the change times 2^20, plus the position of the command in its slot.
  * The slot alone is not enough: a client that learned its version could overwrite a later change of
- * the same slot without having seen it.
+ * the same slot without having seen it. The slot includes the {@link VersionOffset}.
  *
  * <p>The fencing token is the version that wrote the string or the first of the elements. Later
- * changes of the expiry and of elements give the key a new version and keep the token. Clients see
- * it after {@link TokenShifts}.
+ * changes of the expiry and of elements give the key a new version and keep the token.
  */
 public final class StoredValue {
   /** Enough to number the commands of the largest batch. */

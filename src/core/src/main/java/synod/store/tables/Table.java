@@ -43,8 +43,8 @@ public enum Table {
   HELD(34),
   /** The values of {@code Command.ChangeSetting}, by name. */
   SETTINGS(35),
-  /** By version: {@link TokenShifts}. */
-  TOKEN_SHIFTS(36),
+  /** At most one record: {@link VersionOffset}. */
+  VERSION_OFFSET(36),
 
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),

@@ -1,16 +1,18 @@
 package synod.tools.console.transfer;
 
-import java.util.Map;
 import java.util.OptionalLong;
+import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StoredValue;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Screen;
 
 /**
- * Keeps the fencing tokens of the store above those of a source that is a Synod too. Tokens follow
- * from slots, so a new cluster would begin with lower ones, which the resources would refuse.
+ * Keeps the versions and fencing tokens of the store above those of a source that is a Synod too.
+ * Tokens follow from slots, so a new cluster would begin with lower ones, which the resources would
+ * refuse.
  */
 final class FencingTokens {
   /**
@@ -21,14 +23,19 @@ final class FencingTokens {
 
   private final ImportSource source;
   private final CommandSender store;
+  private final Screen screen;
   private final boolean isSynod;
 
   /** All new tokens of the store are known to be greater. */
   private long fence;
 
-  FencingTokens(ImportSource source, CommandSender store) throws ConsoleCommand.Failed {
+  private boolean hasRaised;
+
+  FencingTokens(ImportSource source, CommandSender store, Screen screen)
+      throws ConsoleCommand.Failed {
     this.source = source;
     this.store = store;
+    this.screen = screen;
     this.isSynod = source.isSynod();
   }
 
@@ -52,7 +59,25 @@ final class FencingTokens {
     }
     if (fence < given + LEAD) {
       raise(given + 2 * LEAD);
+      if (!hasRaised && isAheadOfClock(given)) {
+        screen.print(
+            "warning: the fencing tokens of "
+                + source.name()
+                + " are ahead of the clock, so a restore of Synod needs --above (docs/operate/backup.md#fencing-tokens)");
+      }
+      hasRaised = true;
     }
+  }
+
+  /** If so, a key that the store has already may have a lower token than at the source. */
+  boolean hasRaised() {
+    return hasRaised;
+  }
+
+  private static boolean isAheadOfClock(long token) {
+    return RestoreOffset.of(System.currentTimeMillis() - RestoreOffset.START_OF_2026)
+        .filter(now -> now.lastSkippedSlot() < StoredValue.slotOf(token))
+        .isPresent();
   }
 
   private void raise(long token) throws ConsoleCommand.Failed {
@@ -72,14 +97,17 @@ final class FencingTokens {
 
   /** Empty if {@code INFO} is refused. Versions up to 0.3.0 tell only their slot. */
   private static OptionalLong bound(CommandSender synod) throws ConsoleCommand.Failed {
-    Map<String, String> info = ImportSource.fieldsOfInfo(synod.callOne("INFO", "replication"));
-    String bound = info.get("fencing_token_bound");
-    String slot = info.get("master_repl_offset");
-    if (bound != null) {
-      return OptionalLong.of(Long.parseLong(bound));
-    }
-    return slot == null
-        ? OptionalLong.empty()
-        : OptionalLong.of(StoredValue.versionBefore(Long.parseLong(slot) + 1));
+    OptionalLong bound = field(synod, "replication", "fencing_token_bound");
+    return bound.isPresent()
+        ? bound
+        : field(synod, "paxos", "applied").stream()
+            .map(slot -> StoredValue.versionBefore(slot + 1))
+            .findAny();
+  }
+
+  private static OptionalLong field(CommandSender synod, String section, String name)
+      throws ConsoleCommand.Failed {
+    String value = ImportSource.fieldsOfInfo(synod.callOne("INFO", section)).get(name);
+    return value == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(value));
   }
 }

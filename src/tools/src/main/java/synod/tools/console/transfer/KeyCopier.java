@@ -24,6 +24,7 @@ public final class KeyCopier {
   private final KeyReader reader;
   private final ExpiryTimes times;
   private final ImportTally tally;
+  private boolean rewritesEqualKeys;
 
   public KeyCopier(
       CommandSender source, CommandSender store, ExpiryTimes times, ImportTally tally) {
@@ -36,6 +37,11 @@ public final class KeyCopier {
 
   ImportTally tally() {
     return tally;
+  }
+
+  /** From now on a key that the store has with the same value is written too. */
+  void rewriteEqualKeys() {
+    rewritesEqualKeys = true;
   }
 
   /** Copies keys with these names. The tally lists each key that either side refuses. */
@@ -63,7 +69,9 @@ public final class KeyCopier {
   }
 
   private void copySmall(List<KeyReader.Entry> keys) throws ConsoleCommand.Failed {
-    for (KeyDump refused : new SmallValues(store, tally).write(dump(keys))) {
+    SmallValues values = new SmallValues(store, tally);
+    List<KeyDump> dumps = dump(keys);
+    for (KeyDump refused : rewritesEqualKeys ? values.writeAll(dumps) : values.write(dumps)) {
       copyLarge(refused.key());
     }
   }

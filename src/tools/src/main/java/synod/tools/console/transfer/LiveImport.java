@@ -29,7 +29,7 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
     this.store = store;
     this.screen = screen;
     this.masters = Masters.of(named).complete();
-    this.tokens = new FencingTokens(named, store);
+    this.tokens = new FencingTokens(named, store, screen);
   }
 
   /** Connects to all servers, and checks their rights. Raises the fencing tokens. */
@@ -107,6 +107,9 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
             "",
             names -> {
               tokens.follow();
+              if (tokens.hasRaised()) {
+                copier.rewriteEqualKeys();
+              }
               copier.copy(names);
               read[0] += names.size();
               progress.show(() -> title + progress.rate(read[0]) + " of " + all);

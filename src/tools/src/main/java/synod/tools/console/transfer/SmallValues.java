@@ -19,7 +19,11 @@ record SmallValues(CommandSender store, ImportTally tally) {
 
   /** Returns the keys that {@code RESTORE} refuses, and that a {@link LargeValue} may take. */
   List<KeyDump> write(List<KeyDump> dumps) throws ConsoleCommand.Failed {
-    List<KeyDump> wanted = different(dumps);
+    return writeAll(different(dumps));
+  }
+
+  /** The same without a look at what the store has. */
+  List<KeyDump> writeAll(List<KeyDump> wanted) throws ConsoleCommand.Failed {
     List<KeyDump> inParts = new ArrayList<>();
     List<RespReply> replies = wanted.isEmpty() ? List.of() : restoreAll(wanted);
     for (int i = 0; i < wanted.size(); i++) {

@@ -2,13 +2,11 @@ package synod.store.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static synod.store.StateMachineFixture.LIMITS;
-import static synod.store.StateMachineFixture.argumentsOf;
+import static synod.store.StateMachineFixture.command;
 import static synod.store.StateMachineFixture.shown;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,13 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
 import synod.store.StateMachineFixture;
 import synod.store.StateRepair;
-import synod.store.log.Command;
 import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 
-/** {@code SYNOD FENCE}, by which a store continues the fencing tokens of another one. */
-class TokenShiftsTest {
+/** {@code SYNOD FENCE}, by which a store continues the versions and tokens of another one. */
+class VersionOffsetTest {
   private static final long HIGH = 1L << 60;
 
   private final StateMachineFixture state = new StateMachineFixture();
@@ -50,41 +47,47 @@ class TokenShiftsTest {
 
     assertTrue(later > HIGH);
     assertEquals(List.of(held, later), List.of(lock("held"), lock("later")));
-    assertEquals(Long.toString(later), call("synod renew later ann px 60000"));
     assertTrue(lock("last") > 2 * HIGH);
   }
 
   @Test
-  void holdsForTheRestOfItsTransaction() {
-    var requests = Stream.of("synod fence " + HIGH, "synod lock k ann px 60000");
-    state.applyOne(
-        new Command.Transaction(
-            List.of(), requests.map(StateMachineFixture::argumentsOf).toList(), LIMITS));
+  void holdsForTheVersionOfTheNextCommandInItsSlot() {
+    state.apply(command("set before 1"), command("synod fence " + HIGH), command("set after 1"));
 
-    assertEquals(HIGH + 1, lock("k"));
+    assertTrue(state.version("before") < HIGH && HIGH < state.version("after"));
+    long next = Long.parseLong(call("synod cas before " + state.version("before") + " 2"));
+    assertTrue(next > state.version("after"));
   }
 
   @Test
   void storesNothingForATokenThatIsPassed() {
     assertEquals("OK", call("synod fence " + lock("k")));
 
-    assertEquals(0, state.store.tables().size(Table.TOKEN_SHIFTS));
+    assertEquals(0, state.store.tables().size(Table.VERSION_OFFSET));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-1", "9223372036854775807", "9000000000000000000", "1e3"})
-  void refusesATokenAboveWhichNoRestoreCouldContinue(String token) {
+  @ValueSource(strings = {"-1", "9223372036854775807", "8600000000000000001", "1e3"})
+  void refusesAnInvalidToken(String token) {
     assertTrue(call("synod fence " + token).startsWith("ERR"));
 
-    assertEquals(0, state.store.tables().size(Table.TOKEN_SHIFTS));
+    assertEquals(0, state.store.tables().size(Table.VERSION_OFFSET));
+  }
+
+  @Test
+  void aRestoreFindsSlotsEightYearsAfterTheGreatestToken() {
+    assertEquals("OK", call("synod fence 8600000000000000000"));
+
+    long slots = 8L * 365 * 24 * 3600 * 1000;
+    assertTrue(RestoreOffset.farAbove(StoredValue.slotOf(lock("k")) + slots).isPresent());
   }
 
   @Test
   void isUnknownAtLevel9() {
-    var fence = new Command.Call(argumentsOf("synod fence " + HIGH), LIMITS);
+    String reply = shown(state.applyAt(Level.NEWEST - 1, 0, command("synod fence " + HIGH)));
 
-    assertTrue(shown(state.applyAt(Level.NEWEST - 1, 0, fence)).startsWith("ERR"));
-    assertEquals(0, state.store.tables().size(Table.TOKEN_SHIFTS));
+    assertTrue(reply.startsWith("ERR"), reply);
+    assertEquals(0, state.store.tables().size(Table.VERSION_OFFSET));
   }
 
   @ParameterizedTest
@@ -111,16 +114,13 @@ class TokenShiftsTest {
     }
   }
 
-  /** A lock keeps its token, and later tokens are versions again. */
+  /** Versions follow from the slots of the log again. */
   private void restore() {
-    long held = lock("held");
     long used = StoredValue.slotOf(state.machine().tokenBound());
     RestoreOffset offset = RestoreOffset.farAbove(used).orElseThrow();
     long slot = StateRepair.startEpoch(offset, state.store.tables()).applied();
     state.reopen();
 
-    assertEquals(held, lock("held"));
-    assertEquals(StoredValue.versionBefore(slot + 2), state.machine().tokenBound());
-    call("synod unlock held ann");
+    assertEquals(StoredValue.versionBefore(slot + 1), state.machine().tokenBound());
   }
 }
