@@ -26,6 +26,8 @@ import synod.fixtures.FreePorts;
 import synod.process.Await;
 import synod.process.Processes;
 import synod.process.ReplicaProcess;
+import synod.tools.console.ConsoleFixture;
+import synod.tools.console.remote.Address;
 
 /** A replica returns at another address, and its name leads there, as in Kubernetes. */
 @Tag("full")
@@ -35,6 +37,9 @@ class MovedReplicaIT {
 
   /** In seconds. The JVM keeps an address for 30 unless it is told otherwise. */
   private static final long LONGEST_AWAY = 10;
+
+  /** In seconds. A path counts as blocked after six, so it takes longer to tell that none is. */
+  private static final long WATCHED = 8;
 
   private final List<Integer> ports = FreePorts.find(3);
   private final Map<Integer, String> addresses =
@@ -88,18 +93,31 @@ class MovedReplicaIT {
       copyAnew(directory.resolve("data-3"));
       addresses.put(3, "127.0.0.13");
       publish(directory, "hosts");
+      long moved = System.nanoTime();
       start(directory, 3, "hosts");
       awaitVoter(3);
 
       Await.until("tokens pass again", this::probesGetThrough, this::lastLines);
+      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - moved) - WATCHED;
+      System.out.println("tokens reach a moved replica " + seconds + " s after its start");
+      assertTrue(seconds < 30, () -> seconds + " s\n" + lastLines());
+      assertGreenStatus();
     } finally {
       replicas.values().forEach(ReplicaProcess::close);
     }
   }
 
-  /** A path counts as blocked after six seconds, so it takes longer to tell that none is. */
+  private void assertGreenStatus() {
+    ConsoleFixture console = new ConsoleFixture() {};
+    Address[] all =
+        addresses.entrySet().stream()
+            .map(at -> new Address(at.getKey(), at.getValue(), ports.get(2)))
+            .toArray(Address[]::new);
+    assertTrue(console.commands(all).run("status"), console::output);
+  }
+
   private boolean probesGetThrough() {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(8);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WATCHED);
     while (System.nanoTime() < end) {
       for (int id : addresses.keySet()) {
         try (Jedis jedis = new Jedis(addresses.get(id), ports.get(2), PATIENCE_MS)) {
