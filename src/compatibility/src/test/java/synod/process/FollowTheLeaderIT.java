@@ -67,6 +67,9 @@ final class FollowTheLeaderIT {
 
   private static final Path REDIS_PY = Path.of("/usr/lib/python3/dist-packages/redis");
 
+  private static final Path PREDIS = Path.of("/usr/share/php/Predis");
+  private static final int SENTINEL_OFFSET = 1;
+
   private static final String STOP = "stop";
   private static final String WORKER = "-worker";
   private static final String JOBS = "-jobs";
@@ -104,6 +107,8 @@ final class FollowTheLeaderIT {
       throws Exception {
     survive(
         directory,
+        "",
+        withFiveLibraries(directory),
         programs -> {
           cutOffTheFirst("the leader is cut off", programs);
           cutOffTheFirst("a follower is cut off", programs);
@@ -114,31 +119,35 @@ final class FollowTheLeaderIT {
   void programsWithTimeoutsGoOnWhenAReplicaIsFrozenOrKilled(@TempDir Path directory)
       throws Exception {
     hasTimeouts = true;
+    survive(directory, "", withFiveLibraries(directory), this::freezeAndKillTheFirst);
+  }
+
+  /** It needs other settings than the rest. */
+  @Test
+  void predisGoesOnWhenAReplicaIsCutOffFrozenOrKilled(@TempDir Path directory) throws Exception {
+    Tools.need("php", "php-cli");
+    assumeTrue(Files.isDirectory(PREDIS), "Predis is not installed (Debian: package php-predis)");
     survive(
         directory,
+        "discovery.follower-role = replica, discovery.sentinel-port-offset = " + SENTINEL_OFFSET,
+        () -> predis(directory),
         programs -> {
-          freezeTheFirst("the leader is frozen", programs);
-          freezeTheFirst("a follower is frozen", programs);
-          processes.process(FIRST).kill();
-          assertShort("a follower is killed", awaitWrites(programs, () -> true));
-          processes.start(FIRST);
+          cutOffTheFirst("the leader is cut off", programs);
+          gatherAtTheFirst(programs);
+          freezeAndKillTheFirst(programs);
         });
   }
 
   /** The first replica leads when the faults begin. After them it leads again, and is killed. */
-  private void survive(Path directory, Consumer<Map<String, CompletableFuture<Integer>>> faults)
+  private void survive(
+      Path directory,
+      String settings,
+      Supplier<Map<String, CompletableFuture<Integer>>> starter,
+      Consumer<Map<String, CompletableFuture<Integer>>> faults)
       throws Exception {
-    Tools.need("npm", "npm");
-    assumeTrue(
-        Files.isDirectory(REDIS_PY), "redis-py is not installed (Debian: package python3-redis)");
-    Path node = Files.createDirectory(directory.resolve("node"));
-    for (String file : List.of("package.json", "package-lock.json", "follow.mjs")) {
-      Files.copy(CLIENTS.resolve("node").resolve(file), node.resolve(file));
-    }
-    assertEquals("", run(node, "npm", "ci", "--silent", "--no-audit", "--no-fund"));
     try {
-      processes.startIn(Files.createDirectory(directory.resolve("replicas")));
-      Map<String, CompletableFuture<Integer>> programs = start(node);
+      processes.startIn(Files.createDirectory(directory.resolve("replicas")), settings);
+      Map<String, CompletableFuture<Integer>> programs = starter.get();
       awaitWrites(programs, () -> true);
 
       gatherAtTheFirst(programs);
@@ -186,6 +195,14 @@ final class FollowTheLeaderIT {
         what, awaitWrites(programs, () -> processes.told(FIRST, "is cut off").size() > cuts));
     processes.synod(FIRST, "HEAL");
     processes.awaitSettled(Processes.ALL);
+  }
+
+  private void freezeAndKillTheFirst(Map<String, CompletableFuture<Integer>> programs) {
+    freezeTheFirst("the leader is frozen", programs);
+    freezeTheFirst("a follower is frozen", programs);
+    processes.process(FIRST).kill();
+    assertShort("a follower is killed", awaitWrites(programs, () -> true));
+    processes.start(FIRST);
   }
 
   /** Its connections stay open, as those of a machine that has died. */
@@ -267,6 +284,36 @@ final class FollowTheLeaderIT {
   }
 
   // ---------------------------------------------------------------- programs
+
+  /** Installs the libraries, and returns how to start their programs. */
+  private Supplier<Map<String, CompletableFuture<Integer>>> withFiveLibraries(Path directory)
+      throws IOException {
+    Tools.need("npm", "npm");
+    assumeTrue(
+        Files.isDirectory(REDIS_PY), "redis-py is not installed (Debian: package python3-redis)");
+    Path node = Files.createDirectory(directory.resolve("node"));
+    for (String file : List.of("package.json", "package-lock.json", "follow.mjs")) {
+      Files.copy(CLIENTS.resolve("node").resolve(file), node.resolve(file));
+    }
+    assertEquals("", run(node, "npm", "ci", "--silent", "--no-audit", "--no-fund"));
+    return () -> start(node);
+  }
+
+  private Map<String, CompletableFuture<Integer>> predis(Path directory) {
+    threads.execute(() -> php(directory, "worker"));
+    return Map.of(
+        "predis-sentinel",
+        CompletableFuture.supplyAsync(
+            () -> Integer.parseInt(php(directory, "writer").strip()), threads));
+  }
+
+  private String php(Path directory, String role) {
+    String program = CLIENTS.resolve("php/follow.php").toAbsolutePath().toString();
+    List<String> command = new ArrayList<>(List.of("php", program, role));
+    Processes.ALL.forEach(
+        id -> command.add(String.valueOf(processes.clientPort(id) + SENTINEL_OFFSET)));
+    return run(directory, command.toArray(String[]::new));
+  }
 
   /** Each completes with the number of its acknowledged writes. */
   private Map<String, CompletableFuture<Integer>> start(Path node) {
