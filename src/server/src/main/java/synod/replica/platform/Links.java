@@ -9,11 +9,10 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.replica.ReplicaAssembly;
 
 /**
  * Carries the messages of a replica to its peers, and may lose any of them. What arrives goes to
- * {@link ReplicaAssembly#listener}, and the messages of the ring straight to the elector. The
+ * {@code ReplicaAssembly.listener}, and the messages of the ring straight to the elector. The
  * default methods suit a network that finds a replica by its id. Thread-safe.
  */
 public interface Links {
